@@ -21,7 +21,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     public TraceDigest Digest { get; } = new();
 
     /// <summary>Receives every input to the digest; null if unused, to avoid the cost.</summary>
-    public DigestListener? Deeds { get; } = deeds;
+    public DigestListener? DigestListener { get; } = deeds;
 
     public IReadOnlyList<Checkpoint> Checkpoints => checkpoints;
 
@@ -60,7 +60,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     /// time.</summary>
     public void Report(in TraceEvent entry)
     {
-        Deeds?.Invoke(new DigestEntry(entry.At, entry.Node.Index, -1, entry.Notice), Digest);
+        DigestListener?.Invoke(new DigestEntry(entry.At, entry.Node.Index, -1, entry.Notice), Digest);
         entry.Notice.Into(Digest);
         if (entry.Notice is Notice.EnteredView { View: var view } && view > highest) Advance(view);
         patience?.On(entry);

@@ -10,12 +10,12 @@ namespace FlowSim;
 /// <param name="Participant">Makes a consensus node's core.</param>
 /// <param name="Schedule">Decides when each message arrives; null leaves that to the network.</param>
 /// <param name="Engine">Replaces a node's role engine; null to keep it.</param>
-/// <param name="Keeper">Replaces a node's protocol state keeper.</param>
-/// <param name="Deeds">Receives every input to the digest; null for none.</param>
+/// <param name="ProtocolState">Replaces a node's protocol state keeper.</param>
+/// <param name="DigestListener">Receives every input to the digest; null for none.</param>
 internal sealed record TestHooks(
     Func<IEventQueue> Queue, Func<ReplicaStart, ICore> Participant, DeliverySchedule? Schedule = null,
-    Func<EngineStart, IEngine?, IEngine?>? Engine = null, Func<EngineStart, IEngine, IEngine>? Keeper = null,
-    DigestListener? Deeds = null)
+    Func<EngineStart, IEngine?, IEngine?>? Engine = null, Func<EngineStart, IEngine, IEngine>? ProtocolState = null,
+    DigestListener? DigestListener = null)
 {
     public static readonly TestHooks Default = new(() => new TimingWheel(), start => new Replica(start));
 
@@ -26,7 +26,7 @@ internal sealed record TestHooks(
     internal Func<int, bool>? HasCaughtUp { get; init; }
 
     /// <summary>Whether all nodes run the default core, role engine and protocol state keeper.</summary>
-    internal bool KeepsNodes => ReferenceEquals(Participant, Default.Participant) && Engine is null && Keeper is null;
+    internal bool KeepsNodes => ReferenceEquals(Participant, Default.Participant) && Engine is null && ProtocolState is null;
 
     /// <summary>The honest protocol on a given event queue.</summary>
     public static TestHooks On(QueueKind engine) =>

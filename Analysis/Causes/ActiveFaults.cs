@@ -39,7 +39,7 @@ internal static class ActiveFaults
     private static bool IsRecent(Window during, SimTime at) =>
         during.From <= at && at - during.Until < StallTracker.Onset;
 
-    private static bool Slows(NodeFault fault) => fault.Effect.CostPerMillion > Impairment.UsualCost;
+    private static bool Slows(NodeFault fault) => fault.Effect.CostPerMillion > Impairment.NormalCost;
 
     /// <summary>How run records store a fault among the causes of a stall; none if it cannot cause one.</summary>
     public static FaultKinds KindOf(LinkFault fault) => fault switch

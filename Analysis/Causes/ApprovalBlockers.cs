@@ -46,7 +46,7 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
     public Blocker? Lost()
     {
         if (!leaders.All(LacksApprovals)) return null;
-        var lacking = NodeConditions.Involved(workers.Roster.Of(Role.Consensus, result.State).Select(one => one.Index),
+        var lacking = NodeConditions.Involved(workers.Roster.NodesOf(Role.Consensus, result.State).Select(one => one.Index),
             node => LacksApprovals(node) ? NodeStallState.LacksApprovals : null);
         return Found(StallCause.LostApprovals, 0, nodes.Named(lacking));
     }
@@ -81,7 +81,7 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
             NodeConditions.Involved(servers, node => nodes.Absence(node, at, clients) ?? workers.Silence(node));
         if (clients is [] || absent.Count < servers.Length) return null;
 
-        int working = workers.Roster.Of(Role.Execution, result.State)
+        int working = workers.Roster.NodesOf(Role.Execution, result.State)
             .Count(node => (workers.Absence(node.Index, at) ?? workers.Lag(node.Index, result.Height)) is null);
         StallCause cause = working < spec.Pipeline!.Sealing.RequiredExecutors
             ? StallCause.TooFewExecutionNodes

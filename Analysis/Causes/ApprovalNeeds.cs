@@ -26,7 +26,7 @@ internal sealed class ApprovalNeeds(RunSpec spec)
     }
 
     /// <summary>The fewest approvals that any of some nodes requires; the run's number for none.</summary>
-    public int Fewest(IEnumerable<int> nodes, Block including)
+    public int Min(IEnumerable<int> nodes, Block including)
     {
         int usual = spec.Pipeline!.Sealing.RequiredApprovals;
         if (spec.Pipeline.OfNodes.Count + spec.LiveChanges.Count == 0) return usual;
@@ -36,7 +36,7 @@ internal sealed class ApprovalNeeds(RunSpec spec)
     /// <summary>Whether a node requires approvals of those results, and was then set to 0, so that it dropped them.
     /// </summary>
     public bool HasDropped(int node, Block including) => settings.ApprovalsAt(node, FixedAt(including)) > 0
-        && settings.FewestApprovalsSince(node, FixedAt(including)) == 0;
+        && settings.MinApprovalsSince(node, FixedAt(including)) == 0;
 
     private SimTime FixedAt(Block including) => marks.FindLast(mark => mark.Height < including.Height).At;
 }

@@ -26,10 +26,10 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     public const double LargeSeconds = 10;
 
     /// <summary>A smaller backlog is not recorded.</summary>
-    private const double LeastSeconds = 1;
+    private const double MinSeconds = 1;
 
     /// <summary>Fewer steps are a few slow items, and show no rate.</summary>
-    private const int FewestSteps = 4;
+    private const int MinSteps = 4;
 
     /// <summary>A backlog that ends the run above this share of its peak has not begun to drain.</summary>
     private const double NearPeak = 0.95;
@@ -111,9 +111,9 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     private void Close(bool isOpen)
     {
         // A few large items are an overload too, if their own work explains half of the backlog.
-        bool isSpike = peak.Steps < 2 * FewestSteps && 2 * peak.Done.Work * SecondsPerWork >= peak.Level;
+        bool isSpike = peak.Steps < 2 * MinSteps && 2 * peak.Done.Work * SecondsPerWork >= peak.Level;
         Overload? overload = (IsGradual || isSpike) && peak.Offered.Seconds > 0 ? UpToPeak(isOpen) : null;
-        if (overload?.BacklogSeconds >= LeastSeconds) found.Add(new BacklogGrowth(overload, largeAt));
+        if (overload?.BacklogSeconds >= MinSeconds) found.Add(new BacklogGrowth(overload, largeAt));
         (now, peak, largeAt) = (default, default, null);
         secondsByCause.Clear();
     }
@@ -145,7 +145,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     }
 
     /// <summary>If one step adds most of a backlog, it was a pause and shows no rate.</summary>
-    private bool IsGradual => peak.Steps >= FewestSteps && 2 * peak.LargestGrowth <= peak.Level;
+    private bool IsGradual => peak.Steps >= MinSteps && 2 * peak.LargestGrowth <= peak.Level;
 
     private double PeakSeconds => peak.Level / (IsCounted ? peak.Done.Rate : 1);
 

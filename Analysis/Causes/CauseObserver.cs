@@ -15,10 +15,10 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     };
 
     /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
-    private const int MostKept = 8;
+    private const int MaxKept = 8;
 
     /// <summary>It keeps this many if they last 30 s, so that each stall in its health has a cause.</summary>
-    public const int MostOutages = 16;
+    public const int MaxOutages = 16;
 
     private readonly List<Disruption> found = [], unexecuted = [];
     private readonly RepairStops repairs = new();
@@ -145,7 +145,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         forwarding.Included(end, null);
         backlog?.End(end, null);
         epochs.End(end);
-        return kept = [.. found.GroupBy(one => one.Of).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
+        return kept = [.. found.GroupBy(one => one.Stage).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
             .OrderBy(one => one.During.From).Select(WithExecution)];
     }
 
@@ -160,8 +160,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
 
     private static IEnumerable<Disruption> Longest(IEnumerable<Disruption> some)
     {
-        return some.OrderByDescending(Length).Take(MostOutages)
-            .Where((one, rank) => rank < MostKept || Length(one) >= StallSamples.Aftermath);
+        return some.OrderByDescending(Length).Take(MaxOutages)
+            .Where((one, rank) => rank < MaxKept || Length(one) >= StallSamples.Aftermath);
 
         static SimDuration Length(Disruption one) => (one.During.Until ?? SimTime.Never) - one.During.From;
     }

@@ -95,7 +95,7 @@ internal sealed class ClusterBlockers : ConsensusBlockers
     protected override bool HasGrown(SimDuration length) => committee.Members.ToArray()
         .All(member => length > Nodes.SwitchesOf(member.Index).Clusters.Pacemaker.MinTimeout);
 
-    protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
+    protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, main.Final.Height.Next.Value, Nodes.Named(involved)) { Index = place };
 
     private bool IsProgress(int node, Height height)

@@ -33,7 +33,7 @@ internal sealed class CollectionBlockers(
     private NodeId[] Collectors => field ??= [.. Founders(Role.Collection)];
 
     /// <summary>The access nodes that clients call.</summary>
-    private NodeId[] Called => field ??= [.. Founders(Role.Access)];
+    private NodeId[] CalledNodes => field ??= [.. Founders(Role.Access)];
 
     /// <summary>The periods in which clients call.</summary>
     private Window[] Calling => field ??=
@@ -57,7 +57,7 @@ internal sealed class CollectionBlockers(
         }
 
         lastRefusal = at;
-        refusals ??= Begun(StalledStage.Collection, at, Of(refusal, []));
+        refusals ??= Begun(StalledStage.Collection, at, CreateBlocker(refusal, []));
     }
 
     public void Finalized(Block block, SimTime at)
@@ -78,10 +78,10 @@ internal sealed class CollectionBlockers(
             Set(index, StalledStage.Collection, at, obstacle is null ? null : obstacle with { Index = index });
         }
 
-        var absent = Absent(Calling.Any(during => during.Contains(at)) ? Called : [], reachable, at);
-        Blocker? access = absent.Count > 0 ? Of(StallCause.UnavailableAccessNodes, absent) : null;
-        Set(AllClients, StalledStage.Collection, at, absent.Count == Called.Length ? access : null);
-        Set(SomeClients, StalledStage.Clients, at, absent.Count < Called.Length ? access : null);
+        var absent = Absent(Calling.Any(during => during.Contains(at)) ? CalledNodes : [], reachable, at);
+        Blocker? access = absent.Count > 0 ? CreateBlocker(StallCause.UnavailableAccessNodes, absent) : null;
+        Set(AllClients, StalledStage.Collection, at, absent.Count == CalledNodes.Length ? access : null);
+        Set(SomeClients, StalledStage.Clients, at, absent.Count < CalledNodes.Length ? access : null);
         Due = spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
             .Concat(Calling).Select(during => during.From > at ? during.From : during.Until).Where(edge => edge > at)
             .Append(SimTime.Never).Min();
@@ -127,16 +127,16 @@ internal sealed class CollectionBlockers(
     {
         var cluster = Committee.OfCluster(spec.Nodes, members);
         var missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at));
-        if (!NodeConditions.HasQuorum(cluster, missing.Keys)) return Of(StallCause.LostClusterQuorum, missing);
+        if (!NodeConditions.HasQuorum(cluster, missing.Keys)) return CreateBlocker(StallCause.LostClusterQuorum, missing);
         missing = Absent(members, Consensus, at);
-        return missing.Count == members.Count ? Of(StallCause.UnreachableCluster, missing) : null;
+        return missing.Count == members.Count ? CreateBlocker(StallCause.UnreachableCluster, missing) : null;
     }
 
     private SortedDictionary<int, NodeStallState> Absent(
         IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
         => NodeConditions.Involved(some.Select(node => node.Index), node => nodes.Absence(node, at, peers));
 
-    private Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
+    private Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
 
     private Disruption Begun(StalledStage of, SimTime at, Blocker obstacle) =>

@@ -58,7 +58,7 @@ internal abstract class ConsensusBlockers(
     /// <summary>Whether a timeout exceeds every minimum that a member may have.</summary>
     protected abstract bool HasGrown(SimDuration length);
 
-    protected abstract Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved);
+    protected abstract Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved);
 
     /// <summary>Forgets the evidence, as a block was finalized.</summary>
     protected void Advance()
@@ -79,8 +79,8 @@ internal abstract class ConsensusBlockers(
     protected Blocker? OfProposals(Committee committee, SimTime at)
     {
         var missing = nodes.Missing(committee, at, node => Absence(node, at));
-        if (!NodeConditions.HasQuorum(committee, missing.Keys)) return Of(LostQuorum, missing);
-        if (IsOversized) return Of(StallCause.OversizedProposal, []);
+        if (!NodeConditions.HasQuorum(committee, missing.Keys)) return CreateBlocker(LostQuorum, missing);
+        if (IsOversized) return CreateBlocker(StallCause.OversizedProposal, []);
         var silent = nodes.Missing(committee, at, node => Absence(node, at) ?? Dissent(node));
         return NodeConditions.HasQuorum(committee, silent.Keys) ? null : OfMembers(LostQuorum, silent, at);
     }
@@ -94,9 +94,9 @@ internal abstract class ConsensusBlockers(
         int[] members = [.. committee.Members.ToArray().Select(member => member.Index)];
         // On a bad network, even the timeout objects may not arrive to form a TC.
         StallCause cause = hasTimedOut || at > enteredAt + timeout ? StallCause.TimedOutViews : StallCause.LongViews;
-        Blocker failing = nodes.Formats.Explain(Of(cause, []), at, members, Members, Role.Consensus);
+        Blocker failing = nodes.Formats.Explain(CreateBlocker(cause, []), at, members, Members, Role.Consensus);
         if (failing.Cause == cause && Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at))
-            return Of(StallCause.ShortTimeout, []);
+            return CreateBlocker(StallCause.ShortTimeout, []);
         if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains)))
             failing = failing with { Faults = failing.Faults | FaultKinds.ByzantineNodes };
         return OfLeaders(at, unready) ?? failing;
@@ -107,7 +107,7 @@ internal abstract class ConsensusBlockers(
     private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
     {
         int[] lagging = [.. involved.Where(one => LacksBlocks(one.Value)).Select(one => one.Key)];
-        return nodes.Formats.Explain(Of(cause, involved), at, lagging, Members, Role.Consensus);
+        return nodes.Formats.Explain(CreateBlocker(cause, involved), at, lagging, Members, Role.Consensus);
 
         bool LacksBlocks(NodeStallState how) => how is NodeStallState.CatchingUp or NodeStallState.BehindCluster
             || (how is NodeStallState.RejectsProposals && Members is Role.Collection);

@@ -35,7 +35,7 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         if (HasSystemTransactionFailed(block) && after.Epochs.Phase is EpochPhase.Staking
             && block.View > after.Epochs.Current.Setup.Views.Phase1Final) heldUp = after.EpochCounter;
         if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
-            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, Of(block, state, at), default);
+            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, CreateBlocker(block, state, at), default);
         else if (!after.Epochs.IsFallback) Close(at, at);
         state = after;
     }
@@ -49,7 +49,7 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         fallback = null;
     }
 
-    private Blocker Of(Block block, KeyValueSnapshot before, SimTime at)
+    private Blocker CreateBlocker(Block block, KeyValueSnapshot before, SimTime at)
     {
         bool isLate = before.Epochs.Phase is not EpochPhase.Committed
             && block.View.Value + before.FinalizationSafetyThreshold >= before.Epochs.Current.FinalView.Value;

@@ -39,7 +39,7 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
         if (checks >= Checks && growing is { During.From: var from })
         {
             // The gaps between the seals of slow blocks are no stalls of their own.
-            found.RemoveAll(one => one is { Of: StalledStage.Sealing, During.Until: { } end } && end > from
+            found.RemoveAll(one => one is { Stage: StalledStage.Sealing, During.Until: { } end } && end > from
                 && (one.Obstacle.Cause is StallCause.SlowExecution || one.Obstacle.Cause.Has(CauseTrait.Residual))
                 && end - one.During.From < EndedOutages.Shortest);
             found.Add(growing with { During = new Outage(from, until), Held = at - from });

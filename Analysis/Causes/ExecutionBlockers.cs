@@ -11,7 +11,7 @@ internal sealed class ExecutionBlockers(
     /// <param name="agreeing">The executors of the result that has the most.</param>
     public Blocker At(SimTime at, Block block, int[] agreeing)
     {
-        int[] all = [.. workers.Roster.Of(Role.Execution, block.State).Select(node => node.Index)];
+        int[] all = [.. workers.Roster.NodesOf(Role.Execution, block.State).Select(node => node.Index)];
         int spare = all.Length - spec.Pipeline!.Sealing.RequiredExecutors;
         var lacking = NodeConditions.Involved(all.Except(agreeing), node => Hindrance(node, block, at));
         Blocker tooFew = new(StallCause.TooFewExecutionNodes, block.Height.Value,

@@ -47,7 +47,7 @@ internal sealed class FinalityBlockers(
     /// <param name="fork">The unresolved execution fork; null for none.</param>
     public Blocker At(SimTime at, Blocker? fork)
     {
-        if (directory.CommitteeAt(View) is not { } committee) return Of(StallCause.NoCommittedEpoch, []);
+        if (directory.CommitteeAt(View) is not { } committee) return CreateBlocker(StallCause.NoCommittedEpoch, []);
         if (fork is not null && IsStoppedByFork(committee, at)) return fork;
         return OfProposals(committee, at) ?? OfBeacon(committee, at) ?? OfViews(committee, at);
     }
@@ -69,7 +69,7 @@ internal sealed class FinalityBlockers(
         .Concat(directory.Spec.AgreedParameters).Append(directory.Spec.Parameters)
         .All(one => length > one.Pacemaker.MinTimeout);
 
-    protected override Blocker Of(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
+    protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, Final.Height.Next.Value, Nodes.Named(involved));
 
     /// <summary>A fork stops finalization before the quorum is lost, because each leader exits instead of proposing.
@@ -88,7 +88,7 @@ internal sealed class FinalityBlockers(
                 ? null
                 : NodeStallState.NoBeaconKey));
         return committee.Size - keyless.Count < committee.BeaconSharesNeeded
-            ? Of(StallCause.MissingBeaconKeys, keyless)
+            ? CreateBlocker(StallCause.MissingBeaconKeys, keyless)
             : null;
     }
 }

@@ -122,7 +122,7 @@ internal sealed class NodeConditions(RunSpec spec)
     public string? ImageOf(int node) => images[node];
 
     /// <summary>The pipeline settings of a node's latest process.</summary>
-    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.Of(node, images[node]);
+    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, images[node]);
 
     public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> some) =>
         [.. some.Select(one => Named(one.Key, one.Value))];

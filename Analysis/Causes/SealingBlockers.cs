@@ -111,7 +111,7 @@ internal sealed class SealingBlockers(
     /// </summary>
     /// <remarks>A receipt in a block counts for good. Any other needs a node that can send it again.</remarks>
     private IEnumerable<(ExecutionResult Result, int[] By)> Candidates(Block block, SimTime at) =>
-        from node in workers.Roster.Of(Role.Execution, block.State)
+        from node in workers.Roster.NodesOf(Role.Execution, block.State)
         let own = workers.ResultOf(node.Index, block.Id)
         where own is not null && work.ExtendsSealed(own)
         group (Node: node.Index, Result: own!) by own!.Id into same
@@ -128,7 +128,7 @@ internal sealed class SealingBlockers(
 
         int[] idle = work.IdleLeaders(), leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
         ApprovalBlockers approvals =
-            new(spec, nodes, work, workers, result, executors, leaders, needs.Fewest(idle, including), at);
+            new(spec, nodes, work, workers, result, executors, leaders, needs.Min(idle, including), at);
         Blocker? unverified = Assignments.Verifiers(including.Id, result)
             .Select((verifiers, chunk) => approvals.Unverified(chunk, verifiers, including.Height))
             .OfType<Blocker>().MinBy(found => found.Cause);
@@ -153,7 +153,7 @@ internal sealed class SealingBlockers(
     private Blocker? DroppedApprovals(Block including, int[] leaders)
     {
         if (spec.LiveChanges.Count == 0 || leaders is []) return null;
-        var dropping = NodeConditions.Involved(workers.Roster.Of(Role.Consensus).Select(node => node.Index),
+        var dropping = NodeConditions.Involved(workers.Roster.NodesOf(Role.Consensus).Select(node => node.Index),
             node => needs.HasDropped(node, including) ? NodeStallState.DropsApprovals : null);
         return leaders.All(dropping.ContainsKey) ? Waiting(StallCause.DroppedApprovals, nodes.Named(dropping)) : null;
     }
@@ -163,7 +163,7 @@ internal sealed class SealingBlockers(
         windowEnd = at + upgrade.Drain!.Window;
         string[] old = [.. upgrade.Images.Where(one => !one.Meets(upgrade.Drain.Boundary.Version))
             .Select(one => one.Name)];
-        foreach (NodeId node in workers.Roster.Of(Role.Verification))
+        foreach (NodeId node in workers.Roster.NodesOf(Role.Verification))
         {
             if (old.Contains(nodes.ImageOf(node.Index)))
                 awaited[node.Index] = NodeStallState.Outdated;

@@ -16,7 +16,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     private const int Enough = 4;
 
     /// <summary>The evidence lapses after this many other views.</summary>
-    private const ulong MostViewsSince = 10;
+    private const ulong MaxViewsSince = 10;
 
     /// <summary>How long the nodes may take to catch up after a fault or a restart.</summary>
     private static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
@@ -60,7 +60,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     }
 
     public bool AreEvident(View newest, SimTime at) =>
-        failed >= Enough && newest.Value - last.Value <= MostViewsSince && IsUndisturbed(at);
+        failed >= Enough && newest.Value - last.Value <= MaxViewsSince && IsUndisturbed(at);
 
     private bool IsUndisturbed(SimTime at) => at >= settledFrom
         && !Array.Exists(faults, during => during.From <= at && (at < during.Until || at - during.Until < Aftermath));

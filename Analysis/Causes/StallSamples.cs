@@ -32,7 +32,7 @@ internal static class StallSamples
     /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
     public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
-        foreach (var sinceRepair in all.Where(one => !IsOfRepair(one)).GroupBy(one => one.Repairs).Reverse())
+        foreach (var sinceRepair in all.Where(one => !IsCausedByRepair(one)).GroupBy(one => one.Repairs).Reverse())
         {
             StallSample[] lasting = Longest(sinceRepair.GroupBy(one => one.Cause)
                 .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
@@ -52,7 +52,7 @@ internal static class StallSamples
     }
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
-    public static bool IsOfRepair(StallSample sample) => sample.Repairs > 0
+    public static bool IsCausedByRepair(StallSample sample) => sample.Repairs > 0
         && sample.Cause is not StallCause.Repair && sample.Obstacle.Nodes.Any(node => node.IsRestarting);
 
     /// <summary>The aftermath of an obstacle does not count against it, and a drain's planned window does not count at

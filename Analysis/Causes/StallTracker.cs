@@ -66,7 +66,7 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
     /// <summary>Whether sealing waited longer for one stall of finalization than for all obstacles of its own.
     /// </summary>
     private bool FollowsFinalization() => of is StalledStage.Sealing && found.Exists(one =>
-        one.Of is StalledStage.Finalization && one.During.From >= Since
+        one.Stage is StalledStage.Finalization && one.During.From >= Since
         && one.During.Until - one.During.From > SimDuration.Max(StallSamples.Aftermath, samples.Total()));
 
     /// <param name="own">The samples of the stall's cause.</param>
@@ -76,7 +76,7 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
         // A run's first seal needs the whole pipeline to fill.
         if (of is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
-        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || own.All(StallSamples.IsOfRepair);
+        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || own.All(StallSamples.IsCausedByRepair);
         if (isAftermath && FollowsFinalization()) return;
         SimDuration held = own.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.

@@ -110,12 +110,12 @@ internal sealed class TimelineRecorder
     public void Executed(int node, Height height, SimTime at)
     {
         long reached = nodes[node].Executed = (long)height.Value;
-        nodes[node].MostExecuted = Math.Max(nodes[node].MostExecuted, reached);
+        nodes[node].MaxExecuted = Math.Max(nodes[node].MaxExecuted, reached);
         nodes[node].Process?.Add(at, reached);
         Compare(node, at);
         if (reached <= timeline.Executed.Last) return;
         long other = executors.Length == 1 ? reached : 0;
-        foreach (int one in executors) other = Math.Max(other, one == node ? 0 : nodes[one].MostExecuted);
+        foreach (int one in executors) other = Math.Max(other, one == node ? 0 : nodes[one].MaxExecuted);
         if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
     }
 
@@ -152,7 +152,7 @@ internal sealed class TimelineRecorder
                 break;
             case Notice.Sporked spork:
                 timeline.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
-                foreach (int one in executors) nodes[one].MostExecuted = timeline.Executed.Last;
+                foreach (int one in executors) nodes[one].MaxExecuted = timeline.Executed.Last;
                 break;
         }
 
@@ -270,7 +270,7 @@ internal sealed class TimelineRecorder
         }
     }
 
-    private record struct Progress(long Finalized, long Executed, long MostExecuted, bool Executes, bool IsBehind,
+    private record struct Progress(long Finalized, long Executed, long MaxExecuted, bool Executes, bool IsBehind,
         bool HasReportedFault, Kind Membership)
     {
         /// <summary>The heights of an execution node's current process; null without an upgrade.</summary>

@@ -57,9 +57,9 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
     {
         // Consensus also needs pending blocks, but the later stages only finalized ones.
         MessageKind.SyncRequest or MessageKind.SyncResponse or MessageKind.RangeRequest or MessageKind.BatchRequest
-            or MessageKind.BlockResponse when IsOfPipeline(wait) =>
+            or MessageKind.BlockResponse when IsPipeline(wait) =>
             IsBehind(link.Receiver) || IsBehind(link.Sender),
-        MessageKind.ClusterSync => !IsOfPipeline(wait),
+        MessageKind.ClusterSync => !IsPipeline(wait),
         // A collection node proposes the transactions that it could not pass on.
         MessageKind.Offer => false,
         MessageKind.Submission or MessageKind.Acceptance or MessageKind.Pledge => wait is StallCause.NotForwarded,
@@ -70,7 +70,7 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
         _ => true,
     };
 
-    private static bool IsOfPipeline(StallCause wait) => wait is StallCause.NotForwarded or StallCause.NotExecuted
+    private static bool IsPipeline(StallCause wait) => wait is StallCause.NotForwarded or StallCause.NotExecuted
         or StallCause.ReceiptsNotIncluded or StallCause.NotVerified or StallCause.LostApprovals
         or StallCause.SealNotIncluded or StallCause.UnavailableGuarantors;
 

@@ -65,7 +65,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     }
 
     /// <summary>Why a node does not run, or does not reach the consensus nodes; null if it does both.</summary>
-    public NodeStallState? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.Of(Role.Consensus));
+    public NodeStallState? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.NodesOf(Role.Consensus));
 
     /// <summary>Why a running node answers no request; null if it does.</summary>
     public NodeStallState? Silence(int node)

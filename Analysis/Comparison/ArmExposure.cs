@@ -90,7 +90,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
 
         Estimate? Mean(MetricDefinition metric) => UpgradeCounts.Mean(
             [
-                .. counted.Select(run => UpgradeCounts.Of(run, metric, nodes, isZero))
+                .. counted.Select(run => UpgradeCounts.Count(run, metric, nodes, isZero))
                     .OfType<(CensoredValue Count, double Worst)>()
                     .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable))),
             ],

@@ -33,5 +33,5 @@ internal sealed record ArmRecovery(
         (int)runs.Sum(run => run[metric.Name] ?? 0);
 
     private static CensoredValue Mean(IReadOnlyList<CensoredValue> values) => new(values.Average(one => one.Value),
-        values.Any(one => one.Bound is not CensoringKind.None) ? CensoringKind.AtLeast : CensoringKind.None);
+        values.Any(one => one.Censoring is not CensoringKind.None) ? CensoringKind.AtLeast : CensoringKind.None);
 }

@@ -38,7 +38,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         Measurement[] own = [.. there.Runs.Where(run => run.Key.Set == set)];
         Measurement[] references = [.. there.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
         // A statistic needs the same period in all runs. Otherwise each run is judged by its own worst.
-        Period[] periods = IsOfEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, own, references);
+        Period[] periods = AppliesToEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, own, references);
         if (periods is []) return JudgeAsNamed(bound, set, there);
         VariantRuns completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
         return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
@@ -46,7 +46,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         { Bound = bound };
     }
 
-    private bool IsOfEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
+    private bool AppliesToEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
 
     private RunCheck JudgeAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
     {
@@ -72,7 +72,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
         BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
         if (statistic.IsCancelled) return check with { Cause = UnknownCause.Untested, IsCancelled = true };
-        if (IsOfEachRun(bound)) return With(check, OfEveryRun(check.Runs));
+        if (AppliesToEachRun(bound)) return With(check, OfEveryRun(check.Runs));
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
         if (statistic.HasZeroReference) return AgainstZero(check, there);
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
@@ -121,10 +121,10 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns there)
     {
-        if (IsOfEachRun(bound)) return [.. there.Of(set).Select(one => Judge(bound, one.Key, one.Run))];
-        if (bound.Than is null) return [.. there.Of(set).Select(one => JudgeAsNamed(bound, one.Key, one.Run, null))];
-        var references = there.Of(bound.ReferenceOf(set)!).ToDictionary(one => one.Key.Seed, one => one.Run);
-        return [.. there.Of(set).Where(one => references.ContainsKey(one.Key.Seed))
+        if (AppliesToEachRun(bound)) return [.. there.RunsOf(set).Select(one => Judge(bound, one.Key, one.Run))];
+        if (bound.Than is null) return [.. there.RunsOf(set).Select(one => JudgeAsNamed(bound, one.Key, one.Run, null))];
+        var references = there.RunsOf(bound.ReferenceOf(set)!).ToDictionary(one => one.Key.Seed, one => one.Run);
+        return [.. there.RunsOf(set).Where(one => references.ContainsKey(one.Key.Seed))
             .Select(one => JudgeAsNamed(bound, one.Key, one.Run, references[one.Key.Seed]))];
     }
 
@@ -164,7 +164,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     private static UnknownCause OfInterval(SetCheck check) =>
-        check.Runs.Count < Median.Fewest ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
+        check.Runs.Count < Median.Min ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
 
     private static bool HasUnjudgedSchedule(Measurement run) =>
         run.Halted is null && ScheduleDrift.IsStored(run) && run[ScheduleDrift.Drift.Name] is null;
@@ -180,17 +180,17 @@ internal sealed record BoundJudge(bool IsExpectation)
             return new BoundValue(null, UnknownCause.NoCase);
 
         if (bound.Limit.IsOnSymptoms() && Symptoms.MayHaveMore(run))
-            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Bound = CensoringKind.AtLeast } };
+            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Censoring = CensoringKind.AtLeast } };
         if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
         {
             return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
-                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Bound = CensoringKind.AtLeast } };
+                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Censoring = CensoringKind.AtLeast } };
         }
 
         if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
-            return new BoundValue(value with { Bound = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
+            return new BoundValue(value with { Censoring = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
 
-        bool isExact = value.Bound is CensoringKind.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
+        bool isExact = value.Censoring is CensoringKind.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
@@ -201,7 +201,7 @@ internal sealed record BoundJudge(bool IsExpectation)
     /// <summary>A wait that never ends exceeds every maximum, however young it was when the run ended. But a loss must
     /// not help a run, or a median, to reach a minimum.</summary>
     private bool MustMiss(SetLimit bound) =>
-        bound.Limit.Max is not null && (bound.Limit.Min is null || IsOfEachRun(bound));
+        bound.Limit.Max is not null && (bound.Limit.Min is null || AppliesToEachRun(bound));
 
     /// <summary>An expectation on single runs takes an upgrade's counts as they were observed, unless a halt that
     /// it does not allow cut them short. A statistic must allow for any halt, or a set would gain by halting.</summary>
@@ -211,7 +211,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         // A halt that the scenario's own steps repair is its subject.
         bool isCutShort = !MayHalt && CensoredValues.IsHalted(run)
             && (Harm.EndsHalted(run) || run.Health?.Repairs is null or []);
-        if (IsOfEachRun(bound) && !isCutShort) return limit.ValueOf(run);
+        if (AppliesToEachRun(bound) && !isCutShort) return limit.ValueOf(run);
         return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
     }
 
@@ -244,12 +244,12 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
         if (UplinkOverload.Understates(run, metric.Name)) return UnknownCause.ExceededUplink;
-        if (run.Lacks(NotStored.WorstPeriod) && PeriodMetrics.IsOfWorst(metric.Name)) return UnknownCause.NotStored;
+        if (run.Lacks(NotStored.WorstPeriod) && PeriodMetrics.IsWorstPeriod(metric.Name)) return UnknownCause.NotStored;
         if (Recovery.NeverEnds(metric.Name, run)) return UnknownCause.NeverSettles;
         bool isStall = metric == WindowMetrics.FinalizationStall && run.Clock is not null;
         return isStall || run.IsBiased(metric.Name) ? UnknownCause.Compression : null;
     }
 
-    private static bool CountsEvents(MetricDefinition metric) => metric.Unfinished == CensoringPolicy.Nothing
+    private static bool CountsEvents(MetricDefinition metric) => metric.CensoringPolicy == CensoringPolicy.Nothing
         && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
 }

@@ -17,7 +17,7 @@ internal static class BoundPeriods
             return isDiluted ? [Period.Worst] : [];
         }
 
-        if (limit.IsOfWholeRun || !PeriodMetrics.HasPeriods(limit.Metric.Name)) return [];
+        if (limit.CoversWholeRun || !PeriodMetrics.HasPeriods(limit.Metric.Name)) return [];
         Measurement[] all = [.. runs, .. references];
         // What time compression hides stays unknown, although the time after the disturbance is measured.
         if (Array.Exists(all, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
@@ -40,7 +40,7 @@ internal static class BoundPeriods
         CensoredValue after = periods.LastWindow.Where(value => value.Name == afterName)
             .Select(value => (CensoredValue?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
         CensoredValue worst = run.Find(worstName) ?? after;
-        MetricValue[] standIns = [new(worstName, worst.Value, worst.Bound), new(afterName, after.Value, after.Bound)];
+        MetricValue[] standIns = [new(worstName, worst.Value, worst.Censoring), new(afterName, after.Value, after.Censoring)];
         return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
     }
 

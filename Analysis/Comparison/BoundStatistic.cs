@@ -15,7 +15,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
 
     /// <summary>The estimate from the runs that have a value; null without any.</summary>
     public Estimate? Measured => field ??= IsMean && bound.IsRelative ? RelativeMean()
-        : metric.IsOfWindow ? OfWindow()
+        : metric.IsWindowMetric ? OfWindow()
         : EndlessQuantiles.Marked(Typical([.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()]),
             check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
 
@@ -36,7 +36,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         {
             if (!IsMean) return (MedianOf(range => range.Low), MedianOf(range => range.High));
             if (Widened is not { } mean) return null;
-            CensoredValue value = new(mean.Value, mean.Bound);
+            CensoredValue value = new(mean.Value, mean.Censoring);
             return mean.Span ?? (value.Low, value.High);
         }
     }
@@ -49,8 +49,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         get
         {
             if (bound.Limit.Max is not 0 || check.Runs.Any(run => run.Fails)) return false;
-            if (!metric.IsOfWindow) return metric.CountsCases;
-            return Measured?.N >= Median.Fewest && check.Runs.All(run => run.Run?[WindowMetrics.Halted.Name] is 0);
+            if (!metric.IsWindowMetric) return metric.CountsCases;
+            return Measured?.N >= Median.Min && check.Runs.All(run => run.Run?[WindowMetrics.Halted.Name] is 0);
         }
     }
 
@@ -65,13 +65,13 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
     public bool IsUntested => ((SetSample?[])[Own, Reference]).OfType<SetSample>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 
-    private bool IsMean => metric.CountsCases || metric.IsOfWindow;
+    private bool IsMean => metric.CountsCases || metric.IsWindowMetric;
 
     private Estimate? Widened
     {
         get
         {
-            if (!IsPartial || metric.IsOfWindow || (IsMean && bound.IsRelative)) return Measured;
+            if (!IsPartial || metric.IsWindowMetric || (IsMean && bound.IsRelative)) return Measured;
             bool isCount = metric.CountsCases && bound.Than is null;
             return Typical([.. check.Runs.Select(run =>
                 isCount && run.Found.Value is null ? new CensoredValue(0, CensoringKind.AtLeast) : run.Found.Range)]);
@@ -94,7 +94,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
     public static BoundValue Change(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
     {
         BoundValue change = ObservedChange(bound, Observed(own), Observed(reference), isSameRun);
-        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Bound is CensoringKind.AtLeast;
+        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Censoring is CensoringKind.AtLeast;
         return isEndless ? change with { Range = BoundValue.Endless } : change;
 
         static BoundValue Observed(BoundValue one) => one.Range == BoundValue.Endless ? new(one.Value, one.Cause) : one;
@@ -114,9 +114,9 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         if (other.Value == 0)
             return change == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
         // A ratio falls with its denominator only among positive values.
-        bool keepsSide = other.Bound is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
+        bool keepsSide = other.Censoring is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
         return new BoundValue(
-            new CensoredValue(change.Value / Math.Abs(other.Value), keepsSide ? change.Bound : CensoringKind.InPart), cause);
+            new CensoredValue(change.Value / Math.Abs(other.Value), keepsSide ? change.Censoring : CensoringKind.InPart), cause);
     }
 
     private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);
@@ -125,7 +125,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
     private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
 
     private double MedianOf(Func<CensoredValue, double> end) =>
-        Median.Of([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
+        Median.Compute([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
 
     private Estimate? OfWindow()
     {
@@ -139,7 +139,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
     {
         if (Own is null || Reference is null || Own.Pairs(Reference, metric.Name) is not [_, ..] pairs) return null;
         Estimate? change =
-            metric.IsOfWindow ? OfWindow() : Typical([.. pairs.Select(pair => pair.This.Less(pair.Other))]);
+            metric.IsWindowMetric ? OfWindow() : Typical([.. pairs.Select(pair => pair.This.Less(pair.Other))]);
         double whole = pairs.Average(pair => pair.Other.Value);
         if (change is null || whole == 0) return null;
         return change with
@@ -159,7 +159,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         Estimate? usual = Differences.TypicalOf(metric, values);
         if (!metric.CountsCases || usual is not { HasInterval: true }) return usual;
         double most = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
-        Estimate wide = CensoredMean.Of([.. values.Select(run => run.Value)],
+        Estimate wide = CensoredMean.Compute([.. values.Select(run => run.Value)],
             bound.Than is null || isAbsolute ? 0 : -most, most, usual.Unit)!;
         return usual with
         {

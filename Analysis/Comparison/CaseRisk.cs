@@ -26,7 +26,7 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
 
     /// <summary>A case's risk; null if it is unknown, or the node inherited a diverged state.</summary>
-    public CaseRisk? Of(WindowedCase one)
+    public CaseRisk? Compute(WindowedCase one)
     {
         DivergenceCase start = one.Case;
         if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;

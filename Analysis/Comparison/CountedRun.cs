@@ -42,15 +42,15 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         RunHalt? halt = RunHalt.Of(run, window);
         bool isCutShort = halt is { CutsWindowShort: true };
         UnobservedNode[] unobserved = plan is null || isCutShort ? []
-            : [.. UnobservedNode.Of(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
+            : [.. UnobservedNode.FindAll(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
         var backups = OlderBackups.Of(run, plan);
         CaseRisks risks = new(run, plan, rule, backups);
-        IEnumerable<WindowedCase> observed = WindowedCase.Of(run, window, plan, unobserved);
+        IEnumerable<WindowedCase> observed = WindowedCase.Classify(run, window, plan, unobserved);
         if (backups is not null) observed = observed.Select(OlderBackups.Censor);
         WindowedCase[] cases = [.. observed.Select(one => one with
         {
-            Risk = risks.Of(one),
+            Risk = risks.Compute(one),
             Cause = DivergenceReasons.Identify((one.Simulated ?? one).Case, run, plan?.Upgrade),
         })];
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
@@ -81,7 +81,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         Unobserved.Count(one => one == role), Backups?.Nodes.Count(one => one == role) - DivergedNodes(role) ?? 0);
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
-        rate.IsOfExposed ? Exposed : Cases.Where(one => rate.Counts(one.Case));
+        rate.CountsOnlyExposed ? Exposed : Cases.Where(one => rate.Counts(one.Case));
 
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)

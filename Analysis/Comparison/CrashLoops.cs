@@ -6,17 +6,17 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CrashLoops
 {
     /// <summary>The crashes of all nodes on the errors that came back at any node.</summary>
-    public static NodeCrashes[] Of(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(one => one.Cause)
+    public static NodeCrashes[] FindAll(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(one => one.Cause)
         .Where(cause => cause.Any(one => one.IsLoop)).SelectMany(cause => cause)];
 
     /// <summary>The most frequent cause in a run that has a crash loop.</summary>
     public static CrashCause MainCause(Measurement run) =>
-        Of(run).GroupBy(one => one.Cause, one => one.Count).MaxBy(counts => counts.Sum())!.Key;
+        FindAll(run).GroupBy(one => one.Cause, one => one.Count).MaxBy(counts => counts.Sum())!.Key;
 
     /// <summary>A run's symptom; null without a crash loop.</summary>
     public static RunSymptom? SymptomOf(Measurement run)
     {
-        NodeCrashes[] crashes = Of(run);
+        NodeCrashes[] crashes = FindAll(run);
         if (crashes is []) return null;
         return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(one => one.Count))
         {

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Margins">Equivalence margins that override the defaults, by metric.</param>
 internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictionary<string, Margin> Margins)
 {
-    public static readonly Criteria Usual = new([], new Dictionary<string, Margin>());
+    public static readonly Criteria Default = new([], new Dictionary<string, Margin>());
 
     private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
 
@@ -54,14 +54,14 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
     /// for its periods.</summary>
-    public Criterion Of(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
+    public Criterion Get(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
         || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out own))
         ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
         : metric.Criterion;
 
     /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
     public double? MarginOf(MetricComparison metric) =>
-        BaselineOf(metric) is { } baseline ? Of(metric.Metric).Margin.InUnit(baseline.Value) : null;
+        BaselineOf(metric) is { } baseline ? Get(metric.Metric).Margin.InUnit(baseline.Value) : null;
 
     /// <summary>If the baseline lacks a period, the other sets still need a margin between them.</summary>
     private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.Has(metric.Metric.Name)

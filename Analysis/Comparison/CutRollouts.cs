@@ -61,9 +61,9 @@ internal static class CutRollouts
     private static bool OnlyGrows(MetricDefinition metric)
     {
         if (OfFinalState.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
-        if (metric.IsOfWindow || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
+        if (metric.IsWindowMetric || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
             return true;
-        return metric.Criterion.Good is PreferredDirection.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
+        return metric.Criterion.Preferred is PreferredDirection.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
     }
 
     private static bool IsCut(Measurement run) =>

@@ -87,16 +87,16 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// <summary>
     /// The divergence rate after one kind of event, such as restarts; null if the observation window had no such event.
     /// </summary>
-    public KindRate? Of(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
+    public KindRate? Find(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
 
     /// <summary>The rate of restarts, restores, copies and joins together; null if there were none.</summary>
     internal KindRate? Rejoins { get; private init; }
 
     /// <summary>This role's rate of the same kinds and group of cases; null if there were none.</summary>
-    internal KindRate? Of(RatePerCase rate) => rate switch
+    internal KindRate? Find(RatePerCase rate) => rate switch
     {
-        { Kinds: [var only], Group: { } group } => Of(only)?.Groups.FirstOrDefault(one => one.Group == group),
-        { Kinds: [var only] } => Of(only),
+        { Kinds: [var only], Group: { } group } => Find(only)?.Groups.FirstOrDefault(one => one.Group == group),
+        { Kinds: [var only] } => Find(only),
         _ => Rejoins,
     };
 
@@ -104,7 +104,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
         Role role, int nodes, CountedRun[] runs, int? exposable, IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(one => one.Case.Role == role)];
-        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Of(plans, role, null, null), cases);
+        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, null, null), cases);
         Func<CountedRun, bool> mayRise = _ => reason is null;
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];

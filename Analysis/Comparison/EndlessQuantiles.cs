@@ -33,10 +33,10 @@ internal static class EndlessQuantiles
     /// transaction's age is raised to one that is clearly above the other run's finished wait.</summary>
     public static CensoredValue Against(CensoredValue other, CensoredValue value, Measurement run, string metric)
     {
-        if (value.Bound is not CensoringKind.AtLeast || other.Bound is not CensoringKind.None) return value;
+        if (value.Censoring is not CensoringKind.AtLeast || other.Censoring is not CensoringKind.None) return value;
         return InRun(run, metric) is null ? value : value with { Value = Math.Max(value.Value, 2 * other.Value) };
     }
 
     public static Estimate? Marked(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
-        median is { Bound: CensoringKind.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
+        median is { Censoring: CensoringKind.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Comparison;
 internal static class ExposableNodes
 {
     /// <summary>A run's count; null if it is all nodes or none, or if the run contradicts it.</summary>
-    public static int? Of(Measurement run, RunSpec? plan)
+    public static int? Count(Measurement run, RunSpec? plan)
     {
         // A recovery may give any node another image or state.
         if (plan?.Upgrade is not { Strategy: HeightCoordinatedUpgrade, Runbook: null }) return null;

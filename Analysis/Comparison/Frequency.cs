@@ -14,7 +14,7 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
     internal int Censored { get; init; }
 
     /// <summary>The rate as reports give it, with an upper limit that allows for the censored cases.</summary>
-    internal Estimate? Shown => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
+    internal Estimate? ForDisplay => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
 
     private double? WorstHigh { get; init; }
 
@@ -28,7 +28,7 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
     /// <summary>Computes the pooled rate over runs, with their censored parts.</summary>
     internal static Frequency Of(RateCount[] runs) =>
         new Frequency(runs.Sum(run => run.Events), runs.Sum(run => run.Total),
-            ClusteredRate.Of([.. runs.Select(run => (run.Events, run.Total))]))
+            ClusteredRate.Compute([.. runs.Select(run => (run.Events, run.Total))]))
         {
             Censored = runs.Sum(run => run.Censored),
         }.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
@@ -53,7 +53,7 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
 
     /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
     internal Frequency AtWorst((int Events, int Cases)[] runs) =>
-        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Of(runs)!.High };
+        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Compute(runs)!.High };
 
     /// <summary>The share of runs with an event.</summary>
     /// <param name="runs">Whether each run has it.</param>

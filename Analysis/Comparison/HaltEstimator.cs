@@ -24,8 +24,8 @@ internal static class HaltEstimator
     }
 
     /// <summary>A run's estimate of a metric; null if it has none.</summary>
-    public static double? Of(this RiskBasis? basis, MetricDefinition metric) =>
-        basis is RiskBasis.Weighted mixed ? mixed.Terms.Sum(term => term.Chance * term.Run.Of(metric))
+    public static double? Estimate(this RiskBasis? basis, MetricDefinition metric) =>
+        basis is RiskBasis.Weighted mixed ? mixed.Terms.Sum(term => term.Chance * term.Run.Estimate(metric))
         : basis is not RiskBasis.Counted run ? null
         : metric == WindowMetrics.HaltRisk ? Risk(run)
         : metric == WindowMetrics.Downtime ? run.PlannedSeconds + Risk(run) * run.OutageSeconds
@@ -38,7 +38,7 @@ internal static class HaltEstimator
         {
             Risk = why,
             Values = [.. run.Values.Select(value => ObservedAs(value.Name) is { } metric
-                && run.Find(metric.Name) is { } seen ? new MetricValue(value.Name, seen.Value, seen.Bound) : value)],
+                && run.Find(metric.Name) is { } seen ? new MetricValue(value.Name, seen.Value, seen.Censoring) : value)],
         };
 
     /// <summary>A counted or weighted basis at another share of changed chunks.</summary>
@@ -66,8 +66,8 @@ internal static class HaltEstimator
                Values =
                [
                    .. from metric in (MetricDefinition[])[WindowMetrics.HaltRisk, WindowMetrics.Downtime]
-                      where basis.Of(metric) is not null
-                      select new MetricValue(metric.Name, basis.Of(metric)!.Value),
+                      where basis.Estimate(metric) is not null
+                      select new MetricValue(metric.Name, basis.Estimate(metric)!.Value),
                ],
            },
     ]);
@@ -99,7 +99,7 @@ internal static class HaltEstimator
 
     private static double? Worst(IEnumerable<Measurement> runs, MetricDefinition metric)
     {
-        if (runs.Any(run => run.Risk.Of(metric) is null)) return null;
+        if (runs.Any(run => run.Risk.Estimate(metric) is null)) return null;
         return runs.First().Risk is RiskBasis.Weighted first
             ? first.Terms.Select((term, i) => term.Chance
                 * AtCap([.. runs.Select(run => ((RiskBasis.Weighted)run.Risk!).Terms[i].Run)], metric)).Sum()
@@ -109,6 +109,6 @@ internal static class HaltEstimator
     private static double? AtCap(RiskBasis.Counted[] counted, MetricDefinition metric)
     {
         int cap = Cap(counted);
-        return counted.Max(run => (run with { Critical = cap }).Of(metric));
+        return counted.Max(run => (run with { Critical = cap }).Estimate(metric));
     }
 }

@@ -14,7 +14,7 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
     public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal,
-        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => HealthIndicators.Of(run).HasIncorrectSeal);
+        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => HealthIndicators.Compute(run).HasIncorrectSeal);
 
     public static readonly Harm CalledOff = new(SymptomKind.CalledOff,
         [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
@@ -23,7 +23,7 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
 
     public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule,
-        [ScheduleDrift.OffSchedule], run => HealthIndicators.Of(run).Drift is not null);
+        [ScheduleDrift.OffSchedule], run => HealthIndicators.Compute(run).Drift is not null);
 
     /// <summary>Every harm, the gravest first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
@@ -31,14 +31,14 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
     public string Code => Kind.Row().Code;
 
     /// <summary>The harms that some runs have, the gravest first.</summary>
-    public static IEnumerable<Harm> Of(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
+    public static IEnumerable<Harm> FindAll(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
-    public static bool EndsHalted(Measurement run) => RunStalls.Of(run).Any(RunStalls.CensorsMetrics);
+    public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(RunStalls.CensorsMetrics);
 
     /// <summary>The runs that have this harm. A drift counts only if a set's other runs do not make it up.</summary>
     public IEnumerable<Measurement> In(IEnumerable<Measurement> runs) => this != OffSchedule ? runs.Where(IsIn)
-        : runs.GroupBy(run => run.Key with { Seed = 0 }).Where(set => ScheduleDrift.Of([.. set]) is not null)
+        : runs.GroupBy(run => run.Key with { Seed = 0 }).Where(set => ScheduleDrift.Compute([.. set]) is not null)
             .SelectMany(set => set.Where(IsIn));
 
     private static bool Has(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;

@@ -41,9 +41,9 @@ internal sealed class HypothesisFamily
     public int Claims => claims.Count;
 
     /// <summary>The e-value that the hypothesis with the largest weight needs for significance.</summary>
-    public double LeastEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
+    public double MinEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
 
-    /// <summary>The <see cref="LeastEvidence"/> of a planned study with this many primary hypotheses.</summary>
+    /// <summary>The <see cref="MinEvidence"/> of a planned study with this many primary hypotheses.</summary>
     internal static double EvidenceAmong(long primary) => EvidenceFor(ShareOfDecisive / primary);
 
     /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
@@ -61,13 +61,13 @@ internal sealed class HypothesisFamily
     public (VerdictKind Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        VerdictKind claim = pairs.IsOfWindow ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
-            : EquivalenceTest.Of(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
+        VerdictKind claim = pairs.IsWindowMetric ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
+            : EquivalenceTest.Judge(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
         if (claim is not VerdictKind.Undecided) return (claim, null);
         if (pairs.IsCensoredForGood) return (VerdictKind.Incomplete, null);
         if (pairs.Confirming is { } confirming)
             return (claim, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
-        if (!pairs.IsOfWindow) return (claim, SeedsNeeded.Of(pairs.Sample!, margin, evidence));
+        if (!pairs.IsWindowMetric) return (claim, SeedsNeeded.Estimate(pairs.Sample!, margin, evidence));
         return (claim, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
             CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));
     }
@@ -81,7 +81,7 @@ internal sealed class HypothesisFamily
         if (!(pairs.DirectionP <= EquivalenceTest.Alpha && AdjustedDirections[pairs.Course] <= EquivalenceTest.Alpha)) return null;
         double mean = pairs.Tested!.Mean;
         // If rare pairs outweigh the typical one, neither set is ahead.
-        if (!pairs.IsOfWindow && pairs.Typical!.Value * mean < 0) return null;
+        if (!pairs.IsWindowMetric && pairs.Typical!.Value * mean < 0) return null;
         return mean > 0 == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
     }
 
@@ -95,13 +95,13 @@ internal sealed class HypothesisFamily
             IsTested(worst) && worst.P * FiniteEvidenceFor(pairs) <= 1)
         : default;
 
-    private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : LeastEvidence;
+    private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : MinEvidence;
 
     /// <summary>
     /// A hypothesis's relative weight. The few metrics of the observation window measure an upgrade's impact, so they
     /// outweigh the many whole-run metrics.
     /// </summary>
-    private static int Parts(Differences differences) => differences.IsOfWindow ? 100 : 1;
+    private static int Parts(Differences differences) => differences.IsWindowMetric ? 100 : 1;
 
     private static double EvidenceFor(double weight) => 1 / (weight * EquivalenceTest.Alpha);
 
@@ -110,7 +110,7 @@ internal sealed class HypothesisFamily
     /// pairs of runs; with fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
     /// </summary>
     private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
-        && !(differences.IsOfWindow && sample.Above + sample.Below < 5);
+        && !(differences.IsWindowMetric && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
         [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course)];

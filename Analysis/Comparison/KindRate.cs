@@ -58,7 +58,7 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
         KindRate Rate(WindowedCase[] some, CaseGroup? group) => Pooled(kind, some) with
         {
             Group = group,
-            ByConstruction = Confirmed(StructuralZeros.Of(plans, role, kind, group), some),
+            ByConstruction = Confirmed(StructuralZeros.Find(plans, role, kind, group), some),
         };
     }
 

@@ -54,5 +54,5 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     }
 
     private double Typical(Func<Measurement, double?> value) =>
-        Median.Of([.. Runs.Select(value).OfType<double>()], "")?.Value ?? double.NaN;
+        Median.Compute([.. Runs.Select(value).OfType<double>()], "")?.Value ?? double.NaN;
 }

@@ -10,16 +10,16 @@ internal static class LivenessValues
 {
     /// <summary>Adds the metrics to a run that has its clock and its other window metrics.</summary>
     /// <param name="hasSwitchover">Whether the run is planned to finish an epoch.</param>
-    public static Measurement Of(Measurement run, RunSpec plan, bool hasSwitchover)
+    public static Measurement AddTo(Measurement run, RunSpec plan, bool hasSwitchover)
     {
         if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
-        CensoredValue longest = RunStalls.Of(run)
+        CensoredValue longest = RunStalls.FindAll(run)
             .Where(stall => stall is { Stage: StalledStage.Finalization, IsInHealth: true })
             .Select(stall => stall.OwnLength.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
             .DefaultIfEmpty((CensoredValue)0).MaxBy(length => length.Value);
-        if (MayHideStalls(run)) longest = longest with { Bound = CensoringKind.AtLeast };
+        if (MayHideStalls(run)) longest = longest with { Censoring = CensoringKind.AtLeast };
         sheet.Put(WindowMetrics.FinalizationStall, longest);
         if (hasSwitchover && run[EpochMetrics.Switchovers.Name] is { } switchovers)
             sheet.Put(WindowMetrics.MissedEpoch, switchovers > 0 ? 0 : 1);
@@ -37,7 +37,7 @@ internal static class LivenessValues
     }
 
     public static bool AwaitsLateQuorum(Measurement run) => run.Health!.Waits.Any(wait =>
-        wait is { Of: StalledStage.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
+        wait is { Stage: StalledStage.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
 
     /// <summary>Whether consensus nodes were late or in an outage beside a quorum, for less than their real time.
     /// </summary>

@@ -58,7 +58,7 @@ internal static class LossSymptom
     {
         LossWindow worst = health.WorstLoss!.Value;
         Disruption? longest = run.Disruptions?.Where(disruption => disruption.Held >= EndedOutages.Shortest
-            && disruption.Of is StalledStage.Collection or StalledStage.Clients or StalledStage.Execution
+            && disruption.Stage is StalledStage.Collection or StalledStage.Clients or StalledStage.Execution
             && worst.Overlaps(disruption.During)).MaxBy(disruption => disruption.Held);
         return longest?.Obstacle
             ?? health.Overloads.FirstOrDefault(overload => worst.Overlaps(overload.During))?.Obstacle

@@ -38,8 +38,8 @@ internal sealed record MapCell(
         }
 
         return new MapCell(x, y, runs.Count, met, unmeasured, leftOut,
-            runs.Count == 0 ? null : Proportion.Of(met, runs.Count),
-            Statistics.Median.Of(values, outcome.Metric.Unit))
+            runs.Count == 0 ? null : Proportion.Compute(met, runs.Count),
+            Statistics.Median.Compute(values, outcome.Metric.Unit))
         {
             Stopped = runs.Count(Harm.Halt.IsIn),
             Set = runs.Count == 0 ? "" : runs[0].Key.Set,

@@ -9,9 +9,9 @@ namespace FlowSim.Analysis.Comparison;
 internal static class MergedStalls
 {
     /// <summary>A run's stalls with their causes and endings, not yet judged.</summary>
-    public static RunStall[] Of(Measurement run)
+    public static RunStall[] FindAll(Measurement run)
     {
-        Health health = HealthIndicators.Of(run);
+        Health health = HealthIndicators.Compute(run);
         Stall[] repaired = [.. health.Repairs.Select(during => Period(run, StalledStage.Sealing, during))];
         return [.. Merge(run).Select((stall, i) =>
                 Entry(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
@@ -21,10 +21,10 @@ internal static class MergedStalls
     /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
     public static List<Stall> Merge(Measurement run)
     {
-        List<Stall> others = [.. Standstills(run), .. HealthIndicators.Of(run).ShortStalls];
+        List<Stall> others = [.. Standstills(run), .. HealthIndicators.Compute(run).ShortStalls];
         AddNew(others, Disrupted(run));
         AddNew(others, AtEnd(run));
-        List<Stall> all = [.. HealthIndicators.Of(run).Stalls];
+        List<Stall> all = [.. HealthIndicators.Compute(run).Stalls];
         AddNew(all, others);
         return all;
     }
@@ -38,25 +38,25 @@ internal static class MergedStalls
         // Several disruptions can overlap a stall. The closest match explains it, and only then the longest.
         Disruption? cause = run.Disruptions?.Where(disruption => MayExplain(disruption, stall))
             .OrderByDescending(disruption => IsSame(stall, Period(run, disruption)))
-            .ThenByDescending(disruption => disruption.Of == stall.Of)
+            .ThenByDescending(disruption => disruption.Stage == stall.Stage)
             .ThenByDescending(disruption => disruption.Held).FirstOrDefault();
         return new RunStall(run, stall, EndingOf(stall, cause, repaired)) { Disruption = cause };
     }
 
     private static bool MayExplain(Disruption one, Stall stall)
     {
-        if (stall.From is null) return one.Of == stall.Of && (!one.IsStall || one.During.Until is null == stall.IsOpen);
+        if (stall.From is null) return one.Stage == stall.Stage && (!one.IsStall || one.During.Until is null == stall.IsOpen);
         // An obstacle to execution shows as one to sealing.
         return stall.Overlaps(one.During)
-            && (one.Of == stall.Of || stall.Of.Follows(one.Of) || (stall.Of is StalledStage.Execution && one.IsStall));
+            && (one.Stage == stall.Stage || stall.Stage.Follows(one.Stage) || (stall.Stage is StalledStage.Execution && one.IsStall));
     }
 
     /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
     private static StallEnding EndingOf(Stall stall, Disruption? cause, Stall[] repaired)
     {
         if (stall.IsOpen) return StallEnding.Open;
-        if (stall.Of is StalledStage.Collection) return StallEnding.Resumed;
-        bool wasDiagnosed = cause?.Of == stall.Of && cause.WasDiagnosed;
+        if (stall.Stage is StalledStage.Collection) return StallEnding.Resumed;
+        bool wasDiagnosed = cause?.Stage == stall.Stage && cause.WasDiagnosed;
         bool wasRepaired = repaired.Any(one => wasDiagnosed ? stall.Overlaps(one.During) : CoversMostOf(stall, one));
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
@@ -77,7 +77,7 @@ internal static class MergedStalls
         if (run.UnsealedSince is { } since) yield return Period(run, StalledStage.Sealing, new Outage(since, null));
     }
 
-    private static Stall Period(Measurement run, Disruption one) => Period(run, one.Of, one.During, one.Held);
+    private static Stall Period(Measurement run, Disruption one) => Period(run, one.Stage, one.During, one.Held);
 
     /// <param name="known">The length of an open period, if the run's end is unknown.</param>
     private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)
@@ -94,9 +94,9 @@ internal static class MergedStalls
 
     private static bool IsSame(Stall one, Stall other)
     {
-        if (one.Of != other.Of) return false;
+        if (one.Stage != other.Stage) return false;
         if (one.IsOpen && other.IsOpen) return one.From is not null && other.From is not null;
-        if (one.IsOpen != other.IsOpen && one.Of is not StalledStage.Collection) return false;
+        if (one.IsOpen != other.IsOpen && one.Stage is not StalledStage.Collection) return false;
         return CoversMostOf(one, other) || CoversMostOf(other, one);
     }
 

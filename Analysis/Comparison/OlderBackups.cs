@@ -30,7 +30,7 @@ internal sealed class OlderBackups
         (this.run, this.plan) = (run, plan);
         Nodes = [.. rate.Nodes.Members.ToArray().Select(node => plan.Nodes[node].Role)
             .Where(role => role is Role.Execution or Role.Verification)
-            .Where(role => StructuralZeros.Of([plan], role, CaseKind.Restore, null) is null)];
+            .Where(role => StructuralZeros.Find([plan], role, CaseKind.Restore, null) is null)];
         EventScreen.OfRestores(plan, Role.Execution, new Window(SimTime.Zero, run.Upgrade!.End))!
             .AddDue(run.Key.Seed, restores);
     }

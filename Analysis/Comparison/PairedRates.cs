@@ -11,10 +11,10 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateTerms Other)
 {
     /// <summary>The difference of a worst-case pair of runs, in the set's favour.</summary>
-    public double Least => Set.Least - Other.Most;
+    public double Min => Set.Min - Other.Max;
 
     /// <summary>The difference of a worst-case pair of runs, in the other set's favour.</summary>
-    public double Most => Set.Most - Other.Least;
+    public double Max => Set.Max - Other.Min;
 
     /// <summary>Pairs two sets. Censoring cannot part sets with the same runs.</summary>
     public static PairedRates Of(SetSample set, SetSample other, string metric)
@@ -48,11 +48,11 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
 /// <remarks>A term is r + (e - r n) / m, for a rate r, a run's e events in n cases, and m cases per run (the delta
 /// method). The terms' mean is the rate, and their spread gives its standard error.</remarks>
 /// <param name="Terms">As observed, and with the censored cases diverged. None without a case.</param>
-/// <param name="Least">The term of a run without events, as large as the average run with cases.</param>
-/// <param name="Most">The term of such a run with events only. Sparse cases put it far above 1.</param>
+/// <param name="Min">The term of a run without events, as large as the average run with cases.</param>
+/// <param name="Max">The term of such a run with events only. Sparse cases put it far above 1.</param>
 /// <param name="Unseen">The rate's upper confidence limit if no case had the event.</param>
 internal sealed record RateTerms(
-    (ulong Seed, CensoredValue Value, double AtWorst)[] Terms, double Least, double Most, double Unseen)
+    (ulong Seed, CensoredValue Value, double AtWorst)[] Terms, double Min, double Max, double Unseen)
 {
     public static RateTerms Of(IEnumerable<Measurement> runs, string metric)
     {
@@ -72,7 +72,7 @@ internal sealed record RateTerms(
                     Term(count.AtWorst, worst))),
             ],
             worst - worst * size, rate + (1 - rate) * size,
-            ClusteredRate.Of(counts.Select(count => (0, count.Total)))!.High);
+            ClusteredRate.Compute(counts.Select(count => (0, count.Total)))!.High);
 
         double Term(RateCount count, double of) => of + (count.Events - of * count.Total) * counts.Length / total;
     }

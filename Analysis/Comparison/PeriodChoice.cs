@@ -43,7 +43,7 @@ internal sealed class PeriodChoice(StudyComparison whole)
     }
 
     /// <summary>What the Answer may tell beside the ranking: the cost of a change, and the recovery.</summary>
-    public IEnumerable<MetricDefinition> Told() => Divided is [] ? []
+    public IEnumerable<MetricDefinition> SelectReported() => Divided is [] ? []
         : Divided.SelectMany(_ => (Period[])[Period.During, Period.Recovery], PeriodMetrics.In)
             .SelectMany(Undiluted).Append(PeriodMetrics.RecoveryLength).Where(Occurs);
 
@@ -62,7 +62,7 @@ internal sealed class PeriodChoice(StudyComparison whole)
     {
         string[] named = [.. criteria.Decides, .. criteria.Named];
         HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain));
-        latencies.UnionWith(whole.IsOfUpgrade ? OfUpgrade
+        latencies.UnionWith(whole.IsUpgrade ? OfUpgrade
             : PeriodMetrics.Latencies.Where(one => one.IsHeadline).Select(one => one.Name));
         return PeriodMetrics.Quantiles.Where(one => latencies.Contains(one.Latency.Name)).Select(one => one.Metric)
             .Append(PeriodMetrics.RecoveryLength).Where(Occurs)

@@ -12,22 +12,22 @@ internal static class RatioOfSums
         run.Counts?.GetValueOrDefault(metric).Censored > 0 && !IsZero(run, metric);
 
     /// <summary>The rate of some runs, as the tables of divergence rates give it; null without a case.</summary>
-    public static Estimate? Of(IReadOnlyList<Measurement> runs, string metric)
+    public static Estimate? Compute(IReadOnlyList<Measurement> runs, string metric)
     {
         (Measurement Run, RateCount Count)[] all = [.. Counted(runs, metric).Select(run => (run, run.Counts![metric]))];
         Frequency rate = Frequency.Of([.. all.Select(one => (one.Count.Events, one.Count.Total))])
             .AtWorst([.. all.Select(one => (one.Count.AtWorst.Events, one.Count.Total))]);
-        return Of(rate, all.Sum(one => one.Count.Censored), all.All(one => IsZero(one.Run, metric))) is { } estimate
+        return Compute(rate, all.Sum(one => one.Count.Censored), all.All(one => IsZero(one.Run, metric))) is { } estimate
             ? estimate with { Unfinished = all.Count(one => estimate.Span is not null && one.Count.Censored > 0) }
             : null;
     }
 
     /// <summary>The printed rate of an arm's cases as an estimate; null without a case.</summary>
-    public static Estimate? Of(KindRate? rate) =>
-        rate is null ? null : Of(rate.Diverged, rate.Censored, rate.ByConstruction is not null);
+    public static Estimate? Compute(KindRate? rate) =>
+        rate is null ? null : Compute(rate.Diverged, rate.Censored, rate.ByConstruction is not null);
 
     /// <summary>The printed share of an arm's runs or nodes as an estimate; null without any.</summary>
-    public static Estimate? Of(Frequency rate, bool isZero) => Of(rate, rate.Censored, isZero);
+    public static Estimate? Compute(Frequency rate, bool isZero) => Compute(rate, rate.Censored, isZero);
 
     /// <summary>The runs that have the counts behind a rate.</summary>
     public static Measurement[] Counted(IEnumerable<Measurement> runs, string metric) =>
@@ -45,9 +45,9 @@ internal static class RatioOfSums
     /// <summary>Whether a run's rate is zero by construction.</summary>
     public static bool IsZero(Measurement run, string metric) => run.ZeroByConstruction?.Contains(metric) is true;
 
-    private static Estimate? Of(Frequency rate, int censored, bool isZero)
+    private static Estimate? Compute(Frequency rate, int censored, bool isZero)
     {
-        if (rate.Shown is not { } shown) return null;
+        if (rate.ForDisplay is not { } shown) return null;
         if (isZero) return shown with { High = 0, IsRange = true };
         return shown with
         {

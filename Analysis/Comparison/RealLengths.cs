@@ -19,15 +19,15 @@ internal static class RealLengths
 {
     /// <summary>A disruption's real length. This and its overload for stalls are the one conversion: never multiply a
     /// length by the compression factor.</summary>
-    public static RealLength Of(Measurement run, Disruption disruption)
+    public static RealLength Compute(Measurement run, Disruption disruption)
     {
         Outage during = disruption.During;
         SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + disruption.Held;
-        return Of(run, new Stall(disruption.Of, during.From, until - during.From, during.Until is null));
+        return Compute(run, new Stall(disruption.Stage, during.From, until - during.From, during.Until is null));
     }
 
     /// <summary>A stall's real length.</summary>
-    public static RealLength Of(Measurement run, Stall stall)
+    public static RealLength Compute(Measurement run, Stall stall)
     {
         (double seconds, bool isUnderstated) = run.Clock is { } clock ? Stretched(run, stall, clock)
             : (stall.Length.TotalSeconds, false);
@@ -36,13 +36,13 @@ internal static class RealLengths
 
     /// <summary>The real seconds that the plan allows a stall.</summary>
     public static double PlannedOf(Measurement run, Stall stall) => stall.Planned is { } plan
-        ? plan.Rest.TotalSeconds + plan.Wait.TotalSeconds * (run.Clock?.Of(plan.Kind).Value ?? 1)
+        ? plan.Rest.TotalSeconds + plan.Wait.TotalSeconds * (run.Clock?.Get(plan.Kind).Value ?? 1)
             + CutFromPreparation(run, stall)
         : 0;
 
     /// <summary>Whether consensus nodes were offline for less than their real time. The longer back-off of their
     /// timeouts may then cause stalls that the run does not have.</summary>
-    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Of(run).Waits
+    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Compute(run).Waits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
 
     /// <summary>The real seconds that compression cut from a spork's preparation, which a budget has as simulated.
@@ -50,7 +50,7 @@ internal static class RealLengths
     private static double CutFromPreparation(Measurement run, Stall stall)
     {
         if (run is not { Clock: { } clock, Health: { } health } || stall.During is not { } during) return 0;
-        return health.Waits.Where(wait => wait.Kind is WaitKind.Preparation && wait.BearsOn(stall.Of, during))
+        return health.Waits.Where(wait => wait.Kind is WaitKind.Preparation && wait.BearsOn(stall.Stage, during))
             .Select(wait => (wait.Until - wait.From).TotalSeconds * (clock.Factor - 1)).FirstOrDefault();
     }
 
@@ -58,19 +58,19 @@ internal static class RealLengths
     {
         double seconds = stall.Length.TotalSeconds;
         // Fallback mode ends with a later epoch, and compression shortens epochs.
-        if (stall.Of is StalledStage.Epochs) return (seconds, true);
+        if (stall.Stage is StalledStage.Epochs) return (seconds, true);
         if (run.Health is not { } health || run.Lacks(NotStored.RealStalls) || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);
         foreach (OperatorWait wait in health.Waits)
         {
-            if (!wait.BearsOn(stall.Of, during) || !clock.Shortens(wait.Kind)) continue;
+            if (!wait.BearsOn(stall.Stage, during) || !clock.Shortens(wait.Kind)) continue;
             bool isExact = wait.Effect is WaitEffect.Blocks
                 || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
-            isUnderstated |= !isExact || clock.Of(wait.Kind).Bound is not CensoringKind.None;
+            isUnderstated |= !isExact || clock.Get(wait.Kind).Censoring is not CensoringKind.None;
             if (!isExact || wait.Until <= stretchedUntil) continue;
             SimDuration waited = wait.Until - SimTime.Max(wait.From, stretchedUntil);
-            seconds += waited.TotalSeconds * (clock.Of(wait.Kind).Value - 1);
+            seconds += waited.TotalSeconds * (clock.Get(wait.Kind).Value - 1);
             stretchedUntil = wait.Until;
         }
 

@@ -38,9 +38,9 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         if (!ExposureMetrics.IsCount(metric.Name))
             return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
-        if (UpgradeCounts.Of(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } own) return [];
+        if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } own) return [];
         // An unobserved node fails no expectation, so only CensoredValues marks that bound.
-        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Bound : CensoringKind.None)];
+        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Censoring : CensoringKind.None)];
     }
 
     private bool IsRuledOut(string metric)
@@ -57,6 +57,6 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
     }
 
     private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>
-        KindRate.Confirmed(StructuralZeros.Of(WindowValues.TookEffect(run) ? [plan] : [], role, kind, group), cases)
+        KindRate.Confirmed(StructuralZeros.Find(WindowValues.TookEffect(run) ? [plan] : [], role, kind, group), cases)
             is not null;
 }

@@ -60,7 +60,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     internal const string TransactionFinality = "tx-time-to-finality", TransactionSeal = "tx-time-to-seal";
 
     /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
-    private const double LeastTrend = 3;
+    private const double MinTrend = 3;
 
     /// <summary>Runs that are left out because they finalized no block in half of the period after the rollout.
     /// </summary>
@@ -122,7 +122,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
             DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(one => one.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
             Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
-            GrowingRuns = trends.Count(one => one >= LeastTrend),
+            GrowingRuns = trends.Count(one => one >= MinTrend),
         };
 
         MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> bound)
@@ -131,11 +131,11 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
                 [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
             if (compared is null) return null;
             double[] peaks = [.. live.Select(run => Peak(run, periods, measure)).OfType<double>()];
-            return compared with { Peak = Median.Of(peaks, "s") };
+            return compared with { Peak = Median.Compute(peaks, "s") };
         }
     }
 
-    public MeasureImpact? Of(string name) => Measures.FirstOrDefault(one => one.Name == name);
+    public MeasureImpact? Find(string name) => Measures.FirstOrDefault(one => one.Name == name);
 
     internal RolloutImpact WithoutPeaks() =>
         this with { Measures = [.. Measures.Select(measure => measure with { Peak = null })] };
@@ -160,7 +160,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         if (Sums(run, periods.BeforeFrom, periods.BeforeUntil).Mean(measure) is not { } before) return [];
         if (Sums(run, periods.AfterFrom, periods.AfterUntil).TransactionTime(measure, before) is not { } after)
             return [];
-        return [(before, after.Value, after.Bound is CensoringKind.None ? bound : after.Bound)];
+        return [(before, after.Value, after.Censoring is CensoringKind.None ? bound : after.Censoring)];
     }
 
     /// <summary>A run's <see cref="MeasureImpact.Peak"/>; null if no transaction reached the status then.</summary>
@@ -171,17 +171,17 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
 
     private static MeasureImpact? Compared(
         string name, string unit, (double Before, double After, CensoringKind Bound)[] runs) =>
-        runs.Length == 0 ? null : new MeasureImpact(name, Median.Of([.. runs.Select(run => run.Before)], unit)!,
-            Median.Of([.. runs.Select(run => new CensoredValue(run.After, run.Bound))], unit)!,
-            Median.Of([.. runs.Select(run => new CensoredValue(run.After - run.Before, run.Bound))], unit)!);
+        runs.Length == 0 ? null : new MeasureImpact(name, Median.Compute([.. runs.Select(run => run.Before)], unit)!,
+            Median.Compute([.. runs.Select(run => new CensoredValue(run.After, run.Bound))], unit)!,
+            Median.Compute([.. runs.Select(run => new CensoredValue(run.After - run.Before, run.Bound))], unit)!);
 
     /// <summary>
-    /// The median trend of the runs. Null if it is smaller than <see cref="LeastTrend"/>, or if its confidence interval
+    /// The median trend of the runs. Null if it is smaller than <see cref="MinTrend"/>, or if its confidence interval
     /// (without one, the runs' range) includes zero.
     /// </summary>
     private static double? TrendOf(double[] runs)
     {
-        if (Median.Of(runs, "") is not { } median || Math.Abs(median.Value) < LeastTrend) return null;
+        if (Median.Compute(runs, "") is not { } median || Math.Abs(median.Value) < MinTrend) return null;
         (double low, double high) = median.HasInterval ? (median.Low, median.High) : (runs.Min(), runs.Max());
         return low > 0 || high < 0 ? median.Value : null;
     }

@@ -80,12 +80,12 @@ internal sealed class RunClock
         foreach (Disruption one in run.Disruptions ?? [])
         {
             if (!one.HasLength || one.During.Until is not { } until) continue;
-            periods.Add((one.During, RealLengths.Of(run, one).Seconds.Value));
+            periods.Add((one.During, RealLengths.Compute(run, one).Seconds.Value));
             // The time that compression took out of the stall belongs to the operators' waits.
             periods.AddRange(from wait in run.Health?.Waits ?? []
-                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(one.Of, one.During)
-                             let stall = new Stall(one.Of, wait.From, wait.Until - wait.From, IsOpen: false)
-                             select (wait.During, RealLengths.Of(run, stall).Seconds.Value));
+                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(one.Stage, one.During)
+                             let stall = new Stall(one.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
+                             select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
             // What the end of a stall sets off follows it at once.
             periods.Add(InRealTime(until, until + StageProgress.Tolerance));
         }

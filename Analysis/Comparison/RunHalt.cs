@@ -74,7 +74,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
         // A repaired halt counts although it ended, whether the runbook or a script repaired it.
         bool hasRepair = run[RecoveryMetrics.Outages.Name] > 0
-            || RunStalls.Of(run).Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+            || RunStalls.FindAll(run).Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
         if (halt is not null && hasRepair)
             return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
@@ -119,7 +119,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return halt.Run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow : KindOf(halt);
     }
 
-    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.Of(run).Any(one =>
+    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.FindAll(run).Any(one =>
         one is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
         && one.Simulated.From <= window.ObservedUntil);
 
@@ -138,7 +138,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
         // The enum has finalization before sealing, which cannot go on without it.
-        RunStall[] ongoing = [.. RunStalls.Of(run).Where(one => one.CanHalt && Lasts(one.Simulated.During, at, default))
+        RunStall[] ongoing = [.. RunStalls.FindAll(run).Where(one => one.CanHalt && Lasts(one.Simulated.During, at, default))
             .OrderBy(one => one.Stage)];
         if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
         if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;

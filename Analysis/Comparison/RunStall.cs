@@ -26,7 +26,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>A planned length ends when the nodes are back. They then catch up before a stage resumes.</summary>
     private const double SecondsToResume = 20;
 
-    public StalledStage Stage => Simulated.Of;
+    public StalledStage Stage => Simulated.Stage;
 
     /// <summary>When it began; null if only its length is stored.</summary>
     public SimTime? Start => Simulated.From is { } from ? RunClock.RealTime(Run, from) : null;
@@ -35,7 +35,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public RealLength Length => IsPermanent ? RealLengthToEnd() : OwnLength;
 
     /// <summary>Its length by the waits that held it up. Thresholds and metrics use this one.</summary>
-    public RealLength OwnLength { get; } = RealLengths.Of(Run, Simulated);
+    public RealLength OwnLength { get; } = RealLengths.Compute(Run, Simulated);
 
     /// <summary>Whether it is, or follows, a halt that outlasted all that operators did until the run ended.</summary>
     public bool IsPermanent { get; init; }
@@ -54,7 +54,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);
 
     /// <summary>Its disruption, unless that belongs to another stage.</summary>
-    public Disruption? OwnDisruption => Disruption?.Of == Stage ? Disruption : null;
+    public Disruption? OwnDisruption => Disruption?.Stage == Stage ? Disruption : null;
 
     public bool IsHalt { get; init; }
 

@@ -17,40 +17,40 @@ internal static class RunStalls
     private static readonly ConditionalWeakTable<Measurement, RunStall[]> Lists = [];
 
     /// <summary>A run's stalls, in the order in which they began.</summary>
-    public static IReadOnlyList<RunStall> Of(Measurement run) => Lists.GetValue(run, Judged);
+    public static IReadOnlyList<RunStall> FindAll(Measurement run) => Lists.GetValue(run, Judged);
 
     /// <summary>The stalls that are the symptom of their stage.</summary>
-    public static IEnumerable<RunStall> Outages(Measurement run) => Of(run).Where(one => one.IsSymptom);
+    public static IEnumerable<RunStall> Outages(Measurement run) => FindAll(run).Where(one => one.IsSymptom);
 
     public static IEnumerable<RunStall> CollectionOutages(Measurement run) =>
         Outages(run).Where(one => one.Stage is StalledStage.Collection);
 
     /// <summary>The halt that reports tell: the one that ended the run, or else the longest. Null for none.</summary>
-    public static RunStall? HaltOf(Measurement run) => Of(run).Where(one => one.IsHalt).MaxBy(one =>
+    public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(one => one.IsHalt).MaxBy(one =>
         (CensorsMetrics(one), EndsRun(one), one.OwnDisruption?.WasDiagnosed is true, one.OwnDisruption?.Held,
             one.Simulated.Length));
 
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
-    public static IEnumerable<RunStall> Told(Measurement run, bool isPlanned) => Of(run)
-        .Where(one => one.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds && one.IsPlanned == isPlanned)
-        .Where(IsOfItsOwn);
+    public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) => FindAll(run)
+        .Where(one => one.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds && one.IsPlanned == isPlanned)
+        .Where(IsIndependent);
 
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
-        Told(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
+        SelectReported(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
 
     /// <summary>Each stage's longest stall, and its longest planned pause. Clients notice a stall of execution as one
     /// of sealing, so that counts too.</summary>
-    public static IEnumerable<RunStall> LongestByStage(Measurement run) => Of(run)
-        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds
-            && (IsOfItsOwn(stall) || stall.Follows is SymptomKind.ExecutionStall))
+    public static IEnumerable<RunStall> LongestByStage(Measurement run) => FindAll(run)
+        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
+            && (IsIndependent(stall) || stall.Follows is SymptomKind.ExecutionStall))
         .GroupBy(stall => (stall.Stage, stall.IsPlanned))
         .Select(same => same.MaxBy(stall => stall.Length.Seconds.Value)!);
 
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)
     {
-        bool hasStalls = Of(run).Any(one => one is { CanHalt: true, Simulated.From: not null });
-        return hasStalls ? Of(run).Any(one => one.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
+        bool hasStalls = FindAll(run).Any(one => one is { CanHalt: true, Simulated.From: not null });
+        return hasStalls ? FindAll(run).Any(one => one.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
     }
 
     /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
@@ -67,7 +67,7 @@ internal static class RunStalls
             && stall.Simulated.From is not null && stall.Simulated.Length > ShortestHalt);
 
     /// <summary>Whether a stall is more than the effect of another, and made somebody wait.</summary>
-    private static bool IsOfItsOwn(RunStall stall)
+    private static bool IsIndependent(RunStall stall)
     {
         if (stall.IsHalt || stall.Follows is not null) return false;
         if (stall.IsOutage) return true;
@@ -80,12 +80,12 @@ internal static class RunStalls
 
         // The record has the cause of a stall under one stage, and the others only share it.
         return stall.OwnDisruption is not null
-            || !Of(stall.Run).Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
+            || !FindAll(stall.Run).Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
     }
 
     private static RunStall[] Judged(Measurement run)
     {
-        RunStall[] recorded = MergedStalls.Of(run);
+        RunStall[] recorded = MergedStalls.FindAll(run);
         RunStall[] all = Array.ConvertAll(recorded, one => one with { IsHalt = IsHalt(one, recorded) });
         RunStall[] grave = Array.FindAll(all, one => one.IsHalt || one.IsOutage);
         return Array.ConvertAll(all, one => one with
@@ -121,7 +121,7 @@ internal static class RunStalls
 
     /// <summary>Whether a run was halted in its divergence window, and was not sealing at its end.</summary>
     private static bool IsUnsealedAfterHalt(Measurement run) =>
-        run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Bound is not CensoringKind.None;
+        run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Censoring is not CensoringKind.None;
 
     private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
     {
@@ -136,7 +136,7 @@ internal static class RunStalls
 
     /// <summary>Whether a stall had begun for a reason of its own before an earlier stage stalled too.</summary>
     private static bool Precedes(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
-        && stall.Simulated.From + Stall.ShortestTold < other.Simulated.From
+        && stall.Simulated.From + Stall.ShortestReported < other.Simulated.From
         && stall.Cause is { } own && own.Cause != other.Cause?.Cause;
 
     /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>

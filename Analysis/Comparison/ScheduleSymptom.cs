@@ -10,7 +10,7 @@ internal static class ScheduleSymptom
 {
     /// <param name="graver">The run's other symptoms.</param>
     /// <param name="setDrifts">False if the set's other runs make up the time that this one lost.</param>
-    public static RunSymptom? Of(Measurement run, Health health, List<RunSymptom> graver, bool setDrifts)
+    public static RunSymptom? Detect(Measurement run, Health health, List<RunSymptom> graver, bool setDrifts)
     {
         bool isHalted = run.Halted is not null;
         if (setDrifts && health.Drift is { } drift)

@@ -41,20 +41,20 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     public static SetEstimate Of(SetSample set, MetricDefinition metric)
     {
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
-        Estimate? estimate = metric.IsOfWindow ? InWindow(set, metric)
-            : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Of(runs, metric.Unit);
+        Estimate? estimate = metric.IsWindowMetric ? InWindow(set, metric)
+            : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Compute(runs, metric.Unit);
         var mean = PairedSample.Of(!RateMetrics.Has(metric.Name) ? runs
             : [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(one => one.Value)]);
         bool hasNoMean = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
         return new SetEstimate(set.Name, set.Runs.Count, EndlessQuantiles.Marked(estimate, set.Runs, metric.Name))
         {
-            Mean = mean is null ? null : new CensoredValue(mean.Mean, mean.Bound),
+            Mean = mean is null ? null : new CensoredValue(mean.Mean, mean.Censoring),
             MeanBeside = estimate is null || hasNoMean ? null
                 : Beside(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
-            Absolute = metric.Criterion.Good is PreferredDirection.Zero
-                ? Median.Of([.. runs.Select(run => run.Magnitude)], metric.Unit)
+            Absolute = metric.Criterion.Preferred is PreferredDirection.Zero
+                ? Median.Compute([.. runs.Select(run => run.Magnitude)], metric.Unit)
                 : null,
-            Worst = WorstOf(runs, metric.Criterion.Good),
+            Worst = WorstOf(runs, metric.Criterion.Preferred),
             Any = metric.CountsCases ? RunsWithAny.Of(runs) : null,
             FollowUp = Comparison.FollowUp.Of(set.Runs, metric),
             Magnitudes = metric.HasQuantiles ? MagnitudesOf(runs) : [],
@@ -68,10 +68,10 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// </summary>
     /// <param name="margin">The equivalence margin; null for none.</param>
     public static CensoredValue? Beside(Estimate median, PairedSample runs, double? margin) =>
-        median.Bound == CensoringKind.None && runs.Bound != CensoringKind.InPart
+        median.Censoring == CensoringKind.None && runs.Censoring != CensoringKind.InPart
             && Math.Abs(runs.Mean - median.Value) > Math.Max(margin ?? 0, Estimate.Rounding * Math.Abs(median.Value))
             && !(median.Low < Math.Min(runs.Mean, median.Value) && Math.Max(runs.Mean, median.Value) < median.High)
-            ? new CensoredValue(runs.Mean, runs.Bound)
+            ? new CensoredValue(runs.Mean, runs.Censoring)
             : null;
 
     /// <summary>
@@ -80,7 +80,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// </summary>
     private static Estimate? InWindow(SetSample set, MetricDefinition metric)
     {
-        if (RateMetrics.Has(metric.Name)) return RatioOfSums.Of(set.Runs, metric.Name);
+        if (RateMetrics.Has(metric.Name)) return RatioOfSums.Compute(set.Runs, metric.Name);
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
         double ceiling = set.Ceiling(metric);
         if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
@@ -90,21 +90,21 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
         }
 
         double most = set.PlannedLimit(metric.Name) ?? 1;
-        Estimate? observed = Of([.. runs.Select(one => one.Value)]);
-        int censored = runs.Count(run => run.Bound is not CensoringKind.None);
+        Estimate? observed = Compute([.. runs.Select(one => one.Value)]);
+        int censored = runs.Count(run => run.Censoring is not CensoringKind.None);
         if (censored == 0) return observed;
         double[] worst = set.AtWorst(metric.Name);
         return observed! with
         {
-            High = Math.Max(observed.High, Of(worst)!.High),
+            High = Math.Max(observed.High, Compute(worst)!.High),
             Span = (observed.Value, worst.Average()),
             Unfinished = censored,
         };
 
-        Estimate? Of(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
+        Estimate? Compute(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
             ? ClusteredRate.OfShares(values, most) is { } rate ? rate with { IsRange = true } : null
             : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
-            : CensoredMean.Of(values, 0, values.Append(ceiling).Max(), metric.Unit);
+            : CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
 
     /// <summary>The mean failure count. Failures are so rare that the median is uninformative.</summary>
@@ -113,14 +113,14 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// </remarks>
     private static Estimate? Cases(IReadOnlyList<CensoredValue> runs, string unit)
     {
-        if (runs.Count > 0 && runs.All(run => run is { Value: 0 or 1, Bound: CensoringKind.None }))
+        if (runs.Count > 0 && runs.All(run => run is { Value: 0 or 1, Censoring: CensoringKind.None }))
         {
             Estimate share = Proportion.Exact(runs.Count(run => run.Value == 1), runs.Count);
             return share with { Unit = unit, IsRange = true };
         }
 
         // Clamp the lower end at 0 only for a finite confidence interval: an infinite end signals missing information.
-        return Estimate.OfMean(runs, unit) is { HasInterval: true, HasSpread: true, Bound: CensoringKind.None } mean
+        return Estimate.OfMean(runs, unit) is { HasInterval: true, HasSpread: true, Censoring: CensoringKind.None } mean
             ? mean with { Low = Math.Max(0, mean.Low), IsRange = true }
             : Estimate.OfMean(runs, unit);
     }
@@ -174,10 +174,10 @@ internal sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
 internal static class StallGuard
 {
     /// <summary>The metric that detects stalls.</summary>
-    public static MetricDefinition Tells => ArrivalObserver.LongWaits;
+    public static MetricDefinition Metric => ArrivalObserver.LongWaits;
 
     /// <summary>1 if a set stalled longer than the other, -1 if shorter, 0 if within the margin.</summary>
-    /// <param name="waits">The differences in <see cref="Tells"/>.</param>
+    /// <param name="waits">The differences in <see cref="Metric"/>.</param>
     public static int Longer(Differences waits) =>
         Math.Abs(waits.Sample?.Mean ?? 0) > waits.Margin ? Math.Sign(waits.Sample!.Mean) : 0;
 

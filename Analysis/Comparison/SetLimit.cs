@@ -69,8 +69,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
-    public Breach? Of(string set, VariantRuns there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
-        ? new Breach(this, there.Condition, check.Estimate, IsShown: check.Verdict is BoundVerdict.Missed)
+    public Breach? FindBreach(string set, VariantRuns there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
+        ? new Breach(this, there.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
         : null;
 
     /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
@@ -80,7 +80,7 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     public RareBreach? RareOf(string set, VariantRuns there)
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
-        if (Limit.Metric.IsOfWindow || Check(set, there) is not { } check) return null;
+        if (Limit.Metric.IsWindowMetric || Check(set, there) is not { } check) return null;
         if (Than is not null && check.Cause is UnknownCause.Untested) return null;
         CensoredValue[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()];
         CensoredValue[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];

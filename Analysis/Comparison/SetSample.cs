@@ -11,7 +11,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// The execution pause assumed when a run's configuration is unknown. It matches a height-coordinated upgrade with
     /// a study's default swap delay and downtime.
     /// </summary>
-    private const double UsualPauseSeconds = 30;
+    private const double TypicalPauseSeconds = 30;
 
     private readonly ILookup<string, (Measurement Run, CensoredValue Value)> measured = Runs
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
@@ -69,7 +69,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         : HaltEstimator.Ceiling(this, metric) is { } capped ? capped
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
             [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
-        : Values(metric.Name).Select(one => one.Value).Append(LeastCeiling(metric)).Max();
+        : Values(metric.Name).Select(one => one.Value).Append(MinCeiling(metric)).Max();
 
     /// <summary>Whether a metric is zero by construction in every run.</summary>
     internal bool RulesOut(MetricDefinition metric) =>
@@ -92,16 +92,16 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
             : null;
     }
 
-    private double AtWorst(Measurement run, string metric, CensoredValue value) => value.Bound is CensoringKind.None ? value.Value
+    private double AtWorst(Measurement run, string metric, CensoredValue value) => value.Censoring is CensoringKind.None ? value.Value
         : ExposableNodes.Limited(value.Value, CensoredValues.AtWorst(run, metric, value), PlannedLimit(metric));
 
-    private double LeastCeiling(MetricDefinition metric)
+    private double MinCeiling(MetricDefinition metric)
     {
         if (PlannedLimit(metric.Name) is { } limit) return limit;
         if (ExposureMetrics.IsCount(metric.Name)) return ExecutionNodes ?? 1;
-        if (metric == WindowMetrics.Paused) return Runs.Max(run => run.PlannedPause) ?? UsualPauseSeconds;
+        if (metric == WindowMetrics.Paused) return Runs.Max(run => run.PlannedPause) ?? TypicalPauseSeconds;
         if (metric != WindowMetrics.FinalizationStall) return 1;
-        return Runs.Max(LivenessValues.WorstStall) ?? UsualPauseSeconds;
+        return Runs.Max(LivenessValues.WorstStall) ?? TypicalPauseSeconds;
     }
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>

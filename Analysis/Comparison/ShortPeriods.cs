@@ -13,14 +13,14 @@ internal static class ShortPeriods
     /// <summary>Withholds a verdict if the periods' lengths could explain the difference.</summary>
     public static VerdictKind Reserved(PairedVerdict verdict, ComparedMetric metric, SetSample set, SetSample reference)
     {
-        if (verdict.Claim is not (VerdictKind.Better or VerdictKind.Worse)) return verdict.Claim;
+        if (verdict.Verdict is not (VerdictKind.Better or VerdictKind.Worse)) return verdict.Verdict;
         if (PeriodMetrics.Find(metric.Metric.Name) is not { Level: > 0.5, Period: Period.Before or Period.After } tail)
-            return verdict.Claim;
-        double allowance = verdict.Claim is VerdictKind.Better
+            return verdict.Verdict;
+        double allowance = verdict.Verdict is VerdictKind.Better
             ? Allowance(tail, set, reference)
             : Allowance(tail, reference, set);
         bool isExplained = allowance > 0 && Math.Abs(verdict.Sample!.Mean) <= metric.Margin + allowance;
-        return isExplained ? VerdictKind.Incomplete : verdict.Claim;
+        return isExplained ? VerdictKind.Incomplete : verdict.Verdict;
     }
 
     /// <summary>By how much more a leader's period may understate the quantile, if both have the rival's waits.

@@ -48,7 +48,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     {
         if (run.Halted is not null || run.Periods is not { } periods) return false;
         if (run[FinalizedChain.LostViews.Name] is not > 1000 * ScheduleSettling.LostShare) return false;
-        Disturbance[] disturbances = [.. periods.Disturbances.Where(one => one.IsOfConsensus)];
+        Disturbance[] disturbances = [.. periods.Disturbances.Where(one => one.AffectsConsensus)];
         if (disturbances is [] || periods.Settling is Settling.Unsteady) return true;
         return periods.Settling is Settling.TooShort && !disturbances.Any(one => one.IsTemporary);
     }
@@ -56,7 +56,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     private static bool Stalls(Measurement run, bool includesCollection)
     {
         if (run.Halted is not null) return true;
-        return Symptoms.Of(run).Any(one => one.Kind is SymptomKind.FinalizationStall
+        return Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.FinalizationStall
             || (includesCollection && one.Kind is SymptomKind.CollectionStall));
     }
 }

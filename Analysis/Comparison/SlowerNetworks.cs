@@ -28,9 +28,9 @@ internal static class SlowerNetworks
     {
         if (!criteria.DifferOnlyInEnvironment(set.Name, reference.Name) || !CanLower(metric.Name)) return verdict;
         if (verdict is not { Difference.Value: var typical, Sample.Mean: var mean }) return verdict;
-        bool isSignificant = verdict.Claim is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
+        bool isSignificant = verdict.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs;
         if (!FavoursSlower(typical) && !(isSignificant && FavoursSlower(mean))) return verdict;
-        return verdict with { FavoursSlower = true, Claim = isSignificant ? VerdictKind.Differs : verdict.Claim };
+        return verdict with { FavoursSlower = true, Verdict = isSignificant ? VerdictKind.Differs : verdict.Verdict };
 
         bool FavoursSlower(double change) =>
             change < 0 ? IsSlower(set, reference, metric) : change > 0 && IsSlower(reference, set, metric);
@@ -70,5 +70,5 @@ internal static class SlowerNetworks
     }
 
     private static Estimate? Change(SetSample set, SetSample other, MetricDefinition metric) =>
-        Median.Of([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)], metric.Unit);
+        Median.Compute([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)], metric.Unit);
 }

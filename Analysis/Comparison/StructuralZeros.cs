@@ -51,15 +51,15 @@ internal sealed class StructuralZeros
     /// <param name="runs">The plans.</param>
     /// <param name="kind">The kind of divergence case; null for all cases of the role.</param>
     /// <param name="group">The image and state combination; null for all cases of the kind.</param>
-    public static StructuralZero? Of(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
+    public static StructuralZero? Find(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
         role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
-        && runs.Select(run => new StructuralZeros(run, role).Of(kind, group)).Distinct().Take(2).ToArray() is [var one]
+        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group)).Distinct().Take(2).ToArray() is [var one]
             ? one
             : null;
 
     /// <summary>Whether a plan rules out that one execution node diverges.</summary>
     public static bool Spares(RunSpec run, int node) => !run.MayDisputeLeaders
-        && new StructuralZeros(run, Role.Execution) { OnlyNode = node }.Of(kind: null, group: null) is not null;
+        && new StructuralZeros(run, Role.Execution) { OnlyNode = node }.Find(kind: null, group: null) is not null;
 
     /// <summary>The node in question; null for all nodes of the role.</summary>
     private int? OnlyNode { get; init; }
@@ -144,7 +144,7 @@ internal sealed class StructuralZeros
         || upgrade.Acts.Any(act => act is OperatorAct.Swap { Image: 0 } or OperatorAct.Stage { Image: 0 }
             or OperatorAct.ForgetMigration);
 
-    private StructuralZero? Of(CaseKind? kind, CaseGroup? group)
+    private StructuralZero? Find(CaseKind? kind, CaseGroup? group)
     {
         if (upgrade.Images.Any(image => image.Bugs.Any(bug => bug.ChancePerBillion > 0))) return null;
         if (upgrade.Images.All(image => image.Behaviours.All(entry => !entry.Behaviour.ChangesChunks)))

@@ -50,7 +50,7 @@ internal sealed partial record StudyComparison
     private StudyComparison WithPeriods(Differences[][][] whole)
     {
         PeriodChoice choice = new(this);
-        MetricDefinition[] ranking = choice.Ranking(), told = [.. ranking.Union(choice.Told())];
+        MetricDefinition[] ranking = choice.Ranking(), told = [.. ranking.Union(choice.SelectReported())];
         MetricComparison[] added = [.. told.Union(choice.All())
             .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetEstimate.Of(set, metric))]))];
         if (added is []) return this;
@@ -75,7 +75,7 @@ internal sealed partial record StudyComparison
                 .. judged[ranking.Length..]],
             Decisive = decisive,
             PrimaryMetrics = [.. PrimaryMetrics, .. ranking.Where(metric => criteria.IsPrimary(metric.Name))],
-            FewestSeeds = ranking is [] ? FewestSeeds : SequentialTest.Fewest(main.LeastEvidence),
+            MinSeeds = ranking is [] ? MinSeeds : SequentialTest.Min(main.MinEvidence),
         };
 
         bool IsPooled(string metric) => choice.Divided.Contains(metric) && !Criteria.AsksForWholeRun(metric);

@@ -8,7 +8,7 @@ internal sealed partial record StudyComparison
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
     private static ComparedMetric[] Reserved(ComparedMetric[] judged, Study study, SetSample[] sets, Criteria criteria)
     {
-        MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Tells);
+        MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Metric);
         int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
             .Select(against => against.Select(StallGuard.Longer).ToArray())];
         bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
@@ -26,10 +26,10 @@ internal sealed partial record StudyComparison
         {
             PairedVerdict reserved = Reserve(pair, metric, first, later);
             if (pair.Direction is not { } direction) return reserved;
-            if (pair.Claim == direction.AsVerdict()) return reserved with { Direction = reserved.Claim.AsDirection() };
+            if (pair.Verdict == direction.AsVerdict()) return reserved with { Direction = reserved.Verdict.AsDirection() };
             PairedVerdict anySize = Reserve(
-                pair with { Claim = direction.AsVerdict() }, metric with { Margin = 0 }, first, later);
-            return reserved with { Direction = anySize.Claim.AsDirection() };
+                pair with { Verdict = direction.AsVerdict() }, metric with { Margin = 0 }, first, later);
+            return reserved with { Direction = anySize.Verdict.AsDirection() };
         }
 
         PairedVerdict Reserve(PairedVerdict pair, ComparedMetric metric, int first, int later)
@@ -38,7 +38,7 @@ internal sealed partial record StudyComparison
             VerdictKind leaning = Leaning(pair, metric.Metric);
             pair = Marked(pair, metric.Metric, set, reference, criteria) with
             {
-                Claim = WithoutHiddenHarm(ShortPeriods.Reserved(pair, metric, set, reference)),
+                Verdict = WithoutHiddenHarm(ShortPeriods.Reserved(pair, metric, set, reference)),
                 HidesHarm = WithoutHiddenHarm(leaning) != leaning,
             };
             return SlowerNetworks.Reserved(pair, metric.Metric, set, reference, criteria);

@@ -12,19 +12,19 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="AdjustedP">The Holm-adjusted p-value.</param>
 /// <param name="SeedsNeeded">Total seeds that would likely give a verdict; null if decided, or too many.</param>
 internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, PairedSample? Sample, int Unpaired,
-    double AdjustedP, VerdictKind Claim, int? SeedsNeeded)
+    double AdjustedP, VerdictKind Verdict, int? SeedsNeeded)
 {
     /// <summary>The mean difference, if outliers move it from the median by more than the equivalence margin; otherwise
     /// null.</summary>
     public CensoredValue? MeanBeside { get; init; }
 
     /// <summary>Whether the verdict describes most runs only: rare outcomes may outweigh it in the mean.</summary>
-    public bool IsOfMost => !IsOfWindow && EquivalenceTest.IsOfMost(Claim, Sample?.N ?? 0, IsMeanUnknown);
+    public bool HoldsForMostRuns => !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Sample?.N ?? 0, IsMeanUnknown);
 
     /// <summary>Whether censoring leaves the sign of a whole-run metric's mean difference unknown.</summary>
-    internal bool IsMeanUnknown => !IsOfWindow && Sample is { HasSign: false };
+    internal bool IsMeanUnknown => !IsWindowMetric && Sample is { HasSign: false };
 
-    internal bool IsOfWindow { get; init; }
+    internal bool IsWindowMetric { get; init; }
 
     /// <summary>Whether the two sets have networks of different sizes, or unequal rejoins, so that there is no
     /// difference to test.</summary>
@@ -62,7 +62,7 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     /// Its CI then contains the margin, or no sample is expected to tell them apart.</summary>
     internal bool IsAtMargin(double? margin)
     {
-        if (Claim is not VerdictKind.Undecided || Direction is null) return false;
+        if (Verdict is not VerdictKind.Undecided || Direction is null) return false;
         double end = Math.CopySign(margin ?? 0, Sample!.Mean);
         return SeedsNeeded is null || (Difference!.Low <= end && end <= Difference.High);
     }
@@ -80,11 +80,11 @@ internal sealed record VariantComparison(string Condition, StudyComparison Judge
 
     /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
     public string Name => Instead.Length == 0 ? Condition
-        : Condition is VariantComparison.Calm ? Instead
+        : Condition is VariantComparison.BaseCase ? Instead
         : $"{Condition} with {Instead}";
 
     /// <summary>The name of the base case.</summary>
-    public const string Calm = "calm";
+    public const string BaseCase = "calm";
 }
 
 /// <summary>The verdicts on all sets in one metric.</summary>
@@ -127,7 +127,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
     /// <summary>The verdict on a later set versus an earlier one. Non-primary metrics are tested against the baseline
     /// only, so their other pairs are undecided.</summary>
     internal VerdictKind ClaimOf(int set, int later) =>
-        set < Against.Count ? Against[set][later - set - 1].Claim : VerdictKind.Undecided;
+        set < Against.Count ? Against[set][later - set - 1].Verdict : VerdictKind.Undecided;
 }
 
 /// <summary>A study with verdicts on its differences; the first set is the baseline.</summary>
@@ -136,11 +136,11 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 /// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
 /// periods.</param>
 /// <param name="Claims">The number of tested hypotheses.</param>
-/// <param name="FewestSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
+/// <param name="MinSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
 /// metric.</param>
 /// <param name="Broken">For each set, the runs that forked, halted or stalled.</param>
 internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int Decisive, int Claims,
-    int FewestSeeds, IReadOnlyList<BrokenRuns> Broken)
+    int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
     private static readonly ListIndex<SetSample, string> ByName = new(group => group.Name);
 
@@ -159,11 +159,11 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         HypothesisFamily family = Joined(differences, decisive);
         ComparedMetric[] judged = [.. metrics.Select((metric, i) => Judge(metric, differences[i], family, criteria))];
         return new StudyComparison(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
-            SequentialTest.Fewest(family.LeastEvidence),
+            SequentialTest.Min(family.MinEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
             Runs = runs,
-            IsOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null),
+            IsUpgrade = runs.Any(run => run.ZeroByConstruction is not null),
             Groups = sets,
             Criteria = criteria,
             PrimaryMetrics = [.. metrics[..decisive].Select(metric => metric.Metric)],
@@ -178,12 +178,12 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     /// Whether the runs measure an upgrade within an observation window. If so, halts are compared like any other
     /// metric.
     /// </summary>
-    internal bool IsOfUpgrade { get; private init; }
+    internal bool IsUpgrade { get; private init; }
 
     /// <summary>Whether reports show a non-primary metric.</summary>
-    internal bool IsShown(MetricDefinition metric)
+    internal bool IsReported(MetricDefinition metric)
     {
-        if (IsOfUpgrade) return metric.IsOfWindow;
+        if (IsUpgrade) return metric.IsWindowMetric;
         // Problems has the losses, with their reasons.
         if (RunPeriods.Has(metric.Name) || metric == LossMetrics.Lost) return false;
         if (metric == LossMetrics.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
@@ -198,14 +198,14 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one)];
 
     /// <summary>The condition under which this study's own runs were simulated.</summary>
-    public string Condition { get; init; } = VariantComparison.Calm;
+    public string Condition { get; init; } = VariantComparison.BaseCase;
 
     /// <summary>Sets with a run that has no result, because more nodes were faulty than the protocol tolerates.
     /// </summary>
     public IReadOnlyList<string> Violated { get; init; } = [];
 
     /// <summary>This study's verdicts, followed by the verdicts under each of <see cref="Conditions"/>.</summary>
-    public IReadOnlyList<VariantComparison> Worlds => [new VariantComparison(Condition, this), .. Conditions];
+    public IReadOnlyList<VariantComparison> Variants => [new VariantComparison(Condition, this), .. Conditions];
 
     /// <summary>This study, with the default primary metric if the scenario names none.</summary>
     public StudyComparison WithDefaultMetric() => Decisive > 0 ? this : Of(Runs, Criteria.Deciding) with
@@ -237,7 +237,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     internal SetEstimate? FigureOf(ComparedMetric metric, string set) =>
         IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
 
-    internal Criteria Criteria { get; private init; } = Criteria.Usual;
+    internal Criteria Criteria { get; private init; } = Criteria.Default;
 
     /// <summary>The verdicts on this study's sets under each condition.</summary>
     public IReadOnlyList<VariantComparison> Conditions { get; init; } = [];
@@ -261,12 +261,12 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     public IReadOnlyList<PairedVerdict> Open =>
     [
         .. from metric in Metrics.Take(Decisive)
-           from set in metric.Others.Concat(IsOfUpgrade ? OfLeader(metric) : [])
+           from set in metric.Others.Concat(IsUpgrade ? OfLeader(metric) : [])
            where set is { CannotDiffer: false, IsCostOfChange: false, IsDiluted: false }
            where !set.IsAtMargin(metric.Margin)
-           where set.Claim is VerdictKind.Undecided || (set.IsOfMost && set.Sample!.N < SequentialTest.FewestForMean)
-               || (set.Claim is VerdictKind.Identical && Study.Seeds < SequentialTest.FewestForMean
-                   && !(set.IsOfWindow && !set.Difference!.HasSpread))
+           where set.Verdict is VerdictKind.Undecided || (set.HoldsForMostRuns && set.Sample!.N < SequentialTest.MinForMean)
+               || (set.Verdict is VerdictKind.Identical && Study.Seeds < SequentialTest.MinForMean
+                   && !(set.IsWindowMetric && !set.Difference!.HasSpread))
            where !(metric.Metric == WindowMetrics.Halted && Decisive > 1
                && IsRare(set.Sample!.Above + set.Sample.Below, set.Sample.N))
            select set,
@@ -292,10 +292,10 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     /// <summary>
     /// Whether more seeds cannot give a verdict, because a primary metric is censored or missing in some runs.
     /// </summary>
-    public bool IsHopeless => Decisions.Any(set => set.Claim is VerdictKind.Incomplete or VerdictKind.NotMeasured);
+    public bool IsHopeless => Decisions.Any(set => set.Verdict is VerdictKind.Incomplete or VerdictKind.NotMeasured);
 
     private IEnumerable<PairedVerdict> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others)
-        .Where(set => !(IsOfUpgrade && set.IsUnpaired) && set is { IsCostOfChange: false, IsDiluted: false });
+        .Where(set => !(IsUpgrade && set.IsUnpaired) && set is { IsCostOfChange: false, IsDiluted: false });
 
     /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
     /// </summary>
@@ -305,9 +305,9 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         IReadOnlyList<PairedVerdict> open = Open;
         if (open.Count == 0 || Study.Seeds >= most) return null;
         // Early estimates are rough, so each round at most doubles the seeds.
-        int likely = open.Max(set => set.IsOfMost || set.Claim is VerdictKind.Identical ? SequentialTest.FewestForMean
-            : set.SeedsNeeded ?? SeedsNeeded.Most);
-        return Math.Clamp(likely, Study.Seeds + 1, Math.Min(most, Math.Max(FewestSeeds, 2 * Study.Seeds)));
+        int likely = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical ? SequentialTest.MinForMean
+            : set.SeedsNeeded ?? SeedsNeeded.Max);
+        return Math.Clamp(likely, Study.Seeds + 1, Math.Min(most, Math.Max(MinSeeds, 2 * Study.Seeds)));
     }
 
     /// <summary>Pairs each of the first <paramref name="first"/> sets with all later sets.</summary>
@@ -333,7 +333,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     private static ComparedMetric Judge(
         MetricComparison metric, Differences[][] differences, Func<int, int, HypothesisFamily> familyOf, Criteria criteria)
     {
-        Criterion criterion = criteria.Of(metric.Metric);
+        Criterion criterion = criteria.Get(metric.Metric);
         double? margin = criteria.MarginOf(metric);
         return new ComparedMetric(metric.Metric, criterion, margin, metric.Sets[0], [.. differences.Select((others, i) =>
             others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())])
@@ -351,7 +351,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             return new PairedVerdict(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, claim, needed)
             {
                 MeanBeside = pairs.Typical is { } typical ? SetEstimate.Beside(typical, pairs.Sample!, margin) : null,
-                IsOfWindow = pairs.IsOfWindow,
+                IsWindowMetric = pairs.IsWindowMetric,
                 AtWorst = family.LeadAtWorst(pairs),
                 Direction = claim is VerdictKind.Undecided or VerdictKind.Equivalent ? family.DirectionOf(pairs, criterion)
                     : claim.AsDirection(),

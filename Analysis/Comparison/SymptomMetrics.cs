@@ -73,8 +73,8 @@ internal static class SymptomMetrics
         MetricDefinition metric = limit.Metric;
         if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
-        if (!limit.CoversWholeRun() || run.Risk.Of(metric) is not null) return null;
-        return Symptoms.Of(run).FirstOrDefault(one => OfWindow[metric.Name].Contains(one.Kind)) is { } symptom
+        if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
+        return Symptoms.Detect(run).FirstOrDefault(one => OfWindow[metric.Name].Contains(one.Kind)) is { } symptom
             ? Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1)
             : null;
     }

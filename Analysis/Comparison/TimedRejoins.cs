@@ -27,7 +27,7 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
 
     /// <summary>Whether a metric is a rate per case that counts the returns from outages.</summary>
     public static bool CountIn(string metric) =>
-        RateMetrics.Find(metric) is { IsOfExposed: false } rate && rate.Kinds.Contains(CaseKind.Restart);
+        RateMetrics.Find(metric) is { CountsOnlyExposed: false } rate && rate.Kinds.Contains(CaseKind.Restart);
 
     /// <summary>Whether a set must not be compared in a metric, because its nodes miss fewer old blocks than was
     /// asked for.</summary>

@@ -42,7 +42,7 @@ internal readonly record struct DisturbedTime(double Seconds, int Faults)
     {
         RunPeriods[] disturbed = [.. runs.Where(run => !run.Lacks(NotStored.WorstPeriod))
             .Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasDuring)];
-        if (Median.Of([.. disturbed.Select(run => run.DuringSeconds)], "s") is not { } typical) return null;
+        if (Median.Compute([.. disturbed.Select(run => run.DuringSeconds)], "s") is not { } typical) return null;
         return new DisturbedTime(typical.Value,
             disturbed.Max(run => run.Disturbances.Count(disturbance => disturbance.Kind is DisturbanceKind.Fault)));
     }

@@ -17,7 +17,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     /// <summary>The unobserved nodes of a run. Restarts that began after the window are left out, unless they are
     /// faults of the scenario.</summary>
     /// <param name="window">In simulated time; null for a run without an upgrade.</param>
-    public static UnobservedNode[] Of(Measurement run, RunSpec plan, SimTime end, DivergenceWindow? window)
+    public static UnobservedNode[] FindAll(Measurement run, RunSpec plan, SimTime end, DivergenceWindow? window)
     {
         window = window?.For(plan);
         IEnumerable<AwaitedNode> absences = [.. HeldByFaults(plan, end), .. run.Health?.Awaited ?? []];
@@ -42,7 +42,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (next is null) return false;
         bool isBehind = window.LastHeight is { } last ? next.StateHeight < last : next.Group?.IsStateOld is true;
-        return isBehind && run.Divergence!.Cases.Any(one => IsOf(one.Node, next.Node) && one.BeganAt > window.LastEntry
+        return isBehind && run.Divergence!.Cases.Any(one => Matches(one.Node, next.Node) && one.BeganAt > window.LastEntry
             && Absences.IsAwaited(run, plan, window, one, one.ObservedAt ?? one.BeganAt));
     }
 
@@ -64,7 +64,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         foreach (DivergenceCase start in log.Cases.Where(one =>
             one is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Replays(one)))
         {
-            bool isRunning = run.Starts.Any(one => IsOf(one.Node, start.Node) && one.EndedBy is null);
+            bool isRunning = run.Starts.Any(one => Matches(one.Node, start.Node) && one.EndedBy is null);
             if (isRunning && Absences.Before(run, start) is var (since, cause))
                 yield return new AwaitedNode(Absences.IndexOf(plan, start), since, cause, start.BeganAt);
         }
@@ -74,8 +74,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (run.Divergence is not { } log) return null;
         if (absence.Start < end)
-            return log.Cases.LastOrDefault(one => IsOf(one.Node, node.Name) && one.BeganAt == absence.Start);
-        return log.NextStarts.FirstOrDefault(one => IsOf(one.Node, node.Name)) is { } next
+            return log.Cases.LastOrDefault(one => Matches(one.Node, node.Name) && one.BeganAt == absence.Start);
+        return log.NextStarts.FirstOrDefault(one => Matches(one.Node, node.Name)) is { } next
             ? next with { BeganAt = absence.Start }
             : null;
     }
@@ -84,7 +84,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         Measurement run, RunSpec plan, DivergenceWindow window, int node, DivergenceCase? start)
     {
         if (run.Divergence is not { } log || !CanDiverge(plan, plan.Nodes[node].Role)) return false;
-        if (log.Cases.Any(one => one.Divergence is not null && IsOf(one.Node, plan.Nodes[node].Name))) return false;
+        if (log.Cases.Any(one => one.Divergence is not null && Matches(one.Node, plan.Nodes[node].Name))) return false;
         bool losesDisk =
             plan.NodeFaults.Any(one => one.Effect.Loses is DiskLoss.Everything && one.Nodes.Contains(node));
         if (start is null || losesDisk) return true;
@@ -94,13 +94,13 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
 
     private static bool CanDiverge(RunSpec plan, Role role) => plan.MayDisputeLeaders || role switch
     {
-        Role.Execution or Role.Verification => StructuralZeros.Of([plan], role, null, null) is null,
+        Role.Execution or Role.Verification => StructuralZeros.Find([plan], role, null, null) is null,
         Role.Access => plan.Pipeline?.Workload.ScriptsPerMillion > 0
-            && StructuralZeros.Of([plan], Role.Execution, null, null) is not StructuralZero.SameRules,
+            && StructuralZeros.Find([plan], Role.Execution, null, null) is not StructuralZero.SameRules,
         _ => false,
     };
 
-    private static bool IsOf(string node, string other) => node == other;
+    private static bool Matches(string node, string other) => node == other;
 }
 
 /// <summary>Relates a node's start to the time offline that it ended.</summary>

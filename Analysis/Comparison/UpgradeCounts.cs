@@ -10,7 +10,7 @@ internal static class UpgradeCounts
     /// <summary>A run's count and its worst case; null if it has no meaning under the run's plan.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
     /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
-    public static (CensoredValue Value, double Worst)? Of(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
+    public static (CensoredValue Value, double Worst)? Count(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
     {
         if (nodes == 0 || (metric == ExposureMetrics.Starts && !run.Rule.EndsByItself)) return null;
         int count = metric == ExposureMetrics.Starts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
@@ -30,7 +30,7 @@ internal static class UpgradeCounts
         if (runs.Count == 0) return null;
         if (isZero) return new Estimate(0, 0, 0, metric.Unit, runs.Count) { IsRange = true };
         double[] observed = [.. runs.Select(run => run.Value.Value)], worst = [.. runs.Select(run => run.Worst)];
-        int censored = runs.Count(run => run.Value.Bound is not CensoringKind.None);
+        int censored = runs.Count(run => run.Value.Censoring is not CensoringKind.None);
         Estimate mean = Interval(observed, metric, nodes);
         return censored == 0 ? mean : mean with
         {
@@ -43,7 +43,7 @@ internal static class UpgradeCounts
     private static Estimate Interval(double[] counts, MetricDefinition metric, int nodes)
     {
         if (metric == ExposureMetrics.Starts)
-            return CensoredMean.Of(counts, 0, counts.Append(nodes).Max(), metric.Unit)!;
+            return CensoredMean.Compute(counts, 0, counts.Append(nodes).Max(), metric.Unit)!;
         Estimate share = ClusteredRate.OfShares(counts.Select(count => count / nodes))!;
         return new Estimate(counts.Average(), nodes * share.Low, nodes * share.High, metric.Unit, counts.Length)
         { IsRange = true };

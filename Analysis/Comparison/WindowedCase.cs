@@ -51,7 +51,7 @@ internal sealed record WindowedCase(
     /// <summary>Whether the node used the wrong rules in the window, with or without effect.</summary>
     internal bool ExposedInWindow { get; private init; }
 
-    /// <inheritdoc cref="CaseRisks.Of"/>
+    /// <inheritdoc cref="CaseRisks.Compute"/>
     internal CaseRisk? Risk { get; init; }
 
     /// <inheritdoc cref="DivergenceReasons.Identify"/>
@@ -104,7 +104,7 @@ internal sealed record WindowedCase(
     /// outcome, except for a node that was offline then.</summary>
     /// <param name="plan">Null if it is unknown.</param>
     /// <param name="unobserved">The nodes whose divergence the end of the run censors.</param>
-    internal static IEnumerable<WindowedCase> Of(
+    internal static IEnumerable<WindowedCase> Classify(
         Measurement run, DivergenceWindow window, RunSpec? plan = null, UnobservedNode[]? unobserved = null)
     {
         UpgradeTimeline course = run.Upgrade!;

@@ -21,16 +21,16 @@ internal sealed class GrantedVersions
 
     public GrantedVersions(ProtocolSpec? protocol)
     {
-        Asked = [.. (protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call)];
-        pending = [.. Asked.Where(BoundaryCalls.IsOne)];
-        activations = [.. Asked.OfType<ContractCall.Emit>().Select(emit => emit.Event)
+        GovernanceCalls = [.. (protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call)];
+        pending = [.. GovernanceCalls.Where(BoundaryCalls.IsOne)];
+        activations = [.. GovernanceCalls.OfType<ContractCall.Emit>().Select(emit => emit.Event)
             .OfType<ServiceEvent.Activation>()];
         final = new BoundaryCalls(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
         Boundaries = Expected(final.Table);
     }
 
     /// <summary>The governance calls, in time order.</summary>
-    public IReadOnlyList<ContractCall> Asked { get; }
+    public IReadOnlyList<ContractCall> GovernanceCalls { get; }
 
     /// <summary>The version boundaries that are accepted or still expected, by height.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; }

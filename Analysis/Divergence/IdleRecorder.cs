@@ -14,7 +14,7 @@ internal sealed class IdleRecorder
     /// The threshold for being stuck: how long a running node may be idle, and how long the network must progress
     /// without that node.
     /// </summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
+    private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
     /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
     private const ulong Slowest = ulong.MaxValue - ulong.MaxValue / 10_000;
@@ -124,7 +124,7 @@ internal sealed class IdleRecorder
     }
 
     private static bool HasGoneOn(List<SimTime> progress, SimTime since) =>
-        progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Patience;
+        progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Threshold;
 
     private SimTime ReadyAt(int node, SimTime start) => scene.RoleOf(node) == Role.Execution && start > SimTime.Zero
         ? SimTime.Max(start + loading, watches[node].ReloadedAt)
@@ -146,7 +146,7 @@ internal sealed class IdleRecorder
         {
             (watch.HearsSince, watch.HeardIn) = (at, cases[node].Indexes.Count);
         }
-        else if (at >= since + Patience)
+        else if (at >= since + Threshold)
         {
             Open(node, since, watch.HeardIn);
             if (!watch.IsHeld) watch.Open!.StuckAt ??= since;

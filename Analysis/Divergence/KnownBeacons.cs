@@ -25,10 +25,10 @@ internal sealed class KnownBeacons
         for (int node = 0; node < byNode.Length; node++) byNode[node] = new SealedBeacons();
     }
 
-    public SealedBeacons Of(int node) => byNode[node];
+    public SealedBeacons Get(int node) => byNode[node];
 
     /// <summary>The beacons that a node learns from a root snapshot at a height.</summary>
-    public IReadOnlyList<SealedBeacon> ToldAt(Height head) => knowledge switch
+    public IReadOnlyList<SealedBeacon> LearnedAt(Height head) => knowledge switch
     {
         BeaconKnowledge.MemoryOnly => [],
         BeaconKnowledge.Snapshot => [.. UpTo(head, all).TakeLast(1)],
@@ -52,7 +52,7 @@ internal sealed class KnownBeacons
                 all = new SealedBeacons();
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
-                byNode[node] = Indexed(ToldAt(head));
+                byNode[node] = Indexed(LearnedAt(head));
                 break;
             case Notice.BackedUp { Backup: var backup }:
                 backups[(node, backup)] = Indexed(byNode[node].ToList());

@@ -149,7 +149,7 @@ internal sealed class NetworkReference
         group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
 
     private ChunkOutcome OutcomeOf(int image, ExecutionResult result, Chunk chunk) =>
-        behaviours[image].Of(result.Height, result.State, result.Timestamp).OnChunk(result.IsSystemChunk(chunk.Index))
+        behaviours[image].Get(result.Height, result.State, result.Timestamp).OnChunk(result.IsSystemChunk(chunk.Index))
             .Outcome(chance, chunk.Start, chunk.Content);
 
     /// <summary>The execution nodes that computed one result.</summary>
@@ -194,7 +194,7 @@ internal sealed class UnplannedRuleChange : IOutcome
         "1 if the rules changed at a height that nobody chose: under `reference: network`, a sealed result differs "
         + "from that of the first image's rules.",
         () => new UnplannedRuleChange())
-    { Hears = [] };
+    { ObservedNotices = [] };
 
     public long Count { get; private set; }
 

@@ -29,7 +29,7 @@ internal sealed class ObservedState
         for (int node = 0; node < images.Length && node < run.Upgrade!.Initial.Count; node++)
             images[node] = run.Upgrade.Initial[node];
         Beacons = new KnownBeacons(run);
-        Lineage = new ReferenceExecution(specification, Sensitivity.DrawsOf(run));
+        Reference = new ReferenceExecution(specification, Sensitivity.DrawsOf(run));
         Availability = new Availability(run.Nodes.Count) { HasPipeline = run.Pipeline is not null };
     }
 
@@ -37,7 +37,7 @@ internal sealed class ObservedState
 
     public Specification Specification => specification;
 
-    public ReferenceExecution Lineage { get; }
+    public ReferenceExecution Reference { get; }
 
     public KnownBeacons Beacons { get; }
 
@@ -76,7 +76,7 @@ internal sealed class ObservedState
 
     /// <summary>The rules by which a node executes or verifies a result's block.</summary>
     public Behaviour BehaviourOf(int node, ExecutionResult result) =>
-        specification.BehaviourOf(images[node], result, Beacons.Of(node));
+        specification.BehaviourOf(images[node], result, Beacons.Get(node));
 
     /// <summary>
     /// The activation status of each rule change; a refused change has no height and never activates.
@@ -215,10 +215,10 @@ internal sealed class ObservedState
 /// <param name="Cause">Why the previous process ended; null if there was none or the cause is unknown.</param>
 /// <param name="IsRestored">Whether a backup was restored meanwhile.</param>
 /// <param name="IsBootstrapped">Whether it bootstraps from a root snapshot.</param>
-/// <param name="IsOfDiverged">Whether its disk was copied from a node with a diverged state.</param>
+/// <param name="HasDiverged">Whether its disk was copied from a node with a diverged state.</param>
 internal readonly record struct StartFacts(
     int? Before, int Image, Height Head, StopCause? Cause, bool IsRestored, bool IsBootstrapped,
-    bool IsOfDiverged = false);
+    bool HasDiverged = false);
 
 /// <summary>The activation status of a rule change.</summary>
 /// <param name="Height">The first height under the change; null while unknown.</param>
@@ -233,12 +233,12 @@ internal static class Rejoins
     /// <summary>Classifies a process start.</summary>
     /// <param name="triggers">The run's rule changes, in order.</param>
     /// <param name="specification">Decides which images support which change.</param>
-    public static RejoinClass Of(
+    public static RejoinClass Classify(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
         if (start.IsBootstrapped) return OfNewNode(in start, triggers, specification);
         if (start.Before is not { } before) return RejoinClass.First;
-        if (start.IsOfDiverged) return RejoinClass.ClonedDiverged;
+        if (start.HasDiverged) return RejoinClass.ClonedDiverged;
         int crossed = 0;
         Trigger? last = null;
         foreach (Trigger trigger in triggers)

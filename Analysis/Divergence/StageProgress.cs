@@ -30,7 +30,7 @@ internal sealed class StageProgress(StageProgress? finality = null)
     /// Heights per batch when estimating the normal latency. A batch must exceed the burst of blocks that are finalized
     /// together after a delay.
     /// </summary>
-    private const int UsualBlocks = 50;
+    private const int TypicalBlocks = 50;
 
     /// <summary>When each height was reached, from the root on.</summary>
     private readonly List<SimTime> reached = [SimTime.Zero];
@@ -67,7 +67,7 @@ internal sealed class StageProgress(StageProgress? finality = null)
 
     private IEnumerable<Outage> Delays(SimTime end)
     {
-        SimDuration usual = Usual();
+        SimDuration usual = Typical();
         for (int height = 1; Due(height) is { } due; height++)
         {
             SimTime? at = height < reached.Count ? reached[height] : null;
@@ -77,12 +77,12 @@ internal sealed class StageProgress(StageProgress? finality = null)
         }
     }
 
-    private SimDuration Usual()
+    private SimDuration Typical()
     {
         List<SimDuration> delays = [];
         for (int height = 1; height < reached.Count && Due(height) is { } due; height++)
             delays.Add(SimDuration.Max(SimDuration.Zero, reached[height] - due));
-        return delays.Chunk(UsualBlocks).Where(row => row.Length == UsualBlocks || delays.Count < UsualBlocks)
+        return delays.Chunk(TypicalBlocks).Where(row => row.Length == TypicalBlocks || delays.Count < TypicalBlocks)
             .Select(row => row.Order().ElementAt(row.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
     }
 

@@ -13,7 +13,7 @@ internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
     /// <summary>The sealed height as of each finalized height.</summary>
     private readonly List<ulong> seals = [0];
 
-    public ulong Of(int node) => nodes[node].Role switch
+    public ulong Get(int node) => nodes[node].Role switch
     {
         Role.Execution => executed[node],
         Role.Verification or Role.Access => SealedAt(heads[node]),

@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Blocks">For a cold process, how many blocks it had reached since its start; otherwise 0.</param>
 /// <param name="Memory">The number of blocks for which a process is cold.</param>
 /// <param name="IsByChance">Whether other processes could have computed the correct result.</param>
-/// <param name="IsOfNode">Whether only some nodes have the bug.</param>
-internal sealed record BugTrigger(ProcessAge When, ulong Blocks, ulong Memory, bool IsByChance, bool IsOfNode)
+/// <param name="IsNodeSpecific">Whether only some nodes have the bug.</param>
+internal sealed record BugTrigger(ProcessAge When, ulong Blocks, ulong Memory, bool IsByChance, bool IsNodeSpecific)
 {
     /// <summary>The conditions, named after their keys.</summary>
     public IEnumerable<string> Names => ((string?[])
     [
         When is ProcessAge.Cold ? "cold" : null, When is ProcessAge.Warm ? "warm" : null,
-        IsByChance ? "share" : null, IsOfNode ? "of" : null,
+        IsByChance ? "share" : null, IsNodeSpecific ? "of" : null,
     ]).OfType<string>();
 
     public static BugTrigger Of(BugConditions met, ulong blocks) =>

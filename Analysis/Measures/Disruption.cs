@@ -95,12 +95,12 @@ internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<Inv
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
 /// <param name="View">The newest view when it began.</param>
 /// <param name="Held">How long the obstacle existed. Others may have preceded or followed it.</param>
-internal sealed record Disruption(StalledStage Of, Outage During, ulong View, Blocker Obstacle, SimDuration Held)
+internal sealed record Disruption(StalledStage Stage, Outage During, ulong View, Blocker Obstacle, SimDuration Held)
 {
-    public bool IsStall => Of is StalledStage.Finalization or StalledStage.Sealing;
+    public bool IsStall => Stage is StalledStage.Finalization or StalledStage.Sealing;
 
     /// <summary>Whether a whole stage stops, so that its length is a time that clients wait.</summary>
-    public bool HasLength => IsStall || Of is StalledStage.Collection;
+    public bool HasLength => IsStall || Stage is StalledStage.Collection;
 
     /// <summary>When the obstacle was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;

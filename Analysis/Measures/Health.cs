@@ -118,10 +118,10 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
 /// <summary>A period in which a stage made no progress.</summary>
 /// <param name="From">When it began; null if the record has only its length.</param>
 /// <param name="IsOpen">Whether it lasted to the end of the run.</param>
-internal sealed record Stall(StalledStage Of, SimTime? From, SimDuration Length, bool IsOpen)
+internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Length, bool IsOpen)
 {
     /// <summary>Answers tell only longer stalls.</summary>
-    public static readonly SimDuration ShortestTold = SimDuration.FromSeconds(10);
+    public static readonly SimDuration ShortestReported = SimDuration.FromSeconds(10);
 
     /// <summary>The pause that the plan has at this time; null for none.</summary>
     public PauseBudget? Planned { get; init; }
@@ -156,10 +156,10 @@ internal enum WaitEffect : byte
 }
 
 /// <summary>A period in which nodes were offline until their operators acted.</summary>
-/// <param name="Of">The first stage that it holds up.</param>
+/// <param name="Stage">The first stage that it holds up.</param>
 /// <param name="Until">Its end, or that of the run.</param>
 internal readonly record struct OperatorWait(
-    StalledStage Of, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
+    StalledStage Stage, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
 {
     public Outage During => new(From, Until);
 
@@ -170,7 +170,7 @@ internal readonly record struct OperatorWait(
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
         SimTime late = From + (Until - From).Times(9, 10);
-        return (Of == stage || stage.Follows(Of)) && stall.From <= late && !(stall.Until < late);
+        return (Stage == stage || stage.Follows(Stage)) && stall.From <= late && !(stall.Until < late);
     }
 }
 
@@ -190,7 +190,7 @@ internal sealed record HeldRollout(string Image, int Restarted, int Planned, boo
 /// <param name="SwapDelay">That of swap delays.</param>
 internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredValue SwapDelay)
 {
-    public CensoredValue Of(WaitKind kind) => kind switch
+    public CensoredValue Get(WaitKind kind) => kind switch
     {
         WaitKind.Downtime => Downtime,
         WaitKind.SwapDelay => SwapDelay,
@@ -198,10 +198,10 @@ internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredVal
     };
 
     /// <summary>Whether a kind of wait may have been simulated shorter than it is.</summary>
-    public bool Shortens(WaitKind kind) => Of(kind).High > 1;
+    public bool Shortens(WaitKind kind) => Get(kind).High > 1;
 
     /// <summary>Whether a kind of wait shrank with the schedule, apart from rounding.</summary>
-    public bool IsToScale(WaitKind kind) => Of(kind).Value > 0.99 * Factor;
+    public bool IsToScale(WaitKind kind) => Get(kind).Value > 0.99 * Factor;
 }
 
 /// <summary>The order of the pipeline's stages.</summary>

@@ -9,11 +9,11 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Unit">s, 1/s, per 1000, share, or what is counted.</param>
 /// <param name="Meaning">What is measured, over which nodes and which time, and what is left out.</param>
 /// <param name="Criterion">The preferred direction and the equivalence margin.</param>
-/// <param name="Unfinished">How work that is unfinished at the end of the run counts.</param>
+/// <param name="CensoringPolicy">How work that is unfinished at the end of the run counts.</param>
 /// <param name="Decimals">Decimal places in tables; files keep full precision. Counts need some too: tables show their
 /// mean, and one run in twenty must not round to zero.</param>
 internal sealed record MetricDefinition(
-    string Name, string Unit, string Meaning, Criterion Criterion, CensoringPolicy Unfinished, int Decimals)
+    string Name, string Unit, string Meaning, Criterion Criterion, CensoringPolicy CensoringPolicy, int Decimals)
 {
     /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
     /// live dashboard; null if flow-go has none.</summary>
@@ -26,7 +26,7 @@ internal sealed record MetricDefinition(
     /// Whether this is a window metric: computed after the run, within the scenario's observation window. Its estimates
     /// are means with 95% confidence intervals. Run records do not store it.
     /// </summary>
-    public bool IsOfWindow { get; internal init; }
+    public bool IsWindowMetric { get; internal init; }
 
     /// <summary>Whether any nonzero value indicates a failure, which reports must highlight.</summary>
     public bool IsTrouble { get => field || CountsCases; init; }
@@ -51,7 +51,7 @@ internal sealed record MetricDefinition(
     public bool HasQuantiles { get; init; }
 
     /// <summary>Whether the metric rarely applies, so that tables omit it if no set has a value.</summary>
-    public bool IsOccasional { get; init; }
+    public bool IsHiddenIfUnmeasured { get; init; }
 
     /// <summary>
     /// For a metric that counts process starts with some outcome, its denominator: the metric that counts all starts of
@@ -63,7 +63,7 @@ internal sealed record MetricDefinition(
     public Requirement? Needs { get; init; }
 
     /// <summary>The metric's name in prose.</summary>
-    public string Called => Headline ?? Label ?? Name;
+    public string DisplayName => Headline ?? Label ?? Name;
 
     public string Heading => $"{Name} [{Unit}]";
 
@@ -99,7 +99,7 @@ internal enum PreferredDirection
 /// </remarks>
 /// <param name="Margin">The equivalence margin.</param>
 /// <param name="Why">Why differences within the margin do not matter.</param>
-internal sealed record Criterion(PreferredDirection Good, Margin Margin, string Why)
+internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, string Why)
 {
     /// <summary>The criterion for failure counts: every occurrence matters.</summary>
     public static readonly Criterion NoneIsBest = Absolute(PreferredDirection.Lower, 0.01, "one case in 100 runs matters");
@@ -113,37 +113,37 @@ internal sealed record Criterion(PreferredDirection Good, Margin Margin, string 
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
     public static Criterion Absolute(PreferredDirection good, double width, string why) => new(good, new Margin(width, false), why);
 
-    public string Direction => Good switch
+    public string Direction => Preferred switch
     {
         PreferredDirection.Neither => "no direction",
         PreferredDirection.Lower => "lower is better",
         PreferredDirection.Higher => "higher is better",
         PreferredDirection.Zero => "0 is best",
-        _ => throw new InvalidOperationException($"{Good} has no words"),
+        _ => throw new InvalidOperationException($"{Preferred} has no words"),
     };
 
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
-    public CensoredValue Compared(CensoredValue value) => Good == PreferredDirection.Zero ? value.Magnitude : value;
+    public CensoredValue Compared(CensoredValue value) => Preferred == PreferredDirection.Zero ? value.Magnitude : value;
 
     /// <summary>
     /// The kind of bound to report when a metric's true value may be worse than measured: a lower bound if lower is
     /// better.
     /// </summary>
-    public CensoringKind OrWorse => Good switch
+    public CensoringKind OrWorse => Preferred switch
     {
         PreferredDirection.Neither or PreferredDirection.Zero => CensoringKind.InPart,
         PreferredDirection.Lower => CensoringKind.AtLeast,
         PreferredDirection.Higher => CensoringKind.AtMost,
-        _ => throw new InvalidOperationException($"{Good} has no worse"),
+        _ => throw new InvalidOperationException($"{Preferred} has no worse"),
     };
 
     /// <summary>Whether a positive difference of compared values is good; null if neither sign is.</summary>
-    public bool? IsHigherGood => Good switch
+    public bool? IsHigherGood => Preferred switch
     {
         PreferredDirection.Neither => null,
         PreferredDirection.Lower or PreferredDirection.Zero => false,
         PreferredDirection.Higher => true,
-        _ => throw new InvalidOperationException($"{Good} has no sign"),
+        _ => throw new InvalidOperationException($"{Preferred} has no sign"),
     };
 }
 

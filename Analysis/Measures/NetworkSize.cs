@@ -12,9 +12,9 @@ internal readonly record struct NetworkSize(int Collection, int Consensus, int E
 
     /// <summary>The roles whose count is not the same in all networks.</summary>
     public static Role[] VariedIn(IReadOnlyList<NetworkSize> all) =>
-        [.. Enum.GetValues<Role>().Where(role => all.Any(one => one.Of(role) != all[0].Of(role)))];
+        [.. Enum.GetValues<Role>().Where(role => all.Any(one => one.Get(role) != all[0].Get(role)))];
 
-    public int Of(Role role) => role switch
+    public int Get(Role role) => role switch
     {
         Role.Collection => Collection,
         Role.Consensus => Consensus,

@@ -11,8 +11,8 @@ internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Res
 
 /// <summary>Something that happens to a network during its run, and does not hold for the whole of it.</summary>
 /// <param name="Until">Its start if it is an instant change. It may lie beyond the run's end.</param>
-/// <param name="IsOfConsensus">Whether it can put the epoch off schedule.</param>
-internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool IsOfConsensus)
+/// <param name="AffectsConsensus">Whether it can put the epoch off schedule.</param>
+internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool AffectsConsensus)
 {
     public bool IsTemporary => Until > From;
 }
@@ -78,7 +78,7 @@ internal sealed record RunPeriods(
     /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
     /// reached a steady drift.</summary>
     public bool NeverSettles => Settling is Settling.Unsteady || (Settling is Settling.Settled
-        && Values.Any(value => value is { Name: RecoveryLength, Bound: not CensoringKind.None }));
+        && Values.Any(value => value is { Name: RecoveryLength, Censoring: not CensoringKind.None }));
 
     /// <summary>Whether a metric is one of those by period.</summary>
     public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);

@@ -17,10 +17,10 @@ internal static class BacklogSettling
 
     /// <summary>Stands in for the waits before a disturbance that begins with the run: about mainnet's time to seal.
     /// </summary>
-    private const double UsualSeconds = 10;
+    private const double TypicalSeconds = 10;
 
     /// <summary>Fewer slices show no trend.</summary>
-    private const int FewestSlices = 8;
+    private const int MinSlices = 8;
 
     /// <summary>A backlog that holds up even the first waits for this long is taken to stay.</summary>
     private static readonly SimDuration Endless = SimDuration.FromSeconds(600);
@@ -28,7 +28,7 @@ internal static class BacklogSettling
     /// <summary>Null if the backlog is still draining when the run ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
     /// <param name="isLasting">Whether that disturbance is a change that stays.</param>
-    public static SettledAt? Of(WaitLog log, LatencyKind kind, SimTime start, bool isLasting)
+    public static SettledAt? Compute(WaitLog log, LatencyKind kind, SimTime start, bool isLasting)
     {
         WaitSlice[] slices = [.. log.Slices.Where(slice => slice.From >= start && Mean([slice]) is not null)];
         if (slices is []) return new SettledAt(start.TotalSeconds);
@@ -39,13 +39,13 @@ internal static class BacklogSettling
         // Lost transactions are no backlog, and a longer run would only lose more of them.
         if ((isLasting || HasLosses(log.Before)) && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice)))
             return never;
-        if (complete < FewestSlices && isCutOff) return slices[^1].From - start > Endless ? never : null;
+        if (complete < MinSlices && isCutOff) return slices[^1].From - start > Endless ? never : null;
         slices = slices[..complete];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
         SimTime lastQuarter = slices[^1].From - quarter;
         double final = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
         double? earlier = Mean(slices.Where(slice => slice.From >= lastQuarter - quarter && slice.From < lastQuarter));
-        double usual = Mean([log.Before]) ?? UsualSeconds;
+        double usual = Mean([log.Before]) ?? TypicalSeconds;
 
         // The next block takes all that waits for finality, so that has no queue to drain.
         if (kind is not LatencyKind.ToFinality && final > Raised * usual)

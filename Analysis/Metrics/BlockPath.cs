@@ -63,7 +63,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         ChunkWork? work = null;
         for (Assignment? one = chunks[chunk]; one is not null; one = one.Earlier)
         {
-            if (!one.Work.IsOf(verifier, result)) continue;
+            if (!one.Work.BelongsTo(verifier, result)) continue;
             if (one.Within == within) return;
             work = one.Work;
         }
@@ -167,7 +167,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     private ChunkWork? Unapproved(NodeId verifier, ResultId result, int chunk)
     {
         Assignment? one = chunks?[chunk];
-        while (one is not null && !one.Work.IsOf(verifier, result)) one = one.Earlier;
+        while (one is not null && !one.Work.BelongsTo(verifier, result)) one = one.Earlier;
         return one?.Work.Approved == SimTime.Never ? one.Work : null;
     }
 
@@ -228,6 +228,6 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
         public SimTime Approved { get; set; } = SimTime.Never;
 
-        public bool IsOf(NodeId node, ResultId other) => verifier == node && result == other;
+        public bool BelongsTo(NodeId node, ResultId other) => verifier == node && result == other;
     }
 }

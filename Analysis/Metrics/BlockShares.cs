@@ -19,10 +19,10 @@ internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee
         + "gives a node represent its weight, and only significant shortfalls count (binomial test, 1% per run). It is "
         + "1 without any. It is not measured in runs with under five views per node, which could miss one.",
         Criterion.Absolute(PreferredDirection.Higher, 0.1, MarginReasons.Chosen), CensoringPolicy.Nothing, 2)
-    { Label = "lowest block share by weight", IsOccasional = true };
+    { Label = "lowest block share by weight", IsHiddenIfUnmeasured = true };
 
     private const double Alpha = 0.01;
-    private const int FewestViews = 5;
+    private const int MinViews = 5;
 
     private readonly Tally[] nodes = new Tally[cast.Nodes];
     private readonly bool hasUserRule = cast.Spec.AllRules.Any(rules => rules.Leaders is not null);
@@ -56,7 +56,7 @@ internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee
         Tally[] online =
             [.. nodes.Where((one, node) => one.HasStarted && !one.WasOffline && cast.IsHonest(new NodeId(node)))];
         (int blocks, double drawn) = (online.Sum(one => one.Blocks), online.Sum(one => one.Drawn));
-        if (blocks == 0 || drawn < FewestViews * online.Length) return;
+        if (blocks == 0 || drawn < MinViews * online.Length) return;
         (double kept, double weight) = (online.Sum(one => one.Kept) / drawn, online.Sum(one => one.Weight));
         double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
         sheet.Put(Min, online.Min(one =>

@@ -15,7 +15,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Execution stops, and resumes, within this time of the cluster that it waits for.</summary>
     private static readonly SimDuration Following = SimDuration.FromSeconds(10);
 
-    public IEnumerable<OperatorWait> Of(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
+    public IEnumerable<OperatorWait> FindAll(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
     {
         List<OperatorWait> waits =
         [
@@ -32,12 +32,12 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
             let wait = Named(lost)
             where wait is { } own && stalls.Any(stall => Spans(stall, own))
-                && !waits.Exists(other => other.Of is StalledStage.Execution && other.During.Overlaps(own.During))
-            select wait!.Value with { Of = StalledStage.Execution }]);
+                && !waits.Exists(other => other.Stage is StalledStage.Execution && other.During.Overlaps(own.During))
+            select wait!.Value with { Stage = StalledStage.Execution }]);
         return [.. waits, .. BackOffs(waits)];
 
         bool IsCounted(Disruption one) => one.Obstacle.Cause.Has(CauseTrait.LacksNodes)
-            && waits.Exists(wait => wait.Of == one.Of && wait.During.Overlaps(one.During));
+            && waits.Exists(wait => wait.Stage == one.Stage && wait.During.Overlaps(one.During));
     }
 
     /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>
@@ -52,7 +52,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>Whether execution stalled just as long as a cluster was down, so that it lacked a collection. Another
     /// obstacle can hide that in the stall of sealing.</summary>
     private static bool Spans(Stall stall, OperatorWait wait) =>
-        stall is { Of: StalledStage.Execution, During: { } during }
+        stall is { Stage: StalledStage.Execution, During: { } during }
         && during.From <= wait.From + Following && wait.Until <= during.Until && during.Until <= wait.Until + Following;
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
@@ -93,7 +93,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// <summary>The wait of the named node whose return removed an obstacle.</summary>
     private OperatorWait? Named(Disruption stall)
     {
-        if (stall.Of is StalledStage.Epochs or StalledStage.Execution
+        if (stall.Stage is StalledStage.Epochs or StalledStage.Execution
             || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)
             || stall.Obstacle.Cause.Has(CauseTrait.Residual)) return null;
         // A lagging member might have caught up during the longer, real wait for another.
@@ -109,8 +109,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         if ((back.FirstOrDefault(one => !(one.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
         SimTime since = periods.Select(one => one.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
-        bool isOfExecution = stall.Of is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
-        return WaitOf(isOfExecution ? StalledStage.Execution : stall.Of, last, since);
+        bool isOfExecution = stall.Stage is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
+        return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);
     }
 
     /// <summary>The periods in which consensus nodes waited although the others had a quorum.</summary>
@@ -118,7 +118,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
         let during = new Outage(period.From, EndOf(period))
-        where !blocking.Exists(wait => wait is { Of: StalledStage.Finalization, Effect: WaitEffect.Blocks }
+        where !blocking.Exists(wait => wait is { Stage: StalledStage.Finalization, Effect: WaitEffect.Blocks }
             && wait.From <= during.From + Together && during.From <= wait.From + Together)
         group during by OfflineNodes.KindOf(period) into kind
         from merged in Outage.Union(kind)

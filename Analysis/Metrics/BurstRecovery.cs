@@ -9,7 +9,7 @@ internal sealed class BurstRecovery(Workload workload)
 {
     /// <summary>The network has recovered if it has no backlog for this long. A burst's last transactions need about
     /// half of it to raise the sealing lag.</summary>
-    private static readonly SimDuration Calm = SimDuration.FromSeconds(20);
+    private static readonly SimDuration QuietPeriod = SimDuration.FromSeconds(20);
 
     /// <summary>A longer time without a finalized block is a stall, in which all work waits.</summary>
     private static readonly SimDuration LongestGap = SimDuration.FromSeconds(10);
@@ -31,7 +31,7 @@ internal sealed class BurstRecovery(Workload workload)
         Reach(at);
         if (hasBacklog || at - lastSample > LongestGap) lastBacklog = at;
         lastSample = at;
-        if (burstEnd is not { } end || at < end || at - SimTime.Max(end, lastBacklog) < Calm) return;
+        if (burstEnd is not { } end || at < end || at - SimTime.Max(end, lastBacklog) < QuietPeriod) return;
         (longest, burstEnd) = (LongestWith(end), null);
     }
 

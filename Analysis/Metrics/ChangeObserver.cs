@@ -63,7 +63,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
         IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(one => one.PassedAt).OfType<SimTime>();
         Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];
         if (all is []) return null;
-        return new ChangeSummary(run, performance.Bins, end).Of(all, parameters is [.., var last] ? last : null);
+        return new ChangeSummary(run, performance.Bins, end).Summarize(all, parameters is [.., var last] ? last : null);
     }
 
     private static Outage Instant(SimTime at) => new(at, at);

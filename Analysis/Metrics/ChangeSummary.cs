@@ -12,16 +12,16 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>The seconds after the last step that still belong to the change.</summary>
     private const int Settling = 30;
 
-    private const int MostPoints = 240;
+    private const int MaxPoints = 240;
 
     private static readonly int Width = (int)PerformanceBin.Width.TotalSeconds;
 
     /// <summary>The end of the last whole bin, in seconds.</summary>
     private readonly int last = Floor(end.TotalSeconds);
 
-    private int PointSeconds => Width * Math.Max(2, (last / Width + MostPoints - 1) / MostPoints);
+    private int PointSeconds => Width * Math.Max(2, (last / Width + MaxPoints - 1) / MaxPoints);
 
-    public LatencyAroundChange Of(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
+    public LatencyAroundChange Summarize(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
     {
         RunPeriod[] joined = Joined(steps);
         ChangePhases phases = Phases(joined[0].From, joined[^1].Until);
@@ -78,7 +78,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
-        CensoringKind bound = Mean(measure, phases.During! with { Until = last }, usual)?.Bound ?? mean.Bound;
+        CensoringKind bound = Mean(measure, phases.During! with { Until = last }, usual)?.Censoring ?? mean.Censoring;
         return new PhaseValues(measure, before, during, new CensoredValue(peak, bound), after);
     }
 
@@ -96,7 +96,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
 
         // A stall dates from the last progress, which may be just before the step that caused it.
         bool isStalled = stalledSince?.TotalSeconds < period.Until - Width;
-        return isStalled && mean is { } known ? known with { Bound = CensoringKind.AtLeast } : mean;
+        return isStalled && mean is { } known ? known with { Censoring = CensoringKind.AtLeast } : mean;
     }
 
     /// <summary>The curves that the chart draws. The times of transactions replace those of blocks.</summary>

@@ -17,15 +17,15 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         + "finalized no collection, or no block included one; 0 without such a period. Outages of finalization are "
         + "left out, so a 0 is censored if finalization ends halted.",
         Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
-    { IsOccasional = true, IsTrouble = true, Label = "longest collection outage" };
+    { IsHiddenIfUnmeasured = true, IsTrouble = true, Label = "longest collection outage" };
 
     public static readonly MetricDefinition Start = new("collection-outage-start", "s",
         "When the first collection outage began. Not measured without one.",
         Absolute(PreferredDirection.Neither, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
-    { IsOccasional = true, Label = "start of collection outage" };
+    { IsHiddenIfUnmeasured = true, Label = "start of collection outage" };
 
     /// <summary>A healthy cluster collects a transaction well within this time.</summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(10);
+    private static readonly SimDuration Threshold = SimDuration.FromSeconds(10);
 
     /// <summary>
     /// Per cluster, when the oldest waiting transaction was submitted, and a clearly later one. One transaction shows
@@ -72,7 +72,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     public void Finalized(Height height, bool hasGuarantees, SimTime at)
     {
         if (IsUnfinalized(at)) CloseAll(at, CensoringKind.None);
-        if (hasGuarantees || at - finalizedAt >= Patience) Close(clusters, finalizedAt, CensoringKind.None);
+        if (hasGuarantees || at - finalizedAt >= Threshold) Close(clusters, finalizedAt, CensoringKind.None);
         (finalized, finalizedAt) = (height, at);
     }
 
@@ -89,7 +89,7 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     {
         ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[cluster];
         wait.Oldest ??= at;
-        if (at - wait.Oldest.Value >= Patience) wait.Later ??= at;
+        if (at - wait.Oldest.Value >= Threshold) wait.Later ??= at;
     }
 
     private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
@@ -103,8 +103,8 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     private void Close(int cluster, SimTime at, CensoringKind bound)
     {
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
-        if (waiting[cluster] is ({ } since, var later) && since + Patience <= until
-            && (until < since + EndedOutages.Shortest || later + Patience <= until))
+        if (waiting[cluster] is ({ } since, var later) && since + Threshold <= until
+            && (until < since + EndedOutages.Shortest || later + Threshold <= until))
             stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: bound is not CensoringKind.None));
         waiting[cluster] = default;
     }

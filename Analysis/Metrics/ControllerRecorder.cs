@@ -68,7 +68,7 @@ internal sealed class ControllerRecorder
     public void Published(int leader, View view)
     {
         ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
-        if (view.Value <= last?.View || cast.Epochs.Of(view) is not { } epoch) return;
+        if (view.Value <= last?.View || cast.Epochs.Find(view) is not { } epoch) return;
         CruiseControlConfig own = configs[leader];
         ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, own.MinViewDuration.TotalSeconds,
             own.MaxViewDuration.TotalSeconds, own.Kp, own.Ki, own.Kd, own.Enabled)

@@ -14,7 +14,7 @@ internal sealed class CrashWatch(RunSpec spec)
     private readonly SortedDictionary<(int Node, CrashCause? Cause), int> counts = [];
 
     /// <param name="hasStalls">Whether the run's health has a stall or a repair.</param>
-    public IEnumerable<NodeCrashes> Of(Measurement run, bool hasStalls)
+    public IEnumerable<NodeCrashes> Summarize(Measurement run, bool hasStalls)
     {
         bool hasStopped = hasStalls || run.Halted is not null || run.UnsealedSince is not null
             || run.Disruptions!.Any(one => one.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);

@@ -18,24 +18,24 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         "Chunks that would halt sealing if the release changed them: those that never get their approvals when the "
         + "seed is simulated again with every chunk changed. Not measured where the halt risk needs direct runs.",
         Criterion.Absolute(PreferredDirection.Lower, 0.5, MarginReasons.Chosen), CensoringPolicy.Nothing, 1)
-    { IsOccasional = true, Label = "critical chunks" };
+    { IsHiddenIfUnmeasured = true, Label = "critical chunks" };
 
     public static readonly MetricDefinition Transition = new("transition-chunks", "chunks",
         "Chunks that are finalized but unsealed at some time while execution and verification nodes leave the old "
         + "image, plus those of 30 s for an unobserved backlog.", Criterion.HowOften, CensoringPolicy.Nothing, 1)
-    { IsOccasional = true, Label = "transition chunks" };
+    { IsHiddenIfUnmeasured = true, Label = "transition chunks" };
 
     public static readonly MetricDefinition PlannedDowntime = new("planned-downtime", "s",
         "`sealing-lost` if the release changes no chunk.",
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.Nothing, 1)
-    { IsOccasional = true, Label = "planned downtime" };
+    { IsHiddenIfUnmeasured = true, Label = "planned downtime" };
 
-    public static readonly Requirement Asked =
+    public static readonly Requirement Requested =
         new("'halt-risk: by-critical-chunks'", spec => spec.Upgrade?.CountsCriticalChunks == true);
 
     public static readonly MeterKind Kind =
         new([Count, Transition, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
-        { Needs = Asked, Frequent = [typeof(Notice.Finalized)] };
+        { Needs = Requested, Frequent = [typeof(Notice.Finalized)] };
 
     private readonly Stalls own = new();
 

@@ -5,9 +5,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Records a <see cref="WaitCurve"/>. Its points widen as the run grows, so their number is bounded.</summary>
 internal sealed class CurveRecorder(LatencyKind kind)
 {
-    private const int MostPoints = 128;
+    private const int MaxPoints = 128;
 
-    private readonly Point[] points = new Point[MostPoints];
+    private readonly Point[] points = new Point[MaxPoints];
     private long width = 4 * SimDuration.NanosecondsPerSecond;
     private int used;
 
@@ -43,14 +43,14 @@ internal sealed class CurveRecorder(LatencyKind kind)
 
     private int PointAt(SimTime at)
     {
-        while (at.Nanoseconds / MostPoints >= width) Widen();
+        while (at.Nanoseconds / MaxPoints >= width) Widen();
         return (int)(at.Nanoseconds / width);
     }
 
     private void Widen()
     {
-        for (int i = 0; i < MostPoints / 2; i++) points[i] = points[2 * i].Plus(points[2 * i + 1]);
-        Array.Clear(points, MostPoints / 2, MostPoints / 2);
+        for (int i = 0; i < MaxPoints / 2; i++) points[i] = points[2 * i].Plus(points[2 * i + 1]);
+        Array.Clear(points, MaxPoints / 2, MaxPoints / 2);
         (width, used) = (2 * width, (used + 1) / 2);
     }
 

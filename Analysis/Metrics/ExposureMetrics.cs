@@ -24,10 +24,10 @@ internal static class ExposureMetrics
 
     /// <summary>Labels a count as one per <c>upgrade</c> or per <c>run</c>. Other metrics stay as they are.</summary>
     public static MetricDefinition Per(string noun, MetricDefinition metric) => IsCount(metric.Name)
-        ? metric with { Label = metric.Called.Replace("per upgrade", $"per {noun}", StringComparison.Ordinal) }
+        ? metric with { Label = metric.DisplayName.Replace("per upgrade", $"per {noun}", StringComparison.Ordinal) }
         : metric;
 
     private static MetricDefinition Count(string name, string unit, string label, string meaning) =>
-        WindowMetrics.Of(name, unit, label, meaning, Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
+        WindowMetrics.Get(name, unit, label, meaning, Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
         { Decimals = 2 };
 }

@@ -14,7 +14,7 @@ internal sealed class FateObserver : IMeter
         + "return, or its snapshot, to within five blocks of the finalized height. An execution node must have "
         + "executed those blocks. It is a lower bound if such a node diverged, or had yet to catch up.",
         Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.Overdue, 1)
-    { IsOccasional = true, Label = "time to catch up" };
+    { IsHiddenIfUnmeasured = true, Label = "time to catch up" };
 
     public static readonly MeterKind Kind = new([CatchUpTime], (spec, _) => new FateObserver(spec))
     {

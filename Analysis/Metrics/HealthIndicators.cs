@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 internal static class HealthIndicators
 {
     /// <summary>A run's health, or what its values show if it has nothing else, as a baseline's run.</summary>
-    public static Health Of(Measurement run) => run.Health ?? Count(run);
+    public static Health Compute(Measurement run) => run.Health ?? Count(run);
 
     /// <summary>The indicators that follow from a run's metrics, disruptions and divergence cases.</summary>
     public static Health Count(Measurement run) => new()
@@ -29,13 +29,13 @@ internal static class HealthIndicators
 
     /// <summary>Whether a run began in fallback mode and never left it. Only entering that mode is a symptom.</summary>
     internal static bool StaysInFallback(Measurement run) => run.Health is { Fallback: null }
-        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Bound: CensoringKind.AtLeast };
+        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0, Censoring: CensoringKind.AtLeast };
 
     /// <summary>The time in fallback mode that a run entered. Only disruptions tell it from a run's initial mode.
     /// </summary>
     private static CensoredValue? FallbackOf(Measurement run)
     {
-        Disruption[] periods = [.. (run.Disruptions ?? []).Where(one => one.Of is StalledStage.Epochs)];
+        Disruption[] periods = [.. (run.Disruptions ?? []).Where(one => one.Stage is StalledStage.Epochs)];
         return periods.Length == 0 ? null : new CensoredValue(periods.Sum(one => one.Held.TotalSeconds),
             periods.Any(one => one.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }

@@ -13,7 +13,7 @@ internal sealed class HealthObserver : IMeter
     public static readonly MetricDefinition Symptoms = new("symptoms", "kinds",
         "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations.",
         Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
-    { IsOccasional = true, Label = "symptoms" };
+    { IsHiddenIfUnmeasured = true, Label = "symptoms" };
 
     public static readonly MeterKind Kind = new([Symptoms], (spec, _) => new HealthObserver(spec))
     {
@@ -21,7 +21,7 @@ internal sealed class HealthObserver : IMeter
     };
 
     /// <summary>A record keeps this many stalls of each stage.</summary>
-    private const int MostKept = CauseObserver.MostOutages;
+    private const int MaxKept = CauseObserver.MaxOutages;
 
     private readonly RunSpec spec;
     private readonly List<Stall> stalls = [];
@@ -106,13 +106,13 @@ internal sealed class HealthObserver : IMeter
     /// <param name="meters">All meters of the run.</param>
     public Measurement Added(Measurement run, SimTime end, RunResult? result, IReadOnlyList<IMeter> meters)
     {
-        Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Of(stall) })];
+        Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Find(stall) })];
         OperatorWait[] waits =
-            spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).Of(run.Disruptions!, all)];
+            spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).FindAll(run.Disruptions!, all)];
         Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
                 || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Bears(wait, stall)))
-            .GroupBy(stall => stall.Of)
-            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length)).Take(MostKept))];
+            .GroupBy(stall => stall.Stage)
+            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length)).Take(MaxKept))];
         Outage[] repairs =
         [
             .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
@@ -145,7 +145,7 @@ internal sealed class HealthObserver : IMeter
                 LongestWaits = clients?.Harm.FindLongest(),
                 WorstLoss = clients?.Harm.FindWorst(end),
                 WorstScripts = scripts.FindWorst(end),
-                Crashes = [.. crashes.Of(run, hasStalls: kept.Length + repairs.Length > 0)],
+                Crashes = [.. crashes.Summarize(run, hasStalls: kept.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<CauseObserver>().Single().Keys.Keyless,
                 Nodes = meters.OfType<FateObserver>().SingleOrDefault()?.Conclude(end, stuck) ?? [],
                 Stuck = stuck,
@@ -153,7 +153,7 @@ internal sealed class HealthObserver : IMeter
                 HeldRollouts = [.. periods.Holds.Find(node => lags.FallsBehind(node, end))],
                 ScheduleError = schedule.Gap?.Share,
                 ScheduleErrorSeconds = schedule.Gap?.Seconds,
-                HasWrongClocks = schedule.Gap is { } gap && ScheduleWatch.IsOfClocks(spec, gap.Seconds, end),
+                HasWrongClocks = schedule.Gap is { } gap && ScheduleWatch.IsCausedByClocks(spec, gap.Seconds, end),
                 Awaited = result?.Awaited ?? [],
                 UnsealedActions = [.. governance.Unsealed(end)],
             },
@@ -168,25 +168,25 @@ internal sealed class HealthObserver : IMeter
 
     /// <summary>The wait for the first block is no stall.</summary>
     private static bool IsShortStallOfExecution(Stall stall) =>
-        stall.Of is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestTold;
+        stall.Stage is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestReported;
 
-    private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Of, stall.During!.Value);
+    private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Stage, stall.During!.Value);
 
     /// <summary>The waits behind stalls and disruptions, and one back-off of each kind, which may hide a stall.
     /// </summary>
     private static IEnumerable<OperatorWait> Relevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
         waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
-                || disruptions.Any(one => one.Of is not StalledStage.Epochs && wait.BearsOn(one.Of, one.During)))
-            .GroupBy(wait => (wait.Of, wait.Effect))
-            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MostKept))
+                || disruptions.Any(one => one.Stage is not StalledStage.Epochs && wait.BearsOn(one.Stage, one.During)))
+            .GroupBy(wait => (wait.Stage, wait.Effect))
+            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxKept))
             .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
             .OrderBy(wait => wait.From);
 
     private SimDuration LongestOwnSealingStall(Stall[] all) => (
         from stall in all
-        where stall is { Of: StalledStage.Sealing, IsOpen: false }
-        let unfinalized = all.Where(other => other.Of is StalledStage.Finalization
+        where stall is { Stage: StalledStage.Sealing, IsOpen: false }
+        let unfinalized = all.Where(other => other.Stage is StalledStage.Finalization
             && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(one => one.Length.Nanoseconds)
         let isKeptUp = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
         let drained = isKeptUp ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero

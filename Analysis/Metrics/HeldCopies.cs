@@ -17,7 +17,7 @@ internal sealed class HeldCopies(int pools, CopyEnd unreceived)
     private readonly ulong[] holders = new ulong[pools / PerWord + 1];
     private CopyEnd last = unreceived;
 
-    public bool IsOfGuarantee { get; init; }
+    public bool IsGuarantee { get; init; }
 
     /// <summary>The proposals that have it, and may still be finalized. They survive restarts.</summary>
     public int Proposals { get; set; }

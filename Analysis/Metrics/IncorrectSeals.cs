@@ -9,7 +9,7 @@ internal sealed class IncorrectSeals : IMeter
     public static readonly MetricDefinition Count = new("wrong-seals", "blocks",
         "Blocks sealed with an incorrect result of a node under `pipeline.behaviours`. Excludes blocks that only "
         + "inherit an incorrect state.", Criterion.NoneIsBest, CensoringPolicy.Nothing, 0)
-    { IsOccasional = true, IsTrouble = true, Label = "incorrect seals" };
+    { IsHiddenIfUnmeasured = true, IsTrouble = true, Label = "incorrect seals" };
 
     public static readonly MeterKind Kind = new([Count], (_, _) => new IncorrectSeals())
     {

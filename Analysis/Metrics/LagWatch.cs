@@ -23,7 +23,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     public static readonly long KeptSamples = Period.Nanoseconds / Interval.Nanoseconds + 2;
 
     /// <summary>How long the network must stay live without a node for that to be stuck, or behind.</summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(30);
+    private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
     private readonly NodeFault[] nodeFaults = spec.NodeFaults.Joined();
     private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
@@ -48,9 +48,9 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
         let random = spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
-        where recorder.IsMember(node) && offline.Open(node) is { } down && down.From + Patience + random < finalizedAt
+        where recorder.IsMember(node) && offline.Open(node) is { } down && down.From + Threshold + random < finalizedAt
             && !nodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
-                && fault.During.From + Patience < end && fault.During.LastsUntil(end))
+                && fault.During.From + Threshold < end && fault.During.LastsUntil(end))
         select spec.Nodes[node].Name;
 
     public IEnumerable<LaggingNode> Behind(SimTime end)
@@ -82,7 +82,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
     private Gaps? Before(SimTime end, SimTime since) =>
         samples.LastOrDefault(one => since <= one.At && one.At + Period <= end)
-            ?? samples.FirstOrDefault(one => since <= one.At && one.At + Interval <= end && since + Patience <= end);
+            ?? samples.FirstOrDefault(one => since <= one.At && one.At + Interval <= end && since + Threshold <= end);
 
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
     private SimTime WorksSince(int node, SimTime end)
@@ -105,7 +105,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             .. linkFaults.Where(fault => fault.During.Until < end
                 && (fault.LosesAll || fault.Receivers.Contains(node))).Select(fault => fault.During),
         ];
-        return faults.Where(during => during.From + Patience <= SimTime.Min(during.Until, end))
+        return faults.Where(during => during.From + Threshold <= SimTime.Min(during.Until, end))
             .Select(during => during.Until).Append(SimTime.Zero).Max();
     }
 

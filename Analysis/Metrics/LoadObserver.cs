@@ -14,7 +14,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         + "and every cluster's collections take all waiting transactions. "
         + "With several bursts, it is the longest. Needs `workload.steps`.",
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
-    { IsOccasional = true, Headline = "load recovery time" };
+    { IsHiddenIfUnmeasured = true, Headline = "load recovery time" };
 
     public static readonly MeterKind Kind = new([RecoveryTime], (spec, _) => new LoadObserver(spec, spec.Pipeline!))
     {
@@ -23,10 +23,10 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     };
 
     /// <summary>The metrics that every answer on load steps shows.</summary>
-    public static readonly string[] Shown =
+    public static readonly string[] AlwaysReported =
         [PipelineMetrics.SealingLagMax.Name, RecoveryTime.Name, LossMetrics.Expired.Name];
 
-    private const int MostPoints = 256;
+    private const int MaxPoints = 256;
 
     /// <summary>A lag is normal up to this many blocks, or up to twice the run's smallest.</summary>
     private const int NormalLag = 15;
@@ -71,11 +71,11 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         CensoredValue? recovered = recovery.Longest(end);
         sheet.Put(RecoveryTime, recovered);
         // The lag of a backlog can peak long after its burst.
-        if (recovered?.Bound is not CensoringKind.None && IsLagging && lag + NormalLag >= lags.Max())
+        if (recovered?.Censoring is not CensoringKind.None && IsLagging && lag + NormalLag >= lags.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
     }
 
-    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Bound is CensoringKind.AtLeast;
+    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Censoring is CensoringKind.AtLeast;
 
     public LoadTimeline Course(SimTime end, long transactions)
     {
@@ -114,7 +114,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     private void RecordLag(int blocks, SimTime at)
     {
-        while (at.TotalSeconds >= (double)MostPoints * secondsPerPoint)
+        while (at.TotalSeconds >= (double)MaxPoints * secondsPerPoint)
         {
             lags = [.. lags.Chunk(2).Select(pair => pair.Max())];
             secondsPerPoint *= 2;

@@ -129,7 +129,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     /// <summary>Null once it is guaranteed, as no cluster collects a transaction twice.</summary>
     private HeldCopies? CopiesOf(Transaction transaction) =>
-        account.Find(transaction.Id)?.Copies is { IsOfGuarantee: false } own ? own : null;
+        account.Find(transaction.Id)?.Copies is { IsGuarantee: false } own ? own : null;
 
     /// <remarks>A collection may begin with the nodes' own transactions, which have no records.</remarks>
     private HeldCopies? CopiesOf(Guarantee guarantee)
@@ -137,7 +137,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
         {
             if (account.Find(transaction.Id) is { } first)
-                return first.Copies is { IsOfGuarantee: true } shared ? shared : null;
+                return first.Copies is { IsGuarantee: true } shared ? shared : null;
         }
 
         return null;
@@ -148,7 +148,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     {
         LossReason ifUnreceived =
             guarantees.AreAllStopped ? LossReason.ConsensusNodesStopped : LossReason.GuaranteeNotReceived;
-        HeldCopies shared = new(guarantees.Count, Ending(ifUnreceived, at)) { IsOfGuarantee = true };
+        HeldCopies shared = new(guarantees.Count, Ending(ifUnreceived, at)) { IsGuarantee = true };
         foreach (Transaction transaction in collection.Transactions.Items())
         {
             if (account.Find(transaction.Id) is not { Block: null } record) continue;
@@ -159,7 +159,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     private void Forget(HeldCopies? copies)
     {
-        if (copies is not null) (copies.IsOfGuarantee ? guarantees : transactions).Forget(copies);
+        if (copies is not null) (copies.IsGuarantee ? guarantees : transactions).Forget(copies);
     }
 
     private void Finalized(Block block)

@@ -6,11 +6,11 @@ namespace FlowSim.Analysis.Metrics;
 internal static class LossWindows
 {
     /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
-    private const int FewestFailed = 10;
+    private const int MinFailed = 10;
 
     /// <summary>Two minutes of a nearly idle network never have ten failures, so a window grows to this many calls.
     /// </summary>
-    private const int FewestCalls = 30;
+    private const int MinCalls = 30;
 
     /// <param name="calls">The calls by their time, with the failed ones as the part.</param>
     public static LossWindow FindWorst(TimedShares calls, SimTime end)
@@ -20,10 +20,10 @@ internal static class LossWindows
         foreach (SecondRange window in SecondRange.ListWindows(seconds))
         {
             until = Math.Max(until, window.Until);
-            while (until < seconds && calls.Sum(window with { Until = until }).Whole < FewestCalls) until++;
+            while (until < seconds && calls.Sum(window with { Until = until }).Whole < MinCalls) until++;
             SecondRange grown = window with { Until = until };
             (double all, double failed) = calls.Sum(grown);
-            if (failed >= FewestFailed && failed / all > worst.Share)
+            if (failed >= MinFailed && failed / all > worst.Share)
                 worst = new LossWindow(failed / all, grown.During);
         }
 

@@ -17,7 +17,7 @@ internal static class Overloads
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
         (Outage During, LoadedStage First)[] stalls =
         [
-            .. disruptions.Where(one => one.Of is not StalledStage.Collection && IsIndependent(one))
+            .. disruptions.Where(one => one.Stage is not StalledStage.Collection && IsIndependent(one))
                 .Select(one => (one.During, FirstHeldUp(one))),
             .. Uncollected(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
         ];
@@ -56,17 +56,17 @@ internal static class Overloads
     /// <summary>The periods in which collection held work up. Several obstacles at once hold it up only once.</summary>
     private static IEnumerable<Outage> Uncollected(IReadOnlyList<Disruption> disruptions, Stall[] measured)
     {
-        var obstacles = disruptions.Where(one => one.Of is StalledStage.Collection)
+        var obstacles = disruptions.Where(one => one.Stage is StalledStage.Collection)
             .ToLookup(IsIndependent, one => one.During);
         var periods = measured
-            .Where(stall => stall.Of is StalledStage.Collection && !obstacles[false].Any(one => stall.Overlaps(one)))
+            .Where(stall => stall.Stage is StalledStage.Collection && !obstacles[false].Any(one => stall.Overlaps(one)))
             .Select(stall => stall.During!.Value).Concat(obstacles[true]);
         // A cluster that never resumes must not hide the work that another one releases.
         return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);
     }
 
     /// <summary>Whether a disruption holds work up, and cannot itself be the effect of an overload.</summary>
-    private static bool IsIndependent(Disruption one) => one.Of switch
+    private static bool IsIndependent(Disruption one) => one.Stage switch
     {
         StalledStage.Epochs => false,
         StalledStage.Sealing when one.Obstacle.Cause.Has(CauseTrait.Residual) => false,

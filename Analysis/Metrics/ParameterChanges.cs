@@ -24,8 +24,8 @@ internal sealed class ParameterChanges(RunSpec spec)
             Notice.ParametersAgreed now => Adopts(node, now.Number),
             Notice.Published published => inactive.Count > 0 && Activates(published.Block),
             Notice.ConfigSet { Outcome: ConfigOutcome.Applied, Value: var value } =>
-                value.IsOfCruiseControl && !settings.Has(node, value),
-            Notice.ConfigSet { Outcome: ConfigOutcome.Undone } undone => undone.Value.IsOfCruiseControl,
+                value.IsCruiseControl && !settings.Has(node, value),
+            Notice.ConfigSet { Outcome: ConfigOutcome.Undone } undone => undone.Value.IsCruiseControl,
             _ => false,
         };
         settings.On(node, notice, at);

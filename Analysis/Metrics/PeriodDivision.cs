@@ -25,7 +25,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
     /// </summary>
     private SimTime? RepairedAt => run.Disruptions?
-        .Where(one => one.Of is StalledStage.Finalization)
+        .Where(one => one.Stage is StalledStage.Finalization)
         .Where(one => one.WasDiagnosed || one.Obstacle.Cause is StallCause.ExecutionFork).Max(one => one.During.Until);
 
     public RunPeriods Periods()
@@ -53,8 +53,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     private SettledAt? Settled()
     {
         bool isLasting = disturbances.Any(one => one.From == lastEnd && one.Kind is not DisturbanceKind.Activation);
-        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Of(log, kind, lastEnd, isLasting))];
-        if (disturbances.Where(one => one.IsOfConsensus).MaxBy(one => one.Until) is { Until: var start })
+        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
+        if (disturbances.Where(one => one.AffectsConsensus).MaxBy(one => one.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
         else if (RepairedAt is { } repaired)
@@ -91,7 +91,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         foreach (PeriodMetric metric in PeriodMetrics.Quantiles.Where(metric => metric.Period is not Period.Worst))
         {
             if (periods[(int)metric.Period][metric.Kind]?.Quantile(metric.Level) is not { } value) continue;
-            yield return metric.ValueOf(value with { Bound = BoundOf(metric.Period, value) });
+            yield return metric.ValueOf(value with { Censoring = BoundOf(metric.Period, value) });
         }
     }
 
@@ -107,8 +107,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     private CensoringKind BoundOf(Period period, CensoredValue value)
     {
         if (period is Period.During && lastEnd == SimTime.Never) return CensoringKind.AtLeast;
-        if (run.Halted is not { Since: var since } || period is Period.Before) return value.Bound;
-        return period is Period.During && lastEnd < since ? value.Bound : CensoringKind.AtLeast;
+        if (run.Halted is not { Since: var since } || period is Period.Before) return value.Censoring;
+        return period is Period.During && lastEnd < since ? value.Censoring : CensoringKind.AtLeast;
     }
 
     private SimTime NeededEnd()

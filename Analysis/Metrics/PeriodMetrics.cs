@@ -12,7 +12,7 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
 
     /// <remarks>Waits are counted to the millisecond, so further digits would only lengthen the records.</remarks>
     public MetricValue ValueOf(CensoredValue seconds) =>
-        new(Metric.Name, Math.Round(seconds.Value * 1e4) / 1e4, seconds.Bound);
+        new(Metric.Name, Math.Round(seconds.Value * 1e4) / 1e4, seconds.Censoring);
 }
 
 /// <summary>The metrics by period. <see cref="RunPeriods"/> holds their values.</summary>
@@ -26,24 +26,24 @@ internal static class PeriodMetrics
         + "controllers agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run "
         + "drifts or does not settle.",
         Recovery.Time.Criterion, CensoringPolicy.UpToTheEnd, 0)
-    { IsOccasional = true, Label = "length of the recovery" };
+    { IsHiddenIfUnmeasured = true, Label = "length of the recovery" };
 
     public static readonly IReadOnlyList<PeriodMetric> Quantiles =
     [
-        .. Of(LatencyKind.ToFinality, [ArrivalObserver.FinalP50, ArrivalObserver.FinalP99]),
-        .. Of(LatencyKind.ToExecution, [ArrivalObserver.ExecutedP50, ArrivalObserver.ExecutedP99]),
-        .. Of(LatencyKind.ToSeal, [ArrivalObserver.SealedP50, ArrivalObserver.SealedP99]),
-        .. Of(LatencyKind.BlockFinality, [FinalityTimes.P50, FinalityTimes.P99]),
-        .. Of(LatencyKind.FirstFinality, [FinalityTimes.FirstP50, FinalityTimes.FirstP99]),
-        .. Of(LatencyKind.TxSubmission, PipelineMetrics.TimeToSubmission),
-        .. Of(LatencyKind.TxFinality, PipelineMetrics.TimeToFinality),
-        .. Of(LatencyKind.TxExecution, PipelineMetrics.TimeToExecution),
-        .. Of(LatencyKind.TxSoftFinality, PipelineMetrics.TimeToSoftFinality),
-        .. Of(LatencyKind.TxSeal, PipelineMetrics.TimeToSeal),
-        .. Of(LatencyKind.ToldExecuted, PipelineMetrics.ToldExecuted),
-        .. Of(LatencyKind.ToldSealed, PipelineMetrics.ToldSealed),
-        .. Of(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
-        .. Of(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
+        .. Select(LatencyKind.ToFinality, [ArrivalObserver.FinalP50, ArrivalObserver.FinalP99]),
+        .. Select(LatencyKind.ToExecution, [ArrivalObserver.ExecutedP50, ArrivalObserver.ExecutedP99]),
+        .. Select(LatencyKind.ToSeal, [ArrivalObserver.SealedP50, ArrivalObserver.SealedP99]),
+        .. Select(LatencyKind.BlockFinality, [FinalityTimes.P50, FinalityTimes.P99]),
+        .. Select(LatencyKind.FirstFinality, [FinalityTimes.FirstP50, FinalityTimes.FirstP99]),
+        .. Select(LatencyKind.TxSubmission, PipelineMetrics.TimeToSubmission),
+        .. Select(LatencyKind.TxFinality, PipelineMetrics.TimeToFinality),
+        .. Select(LatencyKind.TxExecution, PipelineMetrics.TimeToExecution),
+        .. Select(LatencyKind.TxSoftFinality, PipelineMetrics.TimeToSoftFinality),
+        .. Select(LatencyKind.TxSeal, PipelineMetrics.TimeToSeal),
+        .. Select(LatencyKind.ToldExecuted, PipelineMetrics.NotifiedExecuted),
+        .. Select(LatencyKind.ToldSealed, PipelineMetrics.NotifiedSealed),
+        .. Select(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
+        .. Select(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
     ];
 
     /// <summary>The shares that healthy time dilutes, as it does a quantile.</summary>
@@ -92,27 +92,27 @@ internal static class PeriodMetrics
         Name = $"{metric.Name}{RunPeriods.Separator}{NameOf(period)}",
         Meaning = $"`{metric.Name}` over the waits that began {When(period)}.",
         Headline = null,
-        Label = $"{metric.Called} {When(period)}",
-        IsOccasional = true,
+        Label = $"{metric.DisplayName} {When(period)}",
+        IsHiddenIfUnmeasured = true,
     };
 
     /// <summary>A metric's name without its period.</summary>
     public static string Plain(string metric) => metric.Split(RunPeriods.Separator)[0];
 
-    public static bool IsOfWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
+    public static bool CoversWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
 
-    public static bool IsOfWorst(string metric) =>
+    public static bool IsWorstPeriod(string metric) =>
         metric.EndsWith($"{RunPeriods.Separator}{NameOf(Period.Worst)}", StringComparison.Ordinal);
 
     /// <summary>The name under which runs have a metric that a user named.</summary>
-    public static string Stored(string metric) => IsOfWholeRun(metric) ? Plain(metric) : metric;
+    public static string Stored(string metric) => CoversWholeRun(metric) ? Plain(metric) : metric;
 
     /// <summary>A run's values of some metrics. An undisturbed run has its whole-run value in every period.</summary>
     public static IEnumerable<MetricValue> ValuesOf(this Measurement run, IEnumerable<MetricDefinition> metrics) =>
         from metric in metrics
         let value = run.Find(metric.Name)
         where value is not null
-        select new MetricValue(metric.Name, value.Value.Value, value.Value.Bound);
+        select new MetricValue(metric.Name, value.Value.Value, value.Value.Censoring);
 
     public static string NameOf(Period period) => period.ToString().ToLowerInvariant();
 
@@ -125,7 +125,7 @@ internal static class PeriodMetrics
         _ => "after the recovery",
     };
 
-    private static IEnumerable<PeriodMetric> Of(LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
+    private static IEnumerable<PeriodMetric> Select(LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
         from latency in latencies
         let percent = int.Parse(latency.Name[^2..], CultureInfo.InvariantCulture)
         from period in Enum.GetValues<Period>()

@@ -30,7 +30,7 @@ internal sealed class PeriodObserver : IMeter
     private PeriodObserver(RunSpec spec, ulong warmupViews)
     {
         this.spec = spec;
-        planned = PlannedDisturbances.Of(spec);
+        planned = PlannedDisturbances.FindAll(spec);
         log = new WaitLog(
             planned.SelectMany(one => (SimTime[])[one.From, one.Until]), PlannedDisturbances.MayGetMore(spec));
         upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, Cut);
@@ -49,7 +49,7 @@ internal sealed class PeriodObserver : IMeter
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
         (recoveries, rules) = (consensus.Recoveries, divergence);
-        foreach (Disturbance one in planned.Where(one => one.IsOfConsensus)) recoveries.Watch(one.Until);
+        foreach (Disturbance one in planned.Where(one => one.AffectsConsensus)) recoveries.Watch(one.Until);
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
         // Without clients, the few transactions of governance would give a latency by chance.

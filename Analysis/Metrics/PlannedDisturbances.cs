@@ -8,12 +8,12 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>Byzantine nodes and random outages hold for the whole run, and so are none.</remarks>
 internal static class PlannedDisturbances
 {
-    public static Disturbance[] Of(RunSpec spec) =>
+    public static Disturbance[] FindAll(RunSpec spec) =>
     [
         .. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
             .Where(one => one.From > SimTime.Zero || (one.IsTemporary && one.Until < spec.Stop.Time)),
         .. Recovery.StartsOffSchedule(spec)
-            ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, IsOfConsensus: true)]
+            ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, AffectsConsensus: true)]
             : (Disturbance[])[],
     ];
 
@@ -21,9 +21,9 @@ internal static class PlannedDisturbances
     public static Requirement? NeedOf(Period? period) => period switch
     {
         Period.Before => new("a run that is undisturbed at its start",
-            spec => Array.TrueForAll(Of(spec), one => one.From > SimTime.Zero)),
+            spec => Array.TrueForAll(FindAll(spec), one => one.From > SimTime.Zero)),
         Period.During => new("a disturbance that ends, and not only an instant change",
-            spec => spec.Upgrade is not null || Of(spec) is [] || Array.Exists(Of(spec), one => one.IsTemporary)),
+            spec => spec.Upgrade is not null || FindAll(spec) is [] || Array.Exists(FindAll(spec), one => one.IsTemporary)),
         _ => null,
     };
 
@@ -49,7 +49,7 @@ internal static class PlannedDisturbances
     public static bool MayChangeConsensus(RunSpec spec)
     {
         if (spec.AgreedParameters.Count > 0) return true;
-        if (LiveChanges(spec).Any(one => one.IsOfConsensus && one.Until > SimTime.Zero)) return true;
+        if (LiveChanges(spec).Any(one => one.AffectsConsensus && one.Until > SimTime.Zero)) return true;
         return MayRestartConsensusBesideRollouts(spec)
             || spec.Upgrade?.Rollouts.Any(one => HasParticipant(spec, one.Nodes)) is true;
     }

@@ -41,9 +41,9 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
     }
 
     /// <summary>The budget of the pause that a stall belongs to; null for none.</summary>
-    public PauseBudget? Of(Stall stall) => (
+    public PauseBudget? Find(Stall stall) => (
         from pause in pauses
-        where pause.Stage == stall.Of || stall.Of.Follows(pause.Stage)
+        where pause.Stage == stall.Stage || stall.Stage.Follows(pause.Stage)
         let budget = BudgetOf(pause)
         where stall.Overlaps(new Outage(pause.At, pause.At + budget.Length))
         select (PauseBudget?)budget).FirstOrDefault();
@@ -77,7 +77,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
             && stops.All(one => OfflineNodes.KindOf(one) is WaitKind.Downtime);
         SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual)
             + (pause.Role is Role.Execution ? offline.Loading(Usual) : SimDuration.Zero)
-            + new SimDuration(RoleDowntime.Of(pause.Role, operators.Migrations)?.Value(Usual) ?? 0);
+            + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Usual) ?? 0);
         (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(pause.Role))
             : (WaitKind.SwapDelay, operators.SwapDelay);
         return new PauseBudget(kind, new SimDuration(wait.Value(Usual)), rest);

@@ -8,12 +8,12 @@ internal sealed class ProcedureObserver : IMeter
     public static readonly MetricDefinition Overrun = new("procedure-overrun", "s",
         "How long a [procedure](../try-your-own-rule.md#write-an-upgrade-procedure) worked beyond the time that "
         + "`within` allows, up to the end of the run.", Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
-    { IsOccasional = true, Label = "overrun of the procedure" };
+    { IsHiddenIfUnmeasured = true, Label = "overrun of the procedure" };
 
     public static readonly MetricDefinition Left = new("nodes-left-by-procedure", "nodes",
         "Nodes that a procedure rolled back, or had not upgraded when it ended.",
         Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
-    { IsOccasional = true, Label = "nodes left on old software" };
+    { IsHiddenIfUnmeasured = true, Label = "nodes left on old software" };
 
     public static readonly MeterKind Kind = new([Overrun, Left], (_, _) => new ProcedureObserver())
     { Needs = new("a 'procedure'", spec => spec.Upgrade?.Procedures.Any() is true), Frequent = [] };

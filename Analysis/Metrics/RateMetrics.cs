@@ -19,11 +19,11 @@ internal sealed record RatePerCase(
     public string Cases => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
 
     /// <summary>Whether it counts only the exposed starts among its cases.</summary>
-    public bool IsOfExposed { get; init; }
+    public bool CountsOnlyExposed { get; init; }
 
     /// <summary>Whether it pools harmless cases that recur with risky ones, so that a longer window lowers it.
     /// </summary>
-    public bool DependsOnWindow => !IsOfExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
+    public bool DependsOnWindow => !CountsOnlyExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
 
     public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
         Slug($"{(Role is Role.Execution ? "" : RateMetrics.NameOf(Role))} diverged per {Noun} {Group?.Label}"),
@@ -59,7 +59,7 @@ internal static class RateMetrics
     public static readonly RatePerCase ExposedStart =
         new("exposed start", "exposed-starts", [.. Enum.GetValues<CaseKind>().Where(kind => kind.Traits().IsStart)])
         {
-            IsOfExposed = true,
+            CountsOnlyExposed = true,
             Metric = WindowMetrics.Share("diverged-per-exposed-start", "risk per exposed start",
                 "The share of the execution nodes' exposed starts in which the node diverged. Under a cold bug, every "
                 + "start of the faulty image is exposed. It is not measured under `rolling`, or with another bug."),

@@ -19,7 +19,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 
     /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
     public static bool HasOneStart(IEnumerable<Disturbance> all) =>
-        all.Where(one => one.IsOfConsensus).Select(one => one.Kind).Distinct().ToArray()
+        all.Where(one => one.AffectsConsensus).Select(one => one.Kind).Distinct().ToArray()
             is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
 
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
@@ -57,7 +57,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
             return;
         }
 
-        Disturbance[] all = [.. Disturbances.Where(one => one.IsOfConsensus)];
+        Disturbance[] all = [.. Disturbances.Where(one => one.AffectsConsensus)];
         SimTime last = all.Max(one => one.Until);
         if (!committee.MayCruise || last >= end) return;
         Disturbance worst = all.MaxBy(one => Seconds(one, all, end))!;

@@ -17,7 +17,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static readonly MetricDefinition OffSchedule = new("off-schedule", "share",
         "1 if `schedule-drift` is not 0, and 0 if it is. It is unmeasured or censored whenever that is.",
         NoneIsBest, CensoringPolicy.UpToTheEnd, 2)
-    { IsOccasional = true, Label = "share of runs off schedule" };
+    { IsHiddenIfUnmeasured = true, Label = "share of runs off schedule" };
 
     public static readonly MetricDefinition Drift = new("schedule-drift", "share",
         "How much longer (positive) or shorter than the target views took while cruise control was saturated. It is 0 "
@@ -30,7 +30,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         + "it is not measured if the run is "
         + "[too short to judge](../read-results.md#schedule-drift), and never an exact 0 if finalization ends halted.",
         Absolute(PreferredDirection.Zero, 0.01, MarginReasons.OnePercent), CensoringPolicy.UpToTheEnd, 3)
-    { IsOccasional = true, Label = "schedule drift" };
+    { IsHiddenIfUnmeasured = true, Label = "schedule drift" };
 
     /// <summary>Both are kept, as only the run's end shows whether disturbances are its normal state.</summary>
     private readonly DriftPeriods all = new(), undisturbed = new();
@@ -74,7 +74,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static bool Has(string metric) => metric == Drift.Name || metric == OffSchedule.Name;
 
     /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
-    public static double? Of(IReadOnlyList<Measurement> runs) => runs.Average(In) is { } own ? Pooled(runs, own) : null;
+    public static double? Compute(IReadOnlyList<Measurement> runs) => runs.Average(In) is { } own ? Pooled(runs, own) : null;
 
     /// <summary>The drift of all runs together; null if it opposes the share by which some of them were off.</summary>
     public static double? Pooled(IReadOnlyList<Measurement> runs, double own)
@@ -88,7 +88,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>Whether a run shows either a drift, or that it has none.</summary>
     public static bool IsKnown(Measurement run) =>
-        run.Find(OffSchedule.Name) is { Value: > 0 } or { Bound: CensoringKind.None };
+        run.Find(OffSchedule.Name) is { Value: > 0 } or { Censoring: CensoringKind.None };
 
     /// <summary>Whether a run has a schedule, and its record has these metrics.</summary>
     public static bool IsStored(Measurement run) => run.Saturation is not null || run[OffSchedule.Name] is not null;
@@ -123,7 +123,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         Reach(at);
         endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
         int side = Math.Sign(gap?.Share ?? 0);
-        endsUncorrected = side * previous.MeanError >= ScheduleWatch.LeastSeconds && DirectionOf(push) != side;
+        endsUncorrected = side * previous.MeanError >= ScheduleWatch.MinSeconds && DirectionOf(push) != side;
     }
 
     public void Report(MetricSheet sheet)

@@ -77,7 +77,7 @@ internal sealed class ScheduleSettling
         ViewRow[] lastLeg = views[crossings.LastOrDefault()..];
         // Such a network holds its schedule only by luck, and perhaps late.
         if (losesViews && CaughtUpAt(lastLeg) is { } early && !(recoveredAt < early)) return new SettledAt(early);
-        if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(CalmFrom(at));
+        if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(StableFrom(at));
         if (Drifts(lastLeg) && (crossings.Length != 1 || initial <= Recovery.BandSeconds || OutlastsOvershoot(lastLeg)))
             return DriftFrom(lastLeg);
         if ((CaughtUpAt(lastLeg) ?? recoveredAt) is not { } caughtUp) return null;
@@ -103,7 +103,7 @@ internal sealed class ScheduleSettling
 
     /// <summary>A weakly damped controller rings on within the band. That is over once a cycle's error is at most
     /// twice that of the run's last views.</summary>
-    private double CalmFrom(double recoveredAt)
+    private double StableFrom(double recoveredAt)
     {
         const int Cycle = Recovery.HoldViews / 2;
         ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= recoveredAt)];

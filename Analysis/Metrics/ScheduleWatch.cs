@@ -13,7 +13,7 @@ internal readonly record struct ScheduleGap(double Seconds, double Share);
 internal sealed class ScheduleWatch
 {
     /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
-    public const double LeastSeconds = 20;
+    public const double MinSeconds = 20;
 
     /// <summary>The share above which an error is a symptom.</summary>
     public const double LargestShare = 0.1;
@@ -60,13 +60,13 @@ internal sealed class ScheduleWatch
     };
 
     /// <summary>Whether the committee's clocks were wrong enough to steer the schedule to an error's side.</summary>
-    public static bool IsOfClocks(RunSpec spec, double error, SimTime end)
+    public static bool IsCausedByClocks(RunSpec spec, double error, SimTime end)
     {
         NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
         // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
-        if (error > 0) return -MeanOffset(skews.Where(one => one.During.LastsUntil(end))) >= LeastSeconds / 2;
+        if (error > 0) return -MeanOffset(skews.Where(one => one.During.LastsUntil(end))) >= MinSeconds / 2;
         return skews.Select(one => one.During.From)
-            .Any(at => MeanOffset(skews.Where(one => one.During.Contains(at))) >= LeastSeconds / 2);
+            .Any(at => MeanOffset(skews.Where(one => one.During.Contains(at))) >= MinSeconds / 2);
 
         double MeanOffset(IEnumerable<NodeFault.Skew> active) =>
             active.Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes))
@@ -129,14 +129,14 @@ internal sealed class ScheduleWatch
     {
         double own = stretch.Own(last.Error), seconds = (end - stretch.From).TotalSeconds;
         bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle;
-        if (own > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsOfClocks(spec, own, end))
+        if (own > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, own, end))
         {
             own -= stretch.Delay;
             // A loss that the parameters force arises during a disturbance too.
             if (forcedShare == 0) seconds -= stretch.ExcusedSeconds;
         }
 
-        return Math.Abs(own) >= LeastSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
+        return Math.Abs(own) >= MinSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
     }
 
     /// <summary>The state of the schedule when a block is finalized, or the run ends.</summary>
@@ -153,7 +153,7 @@ internal sealed class ScheduleWatch
     private sealed class Stretch(SimTime from, ulong view, double inherited)
     {
         /// <summary>In less time, the error of one view would pass for a symptom's share.</summary>
-        private const double LeastCalmSeconds = 8;
+        private const double MinQuietSeconds = 8;
 
         /// <summary>A disturbance explains a loss if it raises the rate of loss by more than this factor.</summary>
         private const double HarmlessRise = 1.5;
@@ -172,7 +172,7 @@ internal sealed class ScheduleWatch
         public double Delay { get; private set; }
 
         /// <summary>Whether the network loses time about as fast without its disturbances as with them.</summary>
-        public bool LosesTimeAnyway => calmSeconds >= LeastCalmSeconds && calmLoss > LargestShare * calmSeconds
+        public bool LosesTimeAnyway => calmSeconds >= MinQuietSeconds && calmLoss > LargestShare * calmSeconds
             && excusedLoss <= HarmlessRise * calmLoss / calmSeconds * ExcusedSeconds;
 
         /// <summary>An error from the set-up, or from earlier parameters, says nothing about these.</summary>

@@ -10,7 +10,7 @@ internal sealed class ScriptedRecoveries(SimDuration alert) : IMeter
     public static readonly MetricDefinition Count = new("scripted-recoveries", "outages",
         "Sealing stalls that raised an alert, and in which a step listed under `recovery` repaired a node.",
         Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
-    { IsOccasional = true, Label = "scripted recoveries" };
+    { IsHiddenIfUnmeasured = true, Label = "scripted recoveries" };
 
     public static readonly MeterKind Kind =
         new([Count], (spec, _) => new ScriptedRecoveries(spec.Upgrade!.Recoveries.Min(plan => plan.For)))

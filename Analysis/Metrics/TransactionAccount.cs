@@ -17,12 +17,12 @@ internal sealed class TransactionAccount(ulong expiry)
     /// <summary>For so long, a sealed transaction's record waits for its access node.</summary>
     public static readonly SimDuration LongestReport = SimDuration.FromSeconds(3_600);
 
-    private const int FewestToSweep = 16;
+    private const int MinToSweep = 16;
 
     private readonly List<TransactionRecord> open = [];
     private IdMap<TransactionRecord> byId = new();
     private IdMap<BlockMilestones> unsealedByHeight = new();
-    private int sweepAt = FewestToSweep;
+    private int sweepAt = MinToSweep;
     private ulong sealedHeight;
     private SimTime finalizedAt;
 
@@ -98,7 +98,7 @@ internal sealed class TransactionAccount(ulong expiry)
     public bool HasExpired(TransactionRecord record) => HasExpired(record, FinalizedHeight);
 
     private LossReason WhyExpired(TransactionRecord record) =>
-        record is { Cluster: { } cluster, Copies.IsOfGuarantee: false, Transaction.ReferenceHeight: var reference }
+        record is { Cluster: { } cluster, Copies.IsGuarantee: false, Transaction.ReferenceHeight: var reference }
         && Quorums!.HeldUp(cluster, reference.Value) ? LossReason.LostClusterQuorum : LossReason.Expired;
 
     private bool HasExpired(TransactionRecord record, ulong height) =>
@@ -117,7 +117,7 @@ internal sealed class TransactionAccount(ulong expiry)
         }
 
         open.RemoveRange(kept, open.Count - kept);
-        sweepAt = kept + kept / 2 + FewestToSweep;
+        sweepAt = kept + kept / 2 + MinToSweep;
     }
 
     private bool IsSettled(TransactionRecord record, SimTime now)

@@ -10,7 +10,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
         "Transactions that took over 30 s to seal, over the whole run and also in a planned pause. Unlike a quantile, "
         + "it grows with the length of a harm, and no healthy time dilutes it. It leaves out refused and lost ones.",
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.Chosen), CensoringPolicy.UpToTheEnd, 0)
-    { IsOccasional = true, Label = "slow transactions", Needs = Requirement.Transactions };
+    { IsHiddenIfUnmeasured = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
     private readonly TimedShares harmed = new(), refused = new(), failed = new(), unfinished = new();
     private long decided, unsealed, sealedLate, slow, overdue;

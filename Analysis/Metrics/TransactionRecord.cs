@@ -19,7 +19,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     public Transaction? Transaction { get; set; }
 
     /// <summary>Whether its client is the service account, which never gives up.</summary>
-    public bool IsOfGovernance { get; set; }
+    public bool IsGovernance { get; set; }
 
     /// <summary>Whether it was submitted after the warm-up.</summary>
     public bool IsMeasured { get; set; }
@@ -68,7 +68,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     }
 
     /// <summary>Notes what the access node tells the client.</summary>
-    public void Tell(Notice.StatusChanged changed, SimTime now)
+    public void RecordStatus(Notice.StatusChanged changed, SimTime now)
     {
         IsCallOver = true;
         switch (changed.Status)
@@ -92,7 +92,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
         }
     }
 
-    public bool IsGivenUp(SimTime now) => !IsCallOver && !IsOfGovernance && LastCall + ClientCall.GivenUpAfter <= now;
+    public bool IsGivenUp(SimTime now) => !IsCallOver && !IsGovernance && LastCall + ClientCall.GivenUpAfter <= now;
 
     private SimDuration? Unreported(SimTime? onChain) => Refusal is null ? null : onChain - at;
 }

@@ -18,7 +18,7 @@ internal static class UnobservedZeros
 
     private static MetricValue AfterHalt(MetricValue value)
     {
-        if (value is not { Value: 0, Bound: CensoringKind.None } || !Concern(value.Name)) return value;
-        return value with { Bound = MetricCatalogue.Named(value.Name).Criterion.OrWorse };
+        if (value is not { Value: 0, Censoring: CensoringKind.None } || !Concern(value.Name)) return value;
+        return value with { Censoring = MetricCatalogue.Named(value.Name).Criterion.OrWorse };
     }
 }

@@ -45,7 +45,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         {
             case Notice.Ending { Cause: var cause } when stops[node] is null && IsPlanned(node, cause, at):
                 stops[node] = (at, cause);
-                cut(at, IsOfConsensus(node));
+                cut(at, AffectsConsensus(node));
                 break;
             case Notice.Installed when stops[node] is { } stop:
                 stops[node] = stop with { Cause = StopCause.Plan };
@@ -59,7 +59,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         }
     }
 
-    private bool IsOfConsensus(int node) => spec.Nodes[node].IsParticipant;
+    private bool AffectsConsensus(int node) => spec.Nodes[node].IsParticipant;
 
     private bool IsPlanned(int node, StopCause cause, SimTime at)
     {
@@ -81,9 +81,9 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         if (!isNew && stops[node] is null or { Cause: StopCause.Outdated }) return;
         SimTime since = stops[node]?.At ?? at;
         stops[node] = null;
-        cut(at, IsOfConsensus(node));
+        cut(at, AffectsConsensus(node));
         if (isNew) Extend(image, node, since, at);
-        else restarts.Add(new Disturbance(DisturbanceKind.Restart, since, at, IsOfConsensus(node)));
+        else restarts.Add(new Disturbance(DisturbanceKind.Restart, since, at, AffectsConsensus(node)));
     }
 
     private void LeftOpen(int node, OperatorAction action)
@@ -94,7 +94,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
 
     private void Extend(int image, int node, SimTime from, SimTime until)
     {
-        foreach (bool isOfConsensus in (bool[])[false, IsOfConsensus(node)])
+        foreach (bool isOfConsensus in (bool[])[false, AffectsConsensus(node)])
         {
             SimTime first = SimTime.Min(from, rollouts.GetValueOrDefault((image, isOfConsensus))?.From ?? from);
             rollouts[(image, isOfConsensus)] = new Disturbance(DisturbanceKind.Rollout, first, until, isOfConsensus);
@@ -109,9 +109,9 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         {
             if (stops[node] is not var (at, cause)) continue;
             yield return cause is StopCause.Outdated && !awaited.Contains(node)
-                ? new Disturbance(DisturbanceKind.Activation, at, at, IsOfConsensus(node))
+                ? new Disturbance(DisturbanceKind.Activation, at, at, AffectsConsensus(node))
                 : new Disturbance(
-                    DisturbanceKind.Restart, at, holds.NeverReturns(node) ? at : SimTime.Never, IsOfConsensus(node));
+                    DisturbanceKind.Restart, at, holds.NeverReturns(node) ? at : SimTime.Never, AffectsConsensus(node));
         }
     }
 }

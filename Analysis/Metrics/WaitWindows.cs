@@ -53,7 +53,7 @@ internal sealed class WaitWindows
 
         if (highest is not { } found || !hasOpen) return highest;
         bool mayRise = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share > 1 - level + 1e-9;
-        return mayRise ? found with { Bound = CensoringKind.AtLeast } : found;
+        return mayRise ? found with { Censoring = CensoringKind.AtLeast } : found;
     }
 
     /// <summary>The waits that are longer than some seconds, as a part of all.</summary>

@@ -59,7 +59,7 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             WaitWindows waits = log.WindowsOf(quantile.Kind);
             if (waits.FindHighest(quantile.Level, listWindows(waits.Until)) is not { } value) continue;
             // A halted chain has no blocks to time.
-            yield return quantile.ValueOf(run.Halted is null ? value : value with { Bound = CensoringKind.AtLeast });
+            yield return quantile.ValueOf(run.Halted is null ? value : value with { Censoring = CensoringKind.AtLeast });
         }
     }
 
@@ -89,6 +89,6 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     /// <summary>A share in a period is a lower bound if that of the whole run is one.</summary>
     private MetricValue[] Describe(MetricDefinition metric, Period period, double? share) =>
         share is { } value && run.Find(metric.Name) is { } whole
-            ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, whole.Bound)]
+            ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, whole.Censoring)]
             : [];
 }

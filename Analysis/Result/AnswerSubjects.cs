@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Result;
 /// <summary>Gives a result its subject: that of its kind of study, or else the one that was planned.</summary>
 internal static class AnswerSubjects
 {
-    public static AnswerSubject Of(ScenarioResult result) => result switch
+    public static AnswerSubject Classify(ScenarioResult result) => result switch
     {
         { RareCause: not null } => AnswerSubject.RareCause,
         { Limitations: not null } => AnswerSubject.Orderings,
@@ -14,8 +14,8 @@ internal static class AnswerSubjects
         { Tune: not null } => AnswerSubject.Tune,
         { Sensitivity: not null } => AnswerSubject.Sensitivity,
         { Robustness: not null } => AnswerSubject.Robustness,
-        { Divergence: { } rates, IsOfCells: false, IsOfSearch: false } => OfUpgrade(result, rates),
-        { Divergence: { } rates, IsOfCells: true } => HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
+        { Divergence: { } rates, HasCells: false, IsSearch: false } => OfUpgrade(result, rates),
+        { Divergence: { } rates, HasCells: true } => HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
         { Estimates.Count: 0 } => AnswerSubject.Scores,
         _ => AnswerSubject.Metrics,
     };
@@ -23,13 +23,13 @@ internal static class AnswerSubjects
     extension(ScenarioResult result)
     {
         /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
-        public bool IsOfCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
+        public bool HasCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
 
         /// <summary>Whether it is of <c>tune</c>, even if too few runs have a result for any advice.</summary>
-        public bool IsOfSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
+        public bool IsSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
 
         /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
-        public bool IsOfSets => result is { IsOfCells: false, IsOfSearch: false, Sensitivity: null, Robustness: null };
+        public bool HasOnlySets => result is { HasCells: false, IsSearch: false, Sensitivity: null, Robustness: null };
 
         /// <summary>Whether the file asks for a verdict. Without one, the outcomes are its Answer.</summary>
         public bool AsksVerdict => result.JudgesMetrics || !LatencySubject.DescribesSets(result)
@@ -42,12 +42,12 @@ internal static class AnswerSubjects
 
         /// <summary>Whether it is one run of an upgrade, and asks only what happens in it.</summary>
         public bool IsStory => result.Subject is not AnswerSubject.Impact
-            && (result.Subject.IsOfUpgrade() || result.Subject is AnswerSubject.Rollout)
+            && (result.Subject.IsUpgrade() || result.Subject is AnswerSubject.Rollout)
             && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 };
     }
 
     /// <summary>Whether the answer tells what an upgrade does to the nodes, and not only how sets perform.</summary>
-    public static bool IsOfUpgrade(this AnswerSubject subject) =>
+    public static bool IsUpgrade(this AnswerSubject subject) =>
         subject is AnswerSubject.Risk or AnswerSubject.Price or AnswerSubject.Liveness or AnswerSubject.Rules
             or AnswerSubject.Impact;
 
@@ -82,5 +82,5 @@ internal static class AnswerSubjects
     /// <summary>Whether the runs confirm the plan's zero. No plan rules out a halt, by which a study ranks its arms.
     /// </summary>
     private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
-        && arm.Of(Role.Execution)?.ByConstruction is not null;
+        && arm.Find(Role.Execution)?.ByConstruction is not null;
 }

@@ -37,7 +37,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 
     /// <summary>Whether the arm's value of a metric comes from critical chunks.</summary>
     internal bool Estimates(string metric) =>
-        Runs.Runs is [var run, ..] && run.Risk.Of(MetricCatalogue.Named(metric)) is not null;
+        Runs.Runs is [var run, ..] && run.Risk.Estimate(MetricCatalogue.Named(metric)) is not null;
 
     /// <summary>The estimates at any share; only for an arm without <see cref="DirectBecause"/>.</summary>
     internal ShareRisk At(double share)
@@ -74,7 +74,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
         RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
         SetSample[] all = there.Judged.Groups;
-        arm = arm with { Runs = new SetSample(set.Name, ScopedRuns.Of(set.Runs, null).Single().Runs) };
+        arm = arm with { Runs = new SetSample(set.Name, ScopedRuns.Group(set.Runs, null).Single().Runs) };
         return arm with
         {
             CriticalChunks = runs.Average(run => run.Critical),

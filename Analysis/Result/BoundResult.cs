@@ -43,7 +43,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
     public double? Value => Judged?.Value;
 
-    public CensoringKind Censoring => Judged?.Bound ?? Statistics.CensoringKind.None;
+    public CensoringKind Censoring => Judged?.Censoring ?? Statistics.CensoringKind.None;
 
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
@@ -57,14 +57,14 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     internal string? Requires { get; init; }
 
     /// <summary>Whether each run must meet the bound, so that the worst one decides.</summary>
-    internal bool IsOfEveryRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
+    internal bool AppliesToEachRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
 
     private CensoredValue? Judged
     {
         get
         {
             if (Check.IsCancelled) return null;
-            if (!IsOfEveryRun) return Check.Estimate is { } one ? new CensoredValue(one.Value, one.Bound) : (CensoredValue?)null;
+            if (!AppliesToEachRun) return Check.Estimate is { } one ? new CensoredValue(one.Value, one.Censoring) : (CensoredValue?)null;
             // An unknown run may be the worst.
             return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
         }
@@ -73,7 +73,7 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     /// <summary>The verdicts on a study's limits, for a result that has no scenario file.</summary>
     internal static IEnumerable<BoundResult> OfLimits(StudyComparison judged) =>
         from entry in (judged.Shortlist?.Limits ?? []).Index()
-        from there in judged.Worlds
+        from there in judged.Variants
         from set in there.Judged.Study.Sets
         where entry.Item.Judges(set, there.Name)
         let check = BoundJudge.OfLimits.Judge(entry.Item, set, new VariantRuns(there.Name, there.Judged.Runs))

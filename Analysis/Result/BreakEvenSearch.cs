@@ -50,9 +50,9 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
     /// <summary>Whether an arm has significantly less downtime than another, at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)
     {
-        double Of(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
+        double Compute(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
         return CensoredMean.High(
-            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed, (a, b) => Of(a) - Of(b)),
-            OutageLength.Ceiling([.. sets[arm].Runs.Select(Of)], terms.UnseenOutageSeconds)) < 0;
+            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed, (a, b) => Compute(a) - Compute(b)),
+            OutageLength.Ceiling([.. sets[arm].Runs.Select(Compute)], terms.UnseenOutageSeconds)) < 0;
     }
 }

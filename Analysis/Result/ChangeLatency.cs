@@ -20,7 +20,7 @@ internal sealed record ChangeLatency(
     internal DivergenceArm? Arm { get; init; }
 
     /// <summary>Whether before and after are the planned periods of a release that may change speed.</summary>
-    internal bool IsOfRelease => Arm?.Impact?.Measures.Count > 0;
+    internal bool IsRelease => Arm?.Impact?.Measures.Count > 0;
 
     /// <summary>The samples with a change. A rare cause selects its seeds, so their medians would mislead.</summary>
     public static ChangeLatency[] All(ScenarioResult result) => result.RareCause is not null ? []
@@ -41,7 +41,7 @@ internal sealed record ChangeLatency(
             Arm = result.Divergence?.Arms.FirstOrDefault(arm =>
                 (arm.Scenario, arm.Set) == (key.Scenario, sample.Scope.Set)),
         };
-        return own.IsOfRelease ? own.With(own.Arm!.Impact!) : own;
+        return own.IsRelease ? own.With(own.Arm!.Impact!) : own;
     }
 
     private static PhaseEstimates[] Estimates(IReadOnlyList<Measurement> runs) =>
@@ -66,7 +66,7 @@ internal sealed record ChangeLatency(
             Before = new RunPeriod(impact.Periods.BeforeFrom.TotalSeconds, impact.Periods.BeforeUntil.TotalSeconds),
             After = new RunPeriod(impact.Periods.AfterFrom.TotalSeconds, impact.Periods.AfterUntil.TotalSeconds),
         },
-        Measures = [.. Measures.Select(one => one.With(impact.Of(one.Name)))],
+        Measures = [.. Measures.Select(one => one.With(impact.Find(one.Name)))],
     };
 }
 
@@ -104,7 +104,7 @@ internal sealed record PhaseEstimates
         };
 
         Estimate? Over(Func<PhaseValues, CensoredValue?> phase) =>
-            Median.Of([.. runs.Select(phase).OfType<CensoredValue>()], named.Unit);
+            Median.Compute([.. runs.Select(phase).OfType<CensoredValue>()], named.Unit);
     }
 
     public PhaseEstimates With(MeasureImpact? planned) => this with

@@ -23,15 +23,15 @@ public sealed record CommitteeResult(
     internal Role Varied { get; init; } = Role.Consensus;
 
     /// <summary>The count of the <see cref="Varied"/> role.</summary>
-    internal int Size => Nodes.Of(Varied);
+    internal int Size => Nodes.Get(Varied);
 
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
     /// <summary>Returns one result per set; null unless the sets differ in a node count.</summary>
-    internal static CommitteeResult[]? Of(StudyComparison judged)
+    internal static CommitteeResult[]? Evaluate(StudyComparison judged)
     {
         if (judged.Committees is not [_, ..] committees) return null;
-        DecisionRule rule = new(judged.Worlds, judged.Shortlist, competes: _ => false);
+        DecisionRule rule = new(judged.Variants, judged.Shortlist, competes: _ => false);
         return
         [
             .. from one in committees

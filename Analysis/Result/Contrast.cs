@@ -14,7 +14,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on
     /// means.</summary>
-    public bool IsOfMostRuns => !IsOfWindow && EquivalenceTest.IsOfMost(Verdict, Pairs, IsMeanUnknown);
+    public bool IsOfMostRuns => !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Pairs, IsMeanUnknown);
 
     /// <inheritdoc cref="PairedVerdict.IsMeanUnknown"/>
     internal bool IsMeanUnknown { get; init; }
@@ -28,7 +28,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     private bool IsMeanCensored { get; init; }
 
-    internal bool IsOfWindow { get; init; }
+    internal bool IsWindowMetric { get; init; }
 
     /// <inheritdoc cref="ComparedMetric.IsPooled"/>
     internal bool IsPooled { get; init; }
@@ -144,7 +144,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
     internal bool IsEqual => AreTwins || Verdict is VerdictKind.Equivalent
-        || (Verdict is VerdictKind.Identical && !(IsOfWindow && (Difference!.Low < -Margin || Difference.High > Margin)));
+        || (Verdict is VerdictKind.Identical && !(IsWindowMetric && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     /// <summary>Whether there are several pairs, and all differ in the same direction.</summary>
     internal bool IsUnanimous => Pairs > 1 && Math.Max(Higher, Lower) == Pairs;
@@ -253,12 +253,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     /// <summary>A set's comparison with the baseline in the base case.</summary>
     internal static Contrast WithBaseline(ComparedMetric metric, PairedVerdict judged) =>
-        From(metric, judged, metric.Baseline, VariantComparison.Calm);
+        From(metric, judged, metric.Baseline, VariantComparison.BaseCase);
 
     private static Contrast From(ComparedMetric metric, PairedVerdict judged, SetEstimate other, string condition)
     {
         return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, judged.Figure.Set, other.Set,
-            judged.Claim)
+            judged.Verdict)
         {
             SetValue = judged.Figure.Estimate?.Value,
             ReferenceValue = other.Estimate?.Value,
@@ -271,7 +271,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             IsHigherBetter = metric.Criterion.IsHigherGood,
             AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
             SeedsNeeded = judged.SeedsNeeded,
-            IsOfWindow = judged.IsOfWindow,
+            IsWindowMetric = judged.IsWindowMetric,
             IsPooled = metric.IsPooled,
             IsPrimary = metric.IsPrimary,
             Direction = judged.Direction,
@@ -280,7 +280,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             FavoursSlower = judged.FavoursSlower,
             HidesHarm = judged.HidesHarm,
             IsMeanUnknown = judged.IsMeanUnknown,
-            IsMeanCensored = judged is { IsOfWindow: false, Sample.Bound: not CensoringKind.None },
+            IsMeanCensored = judged is { IsWindowMetric: false, Sample.Censoring: not CensoringKind.None },
             AreTwins = judged.AreTwins,
             CannotDiffer = judged.CannotDiffer,
             AtWorst = judged.AtWorst,

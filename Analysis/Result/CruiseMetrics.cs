@@ -17,19 +17,19 @@ internal static class CruiseMetrics
         [ScheduleDrift.Drift.Name, Recovery.Time.Name, Recovery.Overshoot.Name];
 
     /// <summary>Whether a scenario asks about the schedule or recovery, and ranks by none but these metrics.</summary>
-    public static bool AreAsked(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
+    public static bool AreRequested(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
         !primary.Select(PeriodMetrics.Plain).Except(All).Any()
         && primary.Concat(limited).Intersect(OfController).Any();
 
     /// <summary>Whether a result's charts show the schedule: it compares cruise control, or the schedule decides.
     /// </summary>
     public static bool ShowsSchedule(ScenarioResult result) =>
-        result.IsOfCruiseControl || result.Decides.Any(IsOfSchedule);
+        result.IsAboutCruiseControl || result.Decides.Any(MovesOnlySchedule);
 
-    public static bool IsOfSchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
+    public static bool MovesOnlySchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
         || metric.Contains("epoch-end-error", StringComparison.Ordinal)
         || metric.StartsWith("controller-error", StringComparison.Ordinal);
 
     /// <summary>Whether to cite a gain before larger ones. The base case is the usual state.</summary>
-    public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.Calm;
+    public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.BaseCase;
 }

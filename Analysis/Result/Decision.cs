@@ -144,7 +144,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public int FewestSeeds { get; init; }
 
     /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
-    internal static Decision Of(StudyComparison judged) => Of(judged.Worlds, judged.Shortlist);
+    internal static Decision Of(StudyComparison judged) => Of(judged.Variants, judged.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
     /// <param name="worlds">

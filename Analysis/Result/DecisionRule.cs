@@ -98,7 +98,7 @@ internal sealed partial class DecisionRule
         (string? leader, string? reference) =
             outcome is DecisionOutcome.Winner && front is [var only] ? (only, ReferenceOf(only, eligible))
             : outcome is DecisionOutcome.Winner ? (front[0], Incumbent)
-            : pairs.Length > 0 ? MostTelling(pairs)
+            : pairs.Length > 0 ? MostInformative(pairs)
             : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
         Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
         // The unbeaten sets keep their positions, but fill them in the order of their directions.
@@ -107,7 +107,7 @@ internal sealed partial class DecisionRule
         PlacedSet[] ranking =
         [
             .. ordered.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
-                [.. sets.Where(other => beats.Contains((set, other)))]) { HarmKinds = [.. harms.Of(set)] })
+                [.. sets.Where(other => beats.Contains((set, other)))]) { HarmKinds = [.. harms.HarmsOf(set)] })
                 .OrderBy(set => PlaceAtWorst(set, eligible))
                 .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
         ];
@@ -142,7 +142,7 @@ internal sealed partial class DecisionRule
                    select (set, harm),
             ],
             FalseGains = [.. FalseGains(front, eligible).OrderByDescending(aim => aim.Size)],
-            FewestSeeds = conditions[0].Judged.FewestSeeds,
+            FewestSeeds = conditions[0].Judged.MinSeeds,
             Leads = new(() => [.. Leads(ranking)]),
         };
 
@@ -267,7 +267,7 @@ internal sealed partial class DecisionRule
     private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
 
     /// <summary>The pair of unbeaten sets that shows best why there is no winner.</summary>
-    private (string, string) MostTelling((string Set, string Other, Contrast[] Aims)[] pairs)
+    private (string, string) MostInformative((string Set, string Other, Contrast[] Aims)[] pairs)
     {
         (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
             .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
@@ -309,7 +309,7 @@ internal sealed partial class DecisionRule
     private static bool Halts(VariantComparison there, string set) =>
         there.Judged.Violated.Contains(set)
         || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
-            && (there.Judged.IsOfUpgrade ? broken.Forked > 0
+            && (there.Judged.IsUpgrade ? broken.Forked > 0
                 : broken.All > 0 || there.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
 
     /// <summary>
@@ -332,7 +332,7 @@ internal sealed partial class DecisionRule
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (estimate is { Span: null, Bound: not CensoringKind.None } && IsCutShort(there, set)) return double.PositiveInfinity;
+        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(there, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
         value = Faster(there, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;

@@ -36,7 +36,7 @@ internal sealed class DivergedRuns
         var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy);
         IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
             .Select(line => (line[^1].Set, line[0].Set));
-        return new DivergedRuns([.. judged.Worlds.Select(there => (there, ShareIn(there.Judged)))],
+        return new DivergedRuns([.. judged.Variants.Select(there => (there, ShareIn(there.Judged)))],
             result.Sets.Select(set => (set, result.Sets[0])).Union(ends));
 
         ComparedMetric ShareIn(StudyComparison study) =>

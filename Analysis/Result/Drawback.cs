@@ -43,10 +43,10 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <param name="worlds">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
-    internal static IReadOnlyList<Drawback> Of(IReadOnlyList<VariantComparison> worlds, string set, string reference) =>
+    internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> worlds, string set, string reference) =>
     [
         .. worlds.SelectMany(there => Under(there, set, reference))
-            .OrderBy(one => one.Kind).ThenByDescending(one => IsGrave(MetricCatalogue.Named(one.Contrast.Metric)))
+            .OrderBy(one => one.Kind).ThenByDescending(one => IsSevere(MetricCatalogue.Named(one.Contrast.Metric)))
             // More blocks follow from the set and not from a condition, so the base case tells them.
             .ThenByDescending(one => one.Kind is DrawbackKind.MoreBlocks ? 0 : one.Contrast.Size)
             .DistinctBy(one => one.Contrast.Metric),
@@ -63,8 +63,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// Whether a metric measures failures, a missed schedule or excluded leaders. Such drawbacks come first within
     /// their kind.
     /// </summary>
-    private static bool IsGrave(MetricDefinition metric) =>
-        metric.IsTrouble || metric.Criterion.Good is PreferredDirection.Zero || metric == BlockShares.Min;
+    private static bool IsSevere(MetricDefinition metric) =>
+        metric.IsTrouble || metric.Criterion.Preferred is PreferredDirection.Zero || metric == BlockShares.Min;
 
     private static IEnumerable<Drawback> Under(VariantComparison there, string set, string reference)
     {
@@ -89,12 +89,12 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         {
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
             if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
-                return judged.IsShown(part.Latency);
+                return judged.IsReported(part.Latency);
             // A harm that lasts longer is no worse in its worst two minutes, so only this count shows it.
             if (metric == TransactionHarm.Slow) return true;
             // Interventions are only a part of the operators' actions.
-            return (metric == BlockShares.Min && !judged.IsOfUpgrade)
-                || (judged.IsShown(metric) && metric != WindowMetrics.Operators);
+            return (metric == BlockShares.Min && !judged.IsUpgrade)
+                || (judged.IsReported(metric) && metric != WindowMetrics.Operators);
         }
     }
 

@@ -22,12 +22,12 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
 internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind Censoring)
 {
     /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
-    public static CalculatedRisk[] Of(DivergenceArm arm) =>
+    public static CalculatedRisk[] Compute(DivergenceArm arm) =>
     [
         .. from rate in RateMetrics.PerCase.Append(RateMetrics.ExposedStart)
            let risk = arm.CalculatedRisk(rate)
            where risk is not null
-           select new CalculatedRisk(rate.Metric.Name, risk.Value.Value, risk.Value.Bound),
+           select new CalculatedRisk(rate.Metric.Name, risk.Value.Value, risk.Value.Censoring),
     ];
 }
 

@@ -19,15 +19,15 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
     {
         ArmHaltRisk[] arms =
         [
-            .. from there in judged.Worlds
+            .. from there in judged.Variants
                from set in there.Judged.Groups
                where set.Runs.Any(run => run.Risk is not null)
                select ArmHaltRisk.Of(set, there),
         ];
-        ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is VariantComparison.Calm).Select(arm =>
+        ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is VariantComparison.BaseCase).Select(arm =>
             arm.Weighted(judged.Groups.First(set => set.Name == arm.Set)))];
         if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];
-        return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Of(result, arms)]);
+        return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Compute(result, arms)]);
     }
 }
 

@@ -35,7 +35,7 @@ internal sealed class HarmComparison
     }
 
     /// <summary>The harms that a set has in any run, the gravest first.</summary>
-    public IEnumerable<Harm> Of(string set) => Harm.Of(runs[set]);
+    public IEnumerable<Harm> HarmsOf(string set) => Harm.FindAll(runs[set]);
 
     public int RunsWith(Harm harm, string set) => harm.In(runs[set]).Count();
 

@@ -24,5 +24,5 @@ internal sealed record IneffectiveKey(string Path, string Reason, string Remedy)
     public string? Where { get; init; }
 
     /// <summary>Whether it does move a study's schedule, but for all sets and conditions alike.</summary>
-    public bool IsOfSchedule { get; init; }
+    public bool MovesOnlySchedule { get; init; }
 }

@@ -12,11 +12,11 @@ internal static class LatencySubject
     private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
 
     /// <summary>Whether the answer describes sets, and not a search, a map or a test of assumptions.</summary>
-    public static bool DescribesSets(ScenarioResult result) => result.Subject.IsOfUpgrade()
+    public static bool DescribesSets(ScenarioResult result) => result.Subject.IsUpgrade()
         || result.Subject is AnswerSubject.Metrics or AnswerSubject.Rollout;
 
     /// <summary>Whether the answer is about latency. Time compression distorts that, unless it was asked for.</summary>
-    public static bool IsOf(ScenarioResult result)
+    public static bool IsAboutLatency(ScenarioResult result)
     {
         if (!DescribesSets(result)) return false;
         if (result.KeyMetrics.Any(IsDelay)) return true;

@@ -12,13 +12,13 @@ namespace FlowSim.Analysis.Result;
 internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties, MetricEstimate? Own, Contrast? Change)
 {
     /// <summary>With fewer cells, the verdict says the same.</summary>
-    public const int FewestCells = 3;
+    public const int MinCells = 3;
 
     /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
     public static LowestCell? Of(ScenarioResult result, StudyComparison judged, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
-        if (swept.Length < FewestCells) return null;
+        if (swept.Length < MinCells) return null;
         string metric = SweepCurve.MetricsOf(result)[0];
         MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(some => some.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
@@ -29,7 +29,7 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
         MetricEstimate? own = cells.FirstOrDefault(one => one.Set == ownCell?.Value);
         MetricEstimate cell = lowest.FirstOrDefault(one => one == own, lowest[0]);
         Contrast? change = own is null ? null : Contrast
-            .Between(judged.Worlds, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
+            .Between(judged.Variants, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
             .FirstOrDefault(one => (one.Metric, one.Condition) == (metric, cell.Condition));
         return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
 

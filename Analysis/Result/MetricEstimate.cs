@@ -54,7 +54,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// Converts a metric's estimate. Unlike <c>OfLimited</c>, drops the confidence interval of a mean failure count.
     /// </summary>
     internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric) => estimate is null ? null
-        : metric.IsOfWindow
+        : metric.IsWindowMetric
             ? Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence)
         : metric.CountsCases ? Of(estimate, Statistic.Mean, level: null)
         : Of(estimate, Statistic.Median, Median.Confidence);
@@ -68,7 +68,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// here allows for a failure that the sample missed.
     /// </summary>
     internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
-        estimate is not null && metric is { CountsCases: true, IsOfWindow: false }
+        estimate is not null && metric is { CountsCases: true, IsWindowMetric: false }
             ? Of(estimate, Statistic.Mean, Estimate.Confidence)
             : Of(estimate, metric);
 
@@ -82,7 +82,7 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
             Low = low,
             High = high,
             Level = (low ?? high) is null ? null : level,
-            Censoring = estimate.Bound,
+            Censoring = estimate.Censoring,
             CensoredRuns = estimate.Unfinished,
             Never = estimate.Never,
         };
@@ -98,7 +98,7 @@ public sealed record MetricEstimate(
     string Metric, string Unit, string Set, string Condition, IntervalEstimate? Estimate)
 {
     /// <summary>The caveats that must accompany the estimate.</summary>
-    public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Of(Estimate?.Censoring, Condition), .. OfStudy];
+    public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Classify(Estimate?.Censoring, Condition), .. OfStudy];
 
     /// <summary>The caveats that stem from the study's setup, such as time compression.</summary>
     internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];
@@ -134,7 +134,7 @@ public sealed record MetricEstimate(
         new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
         {
             SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
-            MeanCensoring = figure.MeanBeside?.Bound ?? CensoringKind.None,
+            MeanCensoring = figure.MeanBeside?.Censoring ?? CensoringKind.None,
             Compared = IntervalEstimate.Of(figure.Absolute, metric),
             Worst = figure.Worst?.Value,
             RunsWithAny = figure.Any is { } any
@@ -162,7 +162,7 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
 
     /// <summary>A rate of cases as reports print it; null for none.</summary>
     internal static RateResult? Of(KindRate? rate) => rate is null ? null
-        : new(rate.Diverged.Events, rate.Diverged.Total, IntervalEstimate.OfShare(RatioOfSums.Of(rate)))
+        : new(rate.Diverged.Events, rate.Diverged.Total, IntervalEstimate.OfShare(RatioOfSums.Compute(rate)))
         { Censored = rate.Censored };
 }
 
@@ -218,12 +218,12 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     /// <inheritdoc cref="SetLimit.Quantity"/>
     internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
 
-    internal static IEnumerable<LimitResult> Of(SetStanding set) =>
+    internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
         from at in set.Breaches.Select(one => (one.Limit, one.Condition))
             .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
         let breach = set.Breaches.FirstOrDefault(one => (one.Limit, one.Condition) == at)
         let rare = set.Rare.FirstOrDefault(one => (one.Limit, one.Condition) == at)
-        let state = breach is null ? LimitState.Met : breach.IsShown ? LimitState.Broken : LimitState.Unconfirmed
+        let state = breach is null ? LimitState.Met : breach.IsSignificant ? LimitState.Broken : LimitState.Unconfirmed
         let limit = at.Limit with { In = [], NotIn = [], Set = null }
         orderby state descending
         select new LimitResult(set.Set, at.Condition, limit.Limit.Metric.Name, limit.Text, state)
@@ -231,9 +231,9 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
             Source = limit,
             Estimate = IntervalEstimate.OfLimited(breach?.Figure, at.Limit.Limit.Metric),
             Runs = rare?.Runs ?? 0,
-            OfRuns = rare?.Of ?? 0,
+            OfRuns = rare?.Total ?? 0,
             Worst = rare?.Worst.Value,
-            WorstCensoring = rare?.Worst.Bound ?? CensoringKind.None,
+            WorstCensoring = rare?.Worst.Censoring ?? CensoringKind.None,
             Symptoms = rare?.Symptoms ?? [],
         };
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Result;
 internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKind Kind, FateEnding Ending,
     bool IsRandom, double? BackSeconds, double? CatchUpSeconds, double? DivergedSeconds, double? SwitchSeconds)
 {
-    public static IEnumerable<NodeFateResult> Of(Measurement run) =>
+    public static IEnumerable<NodeFateResult> FindAll(Measurement run) =>
         from fate in run.Health?.Nodes ?? []
         let divergedAt = fate.CatchUp is null ? fate.EndedAt : null
         select new NodeFateResult(run.Key.Seed, fate.Node, fate.Role, fate.Kind, fate.Ending, fate.IsRandom,

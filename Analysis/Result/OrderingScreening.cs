@@ -63,10 +63,10 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
     IReadOnlyList<StrategyWithoutGain> WithoutGain)
 {
     /// <summary>Caps the strata, since each can cost as many runs as an unstratified study.</summary>
-    private const int MostStrata = 4;
+    private const int MaxStrata = 4;
 
     /// <summary>The fewest schedules per stratum, enough to estimate its weight to about 20%.</summary>
-    private const int LeastSchedules = 100;
+    private const int MinSchedules = 100;
 
     /// <summary>
     /// Groups schedules into strata by lost nodes, from the highest count down; the last stratum takes the rest.
@@ -80,7 +80,7 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
         for (int min = nodes; min >= 0; min--)
         {
             (count, left) = (count + schedules[min], left - schedules[min]);
-            if (min > 0 && (count < LeastSchedules || left < LeastSchedules || strata.Count == MostStrata - 1))
+            if (min > 0 && (count < MinSchedules || left < MinSchedules || strata.Count == MaxStrata - 1))
                 continue;
             strata.Add(ScreenedStratum.Of(new NodeRange(min, max, nodes), count, all));
             (max, count) = (min - 1, 0);
@@ -89,5 +89,5 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
         return strata;
     }
 
-    internal ScreenedStratum Of(NodeRange lost) => Strata.First(stratum => stratum.LostNodes == lost);
+    internal ScreenedStratum Find(NodeRange lost) => Strata.First(stratum => stratum.LostNodes == lost);
 }

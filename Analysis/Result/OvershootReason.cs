@@ -10,10 +10,10 @@ namespace FlowSim.Analysis.Result;
 internal sealed record OvershootReason(string Condition, SetRecovery First, SetRecovery Later)
 {
     /// <summary>The first set's overshoot is at most this share of the other's.</summary>
-    private const double MostOvershoot = 2.0 / 3;
+    private const double MaxOvershoot = 2.0 / 3;
 
     /// <summary>The share of the seeds in which the reason must hold.</summary>
-    private const double FewestSeeds = 0.75;
+    private const double MinSeeds = 0.75;
 
     /// <summary>That of the first condition that has one. Null unless the recovery time decides.</summary>
     public static OvershootReason? Find(ScenarioResult result)
@@ -36,7 +36,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         if (sets.Any(one => sets.Any(other => Contradicts(other, one)))) return null;
 
         bool[] seeds = [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, Explains)];
-        bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= FewestSeeds * seeds.Length;
+        bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= MinSeeds * seeds.Length;
         return holds ? new OvershootReason(condition, first, later) : null;
     }
 
@@ -55,7 +55,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     private static bool Contradicts(SetRecovery set, SetRecovery rival) =>
         set.CatchUpSeconds < rival.Time.Value && set.Time.Value > rival.Time.Value
         && rival.Overshoot.Value > Recovery.BandSeconds
-        && set.Overshoot.Value <= MostOvershoot * rival.Overshoot.Value;
+        && set.Overshoot.Value <= MaxOvershoot * rival.Overshoot.Value;
 
     /// <summary>Whether one seed's later run overshot clearly more, and lost most of its time after it had caught up.
     /// </summary>
@@ -65,7 +65,7 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         double lostCatchingUp = later.Periods!.CatchUpSeconds!.Value - first.Periods!.CatchUpSeconds!.Value;
         double overshoot = later[Recovery.Overshoot.Name]!.Value;
         return lost > 0 && lostCatchingUp < lost / 2 && overshoot > Recovery.BandSeconds
-            && first[Recovery.Overshoot.Name] <= MostOvershoot * overshoot;
+            && first[Recovery.Overshoot.Name] <= MaxOvershoot * overshoot;
     }
 }
 
@@ -82,7 +82,7 @@ internal sealed record SetRecovery(string Set, IReadOnlyList<Measurement> Runs, 
         if (runs is null or [] || !runs.All(IsRecorded) || result.IsCancelled(set, condition)) return null;
         if (MedianOf(runs, Recovery.Time) is not { } time) return null;
         if (MedianOf(runs, Recovery.Overshoot) is not { } overshoot) return null;
-        Estimate catchUp = Median.Of([.. runs.Select(run => run.Periods!.CatchUpSeconds!.Value)], "s")!;
+        Estimate catchUp = Median.Compute([.. runs.Select(run => run.Periods!.CatchUpSeconds!.Value)], "s")!;
         return new SetRecovery(set, runs, time, overshoot, catchUp.Value);
     }
 
@@ -90,5 +90,5 @@ internal sealed record SetRecovery(string Set, IReadOnlyList<Measurement> Runs, 
         && run[Recovery.Time.Name] is not null && run[Recovery.Overshoot.Name] is not null;
 
     private static IntervalEstimate? MedianOf(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
-        IntervalEstimate.Of(Median.Of([.. runs.Select(run => run.Find(metric.Name)!.Value)], metric.Unit), metric);
+        IntervalEstimate.Of(Median.Compute([.. runs.Select(run => run.Find(metric.Name)!.Value)], metric.Unit), metric);
 }

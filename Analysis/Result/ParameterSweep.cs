@@ -31,7 +31,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
             return result with { Sweep = sweep };
 
         sweep = sweep.WithRange(decision, result.Sets[0]);
-        IReadOnlyList<VariantComparison> conditions = judged.WithDefaultMetric().Worlds;
+        IReadOnlyList<VariantComparison> conditions = judged.WithDefaultMetric().Variants;
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
         result = result with { Sweep = sweep with { Costs = costs } };
 
@@ -44,11 +44,11 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         IReadOnlyList<Drawback> CostsOf(string set, string? reference)
         {
             if (reference is null) return [];
-            if (reference == judged.Study.Sets[0]) return Drawback.Of(conditions, set, reference);
+            if (reference == judged.Study.Sets[0]) return Drawback.FindAll(conditions, set, reference);
             // Secondary metrics are tested only against the first set, so judge the two again.
             VariantComparison[] both = [.. conditions.Where(there => there.Judged.IndexOf(reference) >= 0)
                 .Select(there => there with { Judged = there.Judged.Among([reference, set]) })];
-            return Drawback.Of(both, set, reference);
+            return Drawback.FindAll(both, set, reference);
         }
     }
 

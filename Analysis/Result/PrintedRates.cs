@@ -34,12 +34,12 @@ internal static class PrintedRates
     public static Frequency? CountOf(DivergenceArm arm, string metric)
     {
         if (RateMetrics.Find(metric) is { } rate)
-            return arm.Of(rate) is { } cases ? cases.Diverged with { Censored = cases.Censored } : null;
-        if (RateMetrics.RoleOfShare(metric) is { } role) return arm.Of(role)?.Nodes;
+            return arm.Find(rate) is { } cases ? cases.Diverged with { Censored = cases.Censored } : null;
+        if (RateMetrics.RoleOfShare(metric) is { } role) return arm.Find(role)?.Nodes;
         (MetricDefinition Metric, Frequency? Count)[] shares =
         [
-            (WindowMetrics.Diverged, arm.Of(Role.Execution)?.Nodes),
-            (WindowMetrics.Verifiers, arm.Of(Role.Verification)?.Nodes), (WindowMetrics.Halted, arm.RunsHalted),
+            (WindowMetrics.Diverged, arm.Find(Role.Execution)?.Nodes),
+            (WindowMetrics.Verifiers, arm.Find(Role.Verification)?.Nodes), (WindowMetrics.Halted, arm.RunsHalted),
             (WindowMetrics.IncorrectSeal, arm.RunsWithWrongSeal), (RateMetrics.DivergedRun, arm.RunsWithDivergence),
             (RateMetrics.FallbackRun, arm.RunsInFallback),
         ];
@@ -50,10 +50,10 @@ internal static class PrintedRates
     {
         if (metric == ExposureMetrics.Diverged) return arm.Exposure?.Diverged;
         if (metric == ExposureMetrics.Starts) return arm.Exposure?.Starts;
-        return RateMetrics.Find(metric.Name) is { } rate ? RatioOfSums.Of(arm.Of(rate)) : ShareOf(arm, metric.Name);
+        return RateMetrics.Find(metric.Name) is { } rate ? RatioOfSums.Compute(arm.Find(rate)) : ShareOf(arm, metric.Name);
     }
 
     private static Estimate? ShareOf(DivergenceArm arm, string metric) => CountOf(arm, metric) is not { } count ? null
-        : RatioOfSums.Of(count,
-            isZero: RateMetrics.RoleOfShare(metric) is { } role && arm.Of(role)!.ByConstruction is not null);
+        : RatioOfSums.Compute(count,
+            isZero: RateMetrics.RoleOfShare(metric) is { } role && arm.Find(role)!.ByConstruction is not null);
 }

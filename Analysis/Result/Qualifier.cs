@@ -34,10 +34,10 @@ public enum Qualifier
 internal static class Qualification
 {
     /// <summary>The qualifiers that follow from censoring and the condition.</summary>
-    public static Qualifier[] Of(CensoringKind? censoring, string? condition = null) => Present(
+    public static Qualifier[] Classify(CensoringKind? censoring, string? condition = null) => Present(
         (Qualifier.LowerBound, censoring is CensoringKind.AtLeast), (Qualifier.UpperBound, censoring is CensoringKind.AtMost),
         (Qualifier.UntilHalt, censoring is CensoringKind.InPart),
-        (Qualifier.Condition, condition is not (null or VariantComparison.Calm)));
+        (Qualifier.Condition, condition is not (null or VariantComparison.BaseCase)));
 
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
         Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));

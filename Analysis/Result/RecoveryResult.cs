@@ -17,6 +17,6 @@ public sealed record RecoveryResult(int RunsWithOutage, double? MeanOutageSecond
     CensoringKind Censoring, int RepairedNodes, int RunsSporked, int RunsCalledOff)
 {
     internal static RecoveryResult? Of(ArmRecovery? arm) => arm is null ? null
-        : new(arm.Outages.Count, arm.MeanOutage?.Value, arm.MeanDowntime.Value, arm.MeanDowntime.Bound,
+        : new(arm.Outages.Count, arm.MeanOutage?.Value, arm.MeanDowntime.Value, arm.MeanDowntime.Censoring,
             arm.RepairedNodes, arm.Sporks, arm.CalledOff);
 }

@@ -90,7 +90,7 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
 /// <summary>The runs of one set under one condition, in which detectors look for findings.</summary>
 internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement> Runs)
 {
-    private const int MostTimelines = 20;
+    private const int MaxTimelines = 20;
 
     private static readonly DurationHistogram NoFinality = new();
     private static readonly ViewSeries NoViews = new(1, []);
@@ -99,19 +99,19 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
     private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
 
     /// <summary>The symptoms of these runs, the gravest first.</summary>
-    internal IReadOnlyList<SharedSymptom> Symptoms => Judged.GetValue(Runs, Comparison.Symptoms.Of);
+    internal IReadOnlyList<SharedSymptom> Symptoms => Judged.GetValue(Runs, Comparison.Symptoms.Detect);
 
     /// <summary>The epoch switchovers in the first runs, whose timelines a result does not keep.</summary>
     internal IReadOnlyList<TimelineEvent> Switchovers { get; private init; } = [];
 
     /// <summary>Groups runs by set. Drops their view series, because a result outlives the run records.</summary>
     /// <param name="condition">Their condition; null for the base case.</param>
-    public static IEnumerable<ScopedRuns> Of(IEnumerable<Measurement> runs, string? condition) =>
+    public static IEnumerable<ScopedRuns> Group(IEnumerable<Measurement> runs, string? condition) =>
         runs.GroupBy(run => run.Key.Set).Select(set => new ScopedRuns(
             new FindingScope(set.Key, condition),
             [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })])
         {
-            Switchovers = [.. set.Take(MostTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
+            Switchovers = [.. set.Take(MaxTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
                 .Where(one => one.Kind is TimelineEventKind.Switchover)],
         });
 }

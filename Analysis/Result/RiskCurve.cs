@@ -31,7 +31,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     /// <summary>The curves of a result, the smallest share of changed chunks first; none without an exposed start.
     /// </summary>
-    public static RiskCurve[] Of(DivergenceResult result) =>
+    public static RiskCurve[] Compute(DivergenceResult result) =>
     [
         .. result.Arms.Select(arm => arm.Exposure?.Sample).OfType<RiskSample>()
             .GroupBy(sample => sample.Change).OrderBy(same => same.Key.Share).Select(same => Pooled([.. same])),

@@ -46,7 +46,7 @@ public sealed record RobustnessResult(
         from one in Cases
         from loss in one.Losses
         where loss.Set == set
-        orderby (one.Condition is VariantComparison.Calm ? 0 : 1) + (one.Variant is null ? 0 : 1)
+        orderby (one.Condition is VariantComparison.BaseCase ? 0 : 1) + (one.Variant is null ? 0 : 1)
         select (one, loss);
 
     /// <summary>Tests the best sets of a decision.</summary>
@@ -70,7 +70,7 @@ public sealed record RobustnessResult(
             .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
                from set in RobustnessStudy.Of(metric, worlds).Sets
-               where among.Contains(set.Set) && set.There.Count > 0
+               where among.Contains(set.Set) && set.ByVariant.Count > 0
                select WorstCase.Of(set, metric),
         ]);
     }
@@ -153,7 +153,7 @@ public sealed record WorstCase(
     internal static WorstCase Of(SetAcrossVariants set, MetricDefinition metric)
     {
         VariantSetResult worst = set.Worst;
-        return new WorstCase(set.Set, metric.Name, worst.World.Name, IntervalEstimate.Of(worst.Figure.Estimate, metric),
+        return new WorstCase(set.Set, metric.Name, worst.Variant.Name, IntervalEstimate.Of(worst.Figure.Estimate, metric),
             worst.Broken.All, worst.Figure.Runs);
     }
 }

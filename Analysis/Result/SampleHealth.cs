@@ -33,11 +33,11 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
         sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
     {
-        Stalls = [.. sample.Runs.SelectMany(RunStalls.Of)
+        Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
             .Where(one => one.IsHalt || one.IsInHealth || one.Cause is not null).Select(StallResult.Of)],
-        Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.Of)],
+        Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.FindAll)],
         Nodes = sample.Runs.Any(run => run.Health?.Nodes is null) ? null
-            : [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(NodeFateResult.Of)],
+            : [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(NodeFateResult.FindAll)],
         Transactions =
         [
             .. from run in sample.Runs
@@ -61,7 +61,7 @@ internal sealed record StallResult(ulong Seed, StalledStage Stage, double? Start
     string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
 {
     public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,
-        stall.Length.Seconds.Value, stall.Length.Seconds.Bound, NameOf(stall.Cause?.Cause), stall.Ending,
+        stall.Length.Seconds.Value, stall.Length.Seconds.Censoring, NameOf(stall.Cause?.Cause), stall.Ending,
         stall.IsHalt, stall.IsSymptom);
 
     public static string? NameOf(Enum? cause) =>
@@ -72,7 +72,7 @@ internal sealed record StallResult(ulong Seed, StalledStage Stage, double? Start
 internal sealed record OverloadResult(ulong Seed, string? Stage, string? Cause, double StartSeconds,
     double? EndSeconds, double Offered, double Capacity, string? Unit)
 {
-    public static IEnumerable<OverloadResult> Of(Measurement run) =>
+    public static IEnumerable<OverloadResult> FindAll(Measurement run) =>
         from one in run.Health?.Overloads ?? []
         select new OverloadResult(run.Key.Seed, StallResult.NameOf(one.Stage), StallResult.NameOf(one.Cause),
             one.During.From.TotalSeconds, one.During.Until?.TotalSeconds, one.Offered, one.Capacity,
@@ -89,7 +89,7 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
         RunSymptom worst = symptom.Worst;
         Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
         return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.Each.Count, worst.Size?.Value,
-            worst.Size?.Bound ?? CensoringKind.None, StallResult.NameOf(cause),
+            worst.Size?.Censoring ?? CensoringKind.None, StallResult.NameOf(cause),
             worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
     }
 }

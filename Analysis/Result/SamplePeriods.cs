@@ -75,7 +75,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     {
         MetricDefinition metric = PeriodMetrics.In(latency, period);
         CensoredValue[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
-        Estimate? median = EndlessQuantiles.Marked(Median.Of(values, metric.Unit), Measured, metric.Name);
+        Estimate? median = EndlessQuantiles.Marked(Median.Compute(values, metric.Unit), Measured, metric.Name);
         return IntervalEstimate.Of(median, metric);
     }
 
@@ -97,5 +97,5 @@ internal sealed record SamplePeriods(string Set, string Condition)
         new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measured = sample.Runs };
 
     private double? Typical(Func<RunPeriods, SimTime?> time) =>
-        Median.Of([.. Disturbed.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;
+        Median.Compute([.. Disturbed.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;
 }

@@ -24,7 +24,7 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
         && !(aim.Metric == WindowMetrics.Halted.Name && StudyComparison.IsRare(aim.Higher + aim.Lower, aim.Pairs));
 
     private static int? Soonest(IEnumerable<Contrast> open) =>
-        open.Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Most));
+        open.Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Max));
 
     /// <summary>One difference separates two sets, whereas equivalence needs every metric.</summary>
     private static Contrast? Decisive(Contrast[] open)

@@ -93,12 +93,12 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
         };
 
         VariantEffect Effect(VariantAnswer there) => new(there.Name, there.Assumption, there.Instead,
-            IntervalEstimate.Of(there.Figure, metric), answer.Question.Baseline is null ? null : there.Claim)
+            IntervalEstimate.Of(there.Figure, metric), answer.Question.Baseline is null ? null : there.VerdictKind)
         {
             Shift = IntervalEstimate.Of(there.Moved, metric),
             MeanDifference = IntervalEstimate.Finite(there.Mean?.Value),
             IsUntested = there.IsUntested,
-            IsOfMostRuns = there.IsOfMost && !metric.IsOfWindow,
+            HoldsForMostRuns = there.HoldsForMostRuns && !metric.IsWindowMetric,
             Reverses = answer.Assumed.Contradicts(there),
             MayReverse = there.MayContradict(answer.Assumed, answer.Margin),
         };
@@ -133,7 +133,7 @@ public sealed record VariantEffect(
     internal bool IsUntested { get; init; }
 
     /// <inheritdoc cref="Contrast.IsOfMostRuns"/>
-    internal bool IsOfMostRuns { get; init; }
+    internal bool HoldsForMostRuns { get; init; }
 
     internal bool IsDecided => Verdict is not (null or VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided);
 }

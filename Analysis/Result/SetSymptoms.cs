@@ -76,16 +76,16 @@ internal static class SetSymptoms
         && result.Decision?.Ranking.FirstOrDefault(one => one.Set == rival.Scope.Set) is not { IsEligible: false };
 
     /// <summary>Whether transactions still wait for a stopped stage or access node when the run ends.</summary>
-    private static bool EndsStuck(Measurement run) => RunStalls.Of(run).Any(stall => stall.IsOpen && stall.IsOutage)
+    private static bool EndsStuck(Measurement run) => RunStalls.FindAll(run).Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(one =>
-            one is { Of: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
+            one is { Stage: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
 
     /// <summary>A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
     private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
     {
         const double AlmostAsLong = 0.8;
         double least = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
-        long runs = rival.Runs.Count(run => RunStalls.Told(run, isPlanned: false)
+        long runs = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
             .Any(stall => stall.Kind == symptom.Kind && stall.Length.Seconds.Value >= least));
         return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
     }

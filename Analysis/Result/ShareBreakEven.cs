@@ -21,7 +21,7 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     ];
 
     /// <summary>The break-even shares among the eligible sets of each sweep point.</summary>
-    internal static IEnumerable<ShareBreakEven> Of(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
+    internal static IEnumerable<ShareBreakEven> Compute(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
         .Where(arm => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
             && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
         .GroupBy(arm => string.Join(',', result.Arms.Where(one => one.Set == arm.Set)
@@ -61,7 +61,7 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     }
 
     private static double Mean(SetSample set, double share) =>
-        set.Runs.Average(run => run.Risk!.At(share).Of(WindowMetrics.Downtime)!.Value);
+        set.Runs.Average(run => run.Risk!.At(share).Estimate(WindowMetrics.Downtime)!.Value);
 
     private static bool Leads(SetSample set, SetSample other, double share) => Differences.Of(
         HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;

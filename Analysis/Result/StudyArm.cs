@@ -44,12 +44,12 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     internal double? Number { get; init; }
 
     /// <summary>Its place among the other levels; null for a word.</summary>
-    internal double? Position => Shown.Value ?? Number;
+    internal double? Position => ForDisplay.Value ?? Number;
 
     internal bool IsNumber => Position is not null;
 
     /// <summary>Whether it is of the network, the faults, the Byzantine nodes or the outages.</summary>
-    internal bool IsOfSurroundings { get; init; }
+    internal bool IsExternal { get; init; }
 
     /// <summary>Whether a higher value is easier on the network.</summary>
     internal bool IsHigherMilder { get; init; }
@@ -58,7 +58,7 @@ public sealed record FactorLevel(string Factor, string Text, double? Value)
     internal FactorLevel? Simulated { get; init; }
 
     /// <summary>The level as answers and axes give it. Set names and data files keep the written one.</summary>
-    internal FactorLevel Shown => Simulated ?? this;
+    internal FactorLevel ForDisplay => Simulated ?? this;
 
     /// <summary>The nodes behind a <see cref="Simulated"/> share; otherwise null.</summary>
     internal NodeShare? Nodes { get; init; }

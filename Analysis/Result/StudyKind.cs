@@ -27,10 +27,10 @@ internal static class StudyKinds
 {
     public static StudyKind Classify(ScenarioResult result) => result switch
     {
-        { IsOfSearch: true } => StudyKind.Tune,
+        { IsSearch: true } => StudyKind.Tune,
         { Sensitivity: not null } => StudyKind.Sensitivity,
         { Robustness: not null } => StudyKind.Robustness,
-        { IsOfCells: true } => result.PlannedSubject is AnswerSubject.Map ? StudyKind.Map : StudyKind.Grid,
+        { HasCells: true } => result.PlannedSubject is AnswerSubject.Map ? StudyKind.Map : StudyKind.Grid,
         { IsStudy: true } => StudyKind.Divergence,
         _ => result.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single,
     };

@@ -18,7 +18,7 @@ public sealed record MapResult(
     public bool IsYSets { get; init; }
 
     /// <summary>The map with the levels that were simulated.</summary>
-    internal MapResult Shown => this with
+    internal MapResult ForDisplay => this with
     {
         Cells = [.. Cells.Select(cell => cell with { X = Labels.X(cell.X), Y = Labels.Y(cell.Y) })],
         Labels = MapLabels.None,
@@ -80,7 +80,7 @@ public sealed record DivergenceRates(double FromSeconds, double UntilSeconds, IR
                 Recovery = RecoveryResult.Of(arm.Recovery),
                 Impact = ImpactResult.Of(arm.Impact),
                 Exposure = ExposureResult.Of(arm.Exposure),
-                CalculatedRisks = CalculatedRisk.Of(arm),
+                CalculatedRisks = CalculatedRisk.Compute(arm),
             }),
         ])
     { LastHeight = result.Window.LastHeight };
@@ -166,7 +166,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
 
     internal static RoleRates Of(RoleDivergence role) => new(
         role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed), [.. role.Kinds.Select(CaseRate.Of)],
-        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Bound ?? CensoringKind.None)
+        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Censoring ?? CensoringKind.None)
     {
         Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
         ByConstruction = role.ByConstruction,

@@ -14,7 +14,7 @@ internal static class CensoredMean
     /// <param name="values">One value for each independent run, or pair of runs.</param>
     /// <param name="least">The smallest possible value.</param>
     /// <param name="most">The largest possible value.</param>
-    public static Estimate? Of(IReadOnlyList<double> values, double least, double most, string unit) =>
+    public static Estimate? Compute(IReadOnlyList<double> values, double least, double most, string unit) =>
         values.Count == 0 ? null
             : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)
             { IsRange = true };
@@ -40,7 +40,7 @@ internal static class CensoredMean
 
     /// <summary>
     /// The total seeds needed for 80% power, if the estimates hold. Null if the difference is within the margin, or
-    /// needs more than <see cref="SeedsNeeded.Most"/>.
+    /// needs more than <see cref="SeedsNeeded.Max"/>.
     /// </summary>
     /// <param name="sample">The differences so far.</param>
     /// <param name="interval">Their confidence interval.</param>
@@ -51,7 +51,7 @@ internal static class CensoredMean
         double effect = Math.Abs(sample.Mean) - margin;
         double width = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
         double error = sample.Deviation / Math.Sqrt(sample.N);
-        for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Most; n += 1 + n / 50)
+        for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Max; n += 1 + n / 50)
         {
             // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
             double ratio = (double)sample.N / n, then = error * Math.Sqrt(ratio);

@@ -20,28 +20,28 @@ public enum CensoringKind : byte
 /// <remarks>Conclusions must hold for any true value between <see cref="Low"/> and <see cref="High"/>, so a run never
 /// benefits from what it did not finish.</remarks>
 /// <param name="Value">The number, or the bound.</param>
-/// <param name="Bound">The kind of censoring.</param>
-public readonly record struct CensoredValue(double Value, CensoringKind Bound = CensoringKind.None)
+/// <param name="Censoring">The kind of censoring.</param>
+public readonly record struct CensoredValue(double Value, CensoringKind Censoring = CensoringKind.None)
 {
     public static implicit operator CensoredValue(double value) => new(value);
 
     /// <summary>The smallest possible true value.</summary>
-    public double Low => Bound is CensoringKind.AtMost or CensoringKind.InPart ? double.NegativeInfinity : Value;
+    public double Low => Censoring is CensoringKind.AtMost or CensoringKind.InPart ? double.NegativeInfinity : Value;
 
     /// <summary>The largest possible true value.</summary>
-    public double High => Bound is CensoringKind.AtLeast or CensoringKind.InPart ? double.PositiveInfinity : Value;
+    public double High => Censoring is CensoringKind.AtLeast or CensoringKind.InPart ? double.PositiveInfinity : Value;
 
-    public CensoredValue Magnitude => Bound switch
+    public CensoredValue Magnitude => Censoring switch
     {
         CensoringKind.AtLeast when Value < 0 => new CensoredValue(0, CensoringKind.AtLeast),
         CensoringKind.AtMost when Value > 0 => new CensoredValue(0, CensoringKind.AtLeast),
         CensoringKind.AtMost => new CensoredValue(-Value, CensoringKind.AtLeast),
         CensoringKind.None or CensoringKind.AtLeast or CensoringKind.InPart => this with { Value = Math.Abs(Value) },
-        _ => throw new InvalidOperationException($"{Bound} has no magnitude"),
+        _ => throw new InvalidOperationException($"{Censoring} has no magnitude"),
     };
 
     /// <summary>This value minus another.</summary>
-    internal CensoredValue Less(CensoredValue other) => new(Value - other.Value, Of(Low - other.High, High - other.Low));
+    internal CensoredValue Less(CensoredValue other) => new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
 
     /// <summary>A number rounded as it is printed.</summary>
     internal static double Printed(double value, int decimals) =>
@@ -51,7 +51,7 @@ public readonly record struct CensoredValue(double Value, CensoringKind Bound = 
         value.ToString("F" + decimals.ToString(CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     /// <summary>The censoring implied by a range's infinite ends.</summary>
-    internal static CensoringKind Of(double low, double high) =>
+    internal static CensoringKind CensoringOf(double low, double high) =>
         (double.IsNegativeInfinity(low), double.IsPositiveInfinity(high)) switch
         {
             (false, false) => CensoringKind.None,
@@ -65,12 +65,12 @@ public readonly record struct CensoredValue(double Value, CensoringKind Bound = 
     {
         (double low, double high) = (0, 0);
         foreach (CensoredValue number in numbers) (low, high) = (low + number.Low, high + number.High);
-        return Of(low, high);
+        return CensoringOf(low, high);
     }
 
     /// <remarks>Overridden, as the record's generated version would print <see cref="Magnitude"/>
     /// recursively.</remarks>
-    public override string ToString() => Sign(Bound) + Value.ToString(CultureInfo.InvariantCulture);
+    public override string ToString() => Sign(Censoring) + Value.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A value's prefix: <c>≥ </c> for a lower bound, nothing if exact.</summary>
     internal static string Sign(CensoringKind bound) => bound switch

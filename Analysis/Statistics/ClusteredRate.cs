@@ -16,7 +16,7 @@ internal static class ClusteredRate
 
     /// <summary>The event rate with its interval; null without cases. Its n is the number of runs with cases.</summary>
     /// <param name="runs">Events and cases of each run.</param>
-    public static Estimate? Of(IEnumerable<(int Events, int Cases)> runs) =>
+    public static Estimate? Compute(IEnumerable<(int Events, int Cases)> runs) =>
         OfSample([.. runs.Where(run => run.Cases > 0).Select(run => ((double)run.Events, (double)run.Cases))]);
 
     /// <summary>The rate and its interval from per-run shares, for runs with equally many cases.</summary>
@@ -64,11 +64,11 @@ internal static class KaplanMeier
     /// <param name="times">At least one; censored ones are lower bounds.</param>
     public static CensoredValue Median(IReadOnlyList<CensoredValue> times)
     {
-        CensoredValue[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Bound != CensoringKind.None)];
+        CensoredValue[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Censoring != CensoringKind.None)];
         double survival = 1;
         for (int i = 0; i < ordered.Length; i++)
         {
-            if (ordered[i].Bound != CensoringKind.None) continue;
+            if (ordered[i].Censoring != CensoringKind.None) continue;
             survival *= 1 - 1.0 / (ordered.Length - i);
             if (survival <= 0.5 + Estimate.Rounding) return ordered[i];
         }

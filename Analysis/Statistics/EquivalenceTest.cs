@@ -14,8 +14,8 @@ internal static class EquivalenceTest
 
     /// <summary>Whether a difference holds only for most runs, as the pairs are too few or censoring leaves the sign of
     /// their mean unknown.</summary>
-    internal static bool IsOfMost(VerdictKind claim, int pairs, bool isMeanUnknown) =>
-        (isMeanUnknown || pairs < SequentialTest.FewestForMean)
+    internal static bool HoldsForMostRuns(VerdictKind claim, int pairs, bool isMeanUnknown) =>
+        (isMeanUnknown || pairs < SequentialTest.MinForMean)
         && claim is (VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs);
 
     /// <summary>The verdict on a complete sample.</summary>
@@ -27,13 +27,13 @@ internal static class EquivalenceTest
     /// <param name="adjustedP">The adjusted p-value of a difference beyond the margin.</param>
     /// <param name="margin">The equivalence margin, in the sample's unit; null for none.</param>
     /// <param name="isHigherGood">Whether a positive difference is good; null if neither sign is.</param>
-    public static VerdictKind Of(
+    public static VerdictKind Judge(
         PairedSample sample, double typical, double adjustedP, double? margin, bool? isHigherGood)
     {
         if (!sample.HasError) return VerdictKind.Undecided;
         bool isEquivalent = margin is { } width && SequentialTest.IsEquivalent(sample, width);
-        if (sample is { Mean: 0, HasSpread: false, Bound: CensoringKind.None }) return VerdictKind.Identical;
-        if (isEquivalent) return sample.Bound is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
+        if (sample is { Mean: 0, HasSpread: false, Censoring: CensoringKind.None }) return VerdictKind.Identical;
+        if (isEquivalent) return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
         if (!(adjustedP <= Alpha)) return VerdictKind.Undecided;
         return isHigherGood is not { } higher || typical * sample.Mean < 0 ? VerdictKind.Differs
             : sample.Mean > 0 == higher ? VerdictKind.Better

@@ -15,7 +15,7 @@ internal sealed class ActivationText(RunSpec spec)
     /// <summary>
     /// A sentence on the rules that a block's timestamp selects; null if no rule depends on timestamps.
     /// </summary>
-    public string? Of(Block block) => changes.Length == 0 ? null
+    public string? Describe(Block block) => changes.Length == 0 ? null
         : $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed "
             + (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active
                 ? $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}."

@@ -3,7 +3,7 @@ namespace FlowSim.Analysis.Timeline;
 /// <summary>Words the events of a drain for a timeline.</summary>
 internal static class DrainText
 {
-    public static string Of(DrainStep step) => step switch
+    public static string Describe(DrainStep step) => step switch
     {
         DrainStep.StopSet => "gets a manual stop",
         DrainStep.StopLost => "has lost its manual stop",

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Timeline;
 internal static class HopText
 {
     /// <summary>The hop counts of a view's proposal and its slowest path; nothing for direct delivery.</summary>
-    public static IEnumerable<string> Of(ViewFacts facts)
+    public static IEnumerable<string> Describe(ViewFacts facts)
     {
         (int Node, MessageDelivery Way)[] reached =
         [
@@ -22,11 +22,11 @@ internal static class HopText
         yield return $"Gossip delivers the proposal to {string.Join(", ", counts)}"
             + (announced == 0 ? "." : $"; {Count(announced, "node")} only after an announcement (IHAVE).");
         (int last, MessageDelivery slowest) = reached.MaxBy(member => member.Way.Latency!.Value.Nanoseconds);
-        yield return $"It reaches {facts.Directory.Name(last)} last, {Of(slowest.Path!, facts.Directory)}.";
+        yield return $"It reaches {facts.Directory.Name(last)} last, {Describe(slowest.Path!, facts.Directory)}.";
     }
 
     /// <summary>Formats a gossip path, such as "in 3 hops, via consensus-004 and consensus-017".</summary>
-    public static string Of(GossipPath path, NodeDirectory directory)
+    public static string Describe(GossipPath path, NodeDirectory directory)
     {
         string[] relays = [.. path.Relays.Select(directory.Name)];
         string via = relays switch

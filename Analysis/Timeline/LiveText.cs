@@ -21,24 +21,24 @@ internal static class LiveText
     };
 
     /// <summary>A setting and its value, as in <c>cruise-ctl-max-view-duration=700ms</c>.</summary>
-    public static string Of(LiveValue value) => $"{NameOf(value.Setting)}={ValueOf(value)}";
+    public static string Format(LiveValue value) => $"{NameOf(value.Setting)}={ValueOf(value)}";
 
-    public static string Of(IEnumerable<LiveValue> values) => string.Join(" and ", values.Select(Of));
+    public static string Format(IEnumerable<LiveValue> values) => string.Join(" and ", values.Select(Format));
 
     /// <summary>Formats the notice as a sentence without its subject, the node.</summary>
-    public static string Of(Notice.ConfigSet set) => set.Outcome switch
+    public static string Format(Notice.ConfigSet set) => set.Outcome switch
     {
-        ConfigOutcome.Applied => $"gets {Of(set.Value)} by set-config",
-        ConfigOutcome.Missed => $"is offline and misses the live change {Of(set.Value)}",
-        ConfigOutcome.Refused => $"refuses {Of(set.Value)}: the minimum sealing lag would exceed the maximum",
-        ConfigOutcome.Undone => $"returns to its flags and loses the live change {Of(set.Value)}",
+        ConfigOutcome.Applied => $"gets {Format(set.Value)} by set-config",
+        ConfigOutcome.Missed => $"is offline and misses the live change {Format(set.Value)}",
+        ConfigOutcome.Refused => $"refuses {Format(set.Value)}: the minimum sealing lag would exceed the maximum",
+        ConfigOutcome.Undone => $"returns to its flags and loses the live change {Format(set.Value)}",
         _ => throw new ArgumentOutOfRangeException(nameof(set)),
     };
 
     private static string ValueOf(LiveValue value) => value switch
     {
         { Setting: LiveSetting.CruiseEnabled } => value.Value == 0 ? "false" : "true",
-        { IsOfCruiseControl: true } => FormattableString.Invariant($"{value.Value / 1e6:0.######}ms"),
+        { IsCruiseControl: true } => FormattableString.Invariant($"{value.Value / 1e6:0.######}ms"),
         _ => value.Value.ToString(CultureInfo.InvariantCulture),
     };
 }

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Timeline;
 internal static class ProcedureText
 {
     /// <summary>Formats a procedure's notice as a clause.</summary>
-    public static string Of(Notice notice, RunSpec spec) => notice switch
+    public static string Describe(Notice notice, RunSpec spec) => notice switch
     {
         Notice.ProcedureReached { Stage: ProcedureStage.Began } one => $"{Name(one.Rollout, spec)} begins its rollout",
         Notice.ProcedureReached { Stage: ProcedureStage.Overran } one =>

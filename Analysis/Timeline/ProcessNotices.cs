@@ -6,16 +6,16 @@ namespace FlowSim.Analysis.Timeline;
 internal static class ProcessNotices
 {
     /// <summary>Formats a process notice as a sentence without its subject; null for other notices.</summary>
-    public static string? Of(Notice notice, NodeDirectory directory) => notice switch
+    public static string? Describe(Notice notice, NodeDirectory directory) => notice switch
     {
         Notice.Started started => started.IsRestart ? "restarts from its database" : "starts",
         Notice.Stopped => "is offline",
         Notice.Runs runs => FormattableString.Invariant(
             $"runs image {ImageOf(runs.Image, directory)} from height {runs.Head.Value}"),
         Notice.Installed installed => $"has image {ImageOf(installed.Image, directory)} installed for its next start",
-        Notice.Ending ending => Of(ending.Cause),
-        Notice.Skipped skipped => SkippedText.Of(skipped),
-        Notice.ConfigSet set => LiveText.Of(set),
+        Notice.Ending ending => Describe(ending.Cause),
+        Notice.Skipped skipped => SkippedText.Describe(skipped),
+        Notice.ConfigSet set => LiveText.Format(set),
         Notice.BackedUp => "is backed up",
         Notice.Restored restored => FormattableString.Invariant(
             $"has its database replaced: finalized height goes from {restored.Lost.Value} to {restored.Head.Value}"),
@@ -24,24 +24,24 @@ internal static class ProcessNotices
             $"cannot start image {ImageOf(refused.Image, directory)}: the database schema is too new for it",
         Notice.IncidentNoticed noticed => FormattableString.Invariant(
             $"alerts operators to incident {noticed.Number + 1}; the diagnosis starts"),
-        Notice.Diagnosed found => $"is told the diagnosis: {Of(found.Cause)}",
+        Notice.Diagnosed found => $"is told the diagnosis: {Describe(found.Cause)}",
         Notice.OperatorReturned => "has its late operator back",
         Notice.StepTaken => "gets a step of the runbook",
         Notice.CalledOff => "is told that the upgrade is called off",
-        Notice.Mended mended => Of(mended.What),
+        Notice.Mended mended => Describe(mended.What),
         Notice.StartsUp launch => FormattableString.Invariant(
             $"starts up image {ImageOf(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
         Notice.Migrates migrates => FormattableString.Invariant(
             $"migrates its database for image {ImageOf(migrates.Image, directory)}, which takes ")
             + FormattableString.Invariant($"{migrates.Time.TotalSeconds:0.#} s"),
-        Notice.Unreadable unreadable => $"drops {MessageText.Of(unreadable.Kind)} from "
+        Notice.Unreadable unreadable => $"drops {MessageText.Describe(unreadable.Kind)} from "
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
-        Notice.Draining drain => DrainText.Of(drain.Step) + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
+        Notice.Draining drain => DrainText.Describe(drain.Step) + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
             + FormattableString.Invariant($"at height {drain.Boundary.Value})"),
         Notice.ProcedureReached or Notice.ProcedureNote or Notice.PausePlanned =>
-            $"is told: {ProcedureText.Of(notice, directory.Spec)}",
+            $"is told: {ProcedureText.Describe(notice, directory.Spec)}",
         Notice.OutsideVersionRange { InForce: var range } outside => FormattableString.Invariant(
             $"stops: its image is too {(outside.IsTooNew ? "new" : "old")} for height {outside.Height.Value}, whose ")
             + (outside.IsTooNew ? $"maximum version is {range.MaxVersion}" : $"minimum version is {range.Version}"),
@@ -56,7 +56,7 @@ internal static class ProcessNotices
         _ => null,
     };
 
-    private static string Of(StopCause cause) => cause switch
+    private static string Describe(StopCause cause) => cause switch
     {
         StopCause.Fault => "is stopped by an injected fault",
         StopCause.Plan => "is stopped by its operator",
@@ -67,7 +67,7 @@ internal static class ProcessNotices
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
-    public static string Of(IncidentCause cause) => cause switch
+    public static string Describe(IncidentCause cause) => cause switch
     {
         IncidentCause.DivergedNode => "an execution node has diverged",
         IncidentCause.WrongVersion => "execution nodes ran the wrong version",
@@ -79,7 +79,7 @@ internal static class ProcessNotices
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
-    private static string Of(Remedy what) => what switch
+    private static string Describe(Remedy what) => what switch
     {
         Remedy.RollBack => "is rolled back to the last sealed block that matches its own state",
         Remedy.VerifyAgain => "is reset to verify the chunks of unsealed results again",

@@ -4,10 +4,10 @@ namespace FlowSim.Analysis.Timeline;
 internal static class SkippedText
 {
     /// <summary>Formats the notice as a sentence without its subject, the node.</summary>
-    public static string Of(Notice.Skipped skipped) =>
-        $"skips an operator action: {Of(skipped.Action)}, because {Of(skipped.Reason)}";
+    public static string Describe(Notice.Skipped skipped) =>
+        $"skips an operator action: {Describe(skipped.Action)}, because {Describe(skipped.Reason)}";
 
-    private static string Of(OperatorAction action) => FormattableString.Invariant(action.Kind switch
+    private static string Describe(OperatorAction action) => FormattableString.Invariant(action.Kind switch
     {
         ActionKind.Act => (FormattableString)$"entry {action.Entry + 1} of 'mistakes'",
         ActionKind.RolloutStep => $"its step in wave {action.Step + 1} of rollout {action.Entry + 1}",
@@ -20,7 +20,7 @@ internal static class SkippedText
         _ => throw new ArgumentOutOfRangeException(nameof(action)),
     });
 
-    public static string Of(SkipReason reason) => reason switch
+    public static string Describe(SkipReason reason) => reason switch
     {
         SkipReason.RunEnded => "the run ends first",
         SkipReason.NodeDown => "the node is already offline",

@@ -18,7 +18,7 @@ internal sealed class VersionRangeText(RunSpec spec)
     }
 
     /// <summary>A sentence on the versions that may execute a block; null without a maximum version.</summary>
-    public string? Of(Block block)
+    public string? Describe(Block block)
     {
         if (initial is null) return null;
         VersionBoundary range = beacons.RangeOf(block.Height, initial.Value);

@@ -139,19 +139,19 @@ internal static class BriefVerb
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
             if (parsed.GetValue(height) is { } text)
             {
-                if (order.Playbook is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
+                if (order.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
                 order = order with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
             }
 
             if (parsed.GetValue(affected) is { } share)
             {
-                order = order.Playbook is ByHeight ? order.Affecting(affected.Name, share)
+                order = order.Strategy is ByHeight ? order.Affecting(affected.Name, share)
                     : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
             }
 
             if (parsed.GetValue(replay) is { } log)
             {
-                if (order.Playbook is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
+                if (order.Strategy is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
                 if (parsed.GetValue(affected) is not null)
                     throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
                 ReplayLog counts = InputFile.Opened(log, log, said => new ScenarioException($"--replay-log: {said}"),
@@ -163,7 +163,7 @@ internal static class BriefVerb
             if (parsed.GetValue(loading) is { } time) order = order with { LoadState = LoadingOf(order, time) };
             if (parsed.GetValue(bugShare) is { } rarest) order = order with { BugShare = BugShareOf(order, rarest) };
             order = order.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
-            if (order.At?.AddSeconds(order.Playbook.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
+            if (order.At?.AddSeconds(order.Strategy.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
             order = order with
             {
@@ -172,7 +172,7 @@ internal static class BriefVerb
                 Versions = parsed.GetValue(snapshot) is { } saved ? SnapshotReader.Versions(saved) : null,
             };
             if (parsed.GetValue(protocol) is { } next) order = order with { ProtocolVersion = VersionOf(order, next) };
-            RunOptions options = making.Of(parsed, list, new Selection(null, null, null)) with
+            RunOptions options = making.Parse(parsed, list, new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
@@ -209,7 +209,7 @@ internal static class BriefVerb
 
     private static VerifierTiming TimingOf(RunbookRequest order, string name)
     {
-        if (order.Playbook is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
+        if (order.Strategy is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
         IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
         return all.FirstOrDefault(one => Suggestions.IsSame(one.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
@@ -218,7 +218,7 @@ internal static class BriefVerb
 
     private static long VersionOf(RunbookRequest order, string text)
     {
-        if (order.Playbook is not ByProtocolVersion)
+        if (order.Strategy is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
         long version = CommandLine.Number("--protocol-version", text, 1, int.MaxValue, 0);
         if (order.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
@@ -230,7 +230,7 @@ internal static class BriefVerb
     private static string ProfileOf(string name)
     {
         string[] usable = [.. Profile.BuiltIn.Where(profile =>
-            Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml")).World.Find("pipeline") is not null)];
+            Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml")).Model.Find("pipeline") is not null)];
         return usable.Contains(name)
             ? name
             : throw new ScenarioException(
@@ -253,7 +253,7 @@ internal static class BriefVerb
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration LoadingOf(RunbookRequest order, string text) => order.Playbook is ByHeight
+    private static SimDuration LoadingOf(RunbookRequest order, string text) => order.Strategy is ByHeight
         ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
             + "with and without a ledger service; remove it")
         : DurationOf("--load-state", text, "1s", "1h");

@@ -47,11 +47,11 @@ internal static class CheckVerb
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Parse(parsed, parsed.GetRequiredValue(file), which.Read(parsed));
             CheckOptions check = new(Reason(parsed.GetValue(accept)),
                 (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), 0, 999, 0),
                 parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,
-                parsed.GetValue(night) is { } date ? NightOf(date) : DateOnly.FromDateTime(DateTime.UtcNow));
+                parsed.GetValue(night) is { } date ? DateOf(date) : DateOnly.FromDateTime(DateTime.UtcNow));
             return Interruption.Guard(error, cancel =>
                 new CheckCommand(options, check, output, error, columns).Run(cancel));
         });
@@ -80,7 +80,7 @@ internal static class CheckVerb
         }
     }
 
-    private static DateOnly NightOf(string text) =>
+    private static DateOnly DateOf(string text) =>
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
             out DateOnly night)
             ? night

@@ -81,12 +81,12 @@ internal static class ExportVerb
             DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? SomeDay;
             string results = parsed.GetRequiredValue(making.Results);
             ExportCommand Load() => new(
-                new RunOptions(scenarios, which.Of(parsed), results, 1, false, true), target, output, error);
-            ExportCommand command = build is null ? Load() : StoredReading.Of(build, Load);
+                new RunOptions(scenarios, which.Read(parsed), results, 1, false, true), target, output, error);
+            ExportCommand command = build is null ? Load() : StoredReading.ReadAs(build, Load);
             if (wanted is not Parquet)
             {
                 NewFile.EnsureWritable(to.Name, target);
-                RefuseEnding(to.Name, target, ending);
+                RejectEnding(to.Name, target, ending);
             }
 
             return Interruption.Guard(error, cancel => wanted switch
@@ -104,7 +104,7 @@ internal static class ExportVerb
     /// <summary>
     /// Rejects a path without the export's extension, so that no scenario or other data is overwritten.
     /// </summary>
-    private static void RefuseEnding(string option, string path, string ending)
+    private static void RejectEnding(string option, string path, string ending)
     {
         if (!path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))
             throw new ScenarioException($"{option}: '{path}' does not end in {ending}; write '{path}{ending}'");

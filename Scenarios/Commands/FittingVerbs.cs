@@ -50,7 +50,7 @@ internal static class FittingVerbs
         {
             string[] data = parsed.GetRequiredValue(files);
             string name = Path.GetFileNameWithoutExtension(data[0]);
-            RunOptions options = making.Of(parsed,
+            RunOptions options = making.Parse(parsed,
                 Path.Combine(parsed.GetRequiredValue(making.Results), $"{name}-fit.yaml"),
                 new Selection(null, null, null));
             using Interruption interruption = new();
@@ -99,7 +99,7 @@ internal static class FittingVerbs
             string[] data = parsed.GetRequiredValue(files);
             string folder = parsed.GetRequiredValue(making.Results), given = parsed.GetRequiredValue(profile);
             string name = Path.GetFileNameWithoutExtension(data[0]);
-            RunOptions options = making.Of(
+            RunOptions options = making.Parse(
                 parsed, Path.Combine(folder, $"{name}-relived.yaml"), new Selection(null, null, null));
             string? other = parsed.GetValue(flags);
             if (other is not null) Flags.Shape.Check(new YamlScalar(new SourcePosition(flags.Name, 1, 1), other, true));

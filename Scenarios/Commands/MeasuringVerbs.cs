@@ -59,7 +59,7 @@ internal static class MeasuringVerbs
         };
         verb.SetAction(parsed =>
         {
-            RunOptions options = making.Of(parsed, parsed.GetRequiredValue(file), which.Of(parsed));
+            RunOptions options = making.Parse(parsed, parsed.GetRequiredValue(file), which.Read(parsed));
             using Interruption interruption = new();
             return new AuditCommand(options,
                 (int)CommandLine.Number("--studies", parsed.GetValue(studies), 1, 100_000, 200),

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The <c>recover</c> command.</summary>
 internal static class RecoverVerb
 {
-    private const long MostViews = 1_000_000_000_000;
+    private const long MaxViews = 1_000_000_000_000;
 
     public static Command Create(TextWriter output, TextWriter error, int? columns, ProgressOutput? progress)
     {
@@ -95,7 +95,7 @@ internal static class RecoverVerb
                 AfterStaking = (ulong?)Whole(after, 1),
                 Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), 1, 1000, 3),
             }.ToOrder();
-            RunOptions options = making.Of(parsed, "recover.yaml", new Selection(null, null, null)) with
+            RunOptions options = making.Parse(parsed, "recover.yaml", new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
@@ -104,7 +104,7 @@ internal static class RecoverVerb
             return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);
 
             long? Whole(Option<string?> option, long least) =>
-                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, least, MostViews, 0) : null;
+                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, least, MaxViews, 0) : null;
 
             long? Seconds(Option<string?> option) =>
                 (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;

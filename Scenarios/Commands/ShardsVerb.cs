@@ -45,7 +45,7 @@ internal static class ShardsVerb
                 throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
             RunOptions options = making.Read(parsed, which);
             ShardedStudy study = new(options, parsed.GetValue(parts) is { } count
-                ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Most, 0)
+                ? (int)CommandLine.Number(parts.Name, count, 1, Shard.Max, 0)
                 : null);
             if (wanted is Missing) return new ShardsCommand(options, study, output, error).Missing();
             if (wanted is Verify)
@@ -55,7 +55,7 @@ internal static class ShardsVerb
                     new ShardsCommand(options, study, output, error).Verify(some, cancel));
             }
 
-            PlanNotes.Tell(study.Sample, error);
+            PlanNotes.Print(study.Sample, error);
             foreach (var scenario in study.Sample.Select(run => run.Scenario).DistinctBy(one => one.IdleKeys))
                 error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
             output.Write(ShardScript.All.First(script => script.Name == wanted).Text(study));

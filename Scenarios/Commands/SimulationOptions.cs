@@ -44,7 +44,7 @@ internal sealed record SimulationOptions
         Description = "Also print all tables, intervals, definitions and assumptions.",
     };
 
-    public RunOptions Of(ParseResult parsed, string file, Selection selection) => new(file, selection,
+    public RunOptions Parse(ParseResult parsed, string file, Selection selection) => new(file, selection,
         parsed.GetRequiredValue(Results),
         (int)CommandLine.Number("--workers", parsed.GetValue(Workers), 1, 1024, Environment.ProcessorCount),
         parsed.GetValue(Fresh), !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)),
@@ -52,7 +52,7 @@ internal sealed record SimulationOptions
     { IsShort = parsed.CommandResult.Command.Options.Contains(Details) && !parsed.GetValue(Details) };
 
     internal RunOptions Read(ParseResult parsed, SelectionOptions filters) =>
-        Of(parsed, parsed.GetRequiredValue(filters.File), filters.Of(parsed));
+        Parse(parsed, parsed.GetRequiredValue(filters.File), filters.Read(parsed));
 
     private static QueueKind EngineOf(string? word)
     {
@@ -68,7 +68,7 @@ internal sealed record SimulationOptions
     public static Option<string> ResultsOption() => new("--out")
     {
         Description = "The results folder, which also caches runs.",
-        DefaultValueFactory = _ => ResultsFolder.Usual,
+        DefaultValueFactory = _ => ResultsFolder.Default,
     };
 }
 
@@ -97,7 +97,7 @@ internal sealed record SelectionOptions
         Description = "Number of seeds: the file's first ones, then those after its largest (default: the file's).",
     };
 
-    public Selection Of(ParseResult parsed)
+    public Selection Read(ParseResult parsed)
     {
         string? seed = parsed.GetValue(Seed);
         return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set),
@@ -105,7 +105,7 @@ internal sealed record SelectionOptions
         {
             Tag = parsed.GetValue(Tag),
             Seeds = parsed.GetValue(Seeds) is { } count
-                ? (int)CommandLine.Number(Seeds.Name, count, 1, SeedsFormat.Most, 0)
+                ? (int)CommandLine.Number(Seeds.Name, count, 1, SeedsFormat.Max, 0)
                 : null,
         };
     }

@@ -17,7 +17,7 @@ internal static class CodeHash
     private static readonly ConditionalWeakTable<Type, string> Hashes = [];
 
     /// <summary>SHA-256 in lower-case hexadecimal.</summary>
-    public static string Of(Type type) => Hashes.GetValue(type, Compute);
+    public static string Get(Type type) => Hashes.GetValue(type, Compute);
 
     /// <summary>An assembly's file path.</summary>
     /// <exception cref="ScenarioException">The assembly is bundled or native.</exception>
@@ -61,5 +61,5 @@ internal static class CodeHash
     }
 
     private static bool IsFlowSim(string assembly) => assembly
-        is Build.Program or "FlowSim.Simulator" or "FlowSim.Analysis" or "FlowSim.Product" or "FlowSim.Evidence";
+        is Build.Executable or "FlowSim.Simulator" or "FlowSim.Analysis" or "FlowSim.Product" or "FlowSim.Evidence";
 }

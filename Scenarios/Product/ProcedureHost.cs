@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios;
 internal sealed partial class ProcedureHost : IProcedureHost
 {
     /// <summary>How long in wall time the code may run at one simulated instant.</summary>
-    private const int MostSeconds = 10;
+    private const int MaxSeconds = 10;
 
     private const int LooksPerSecond = 10;
 
@@ -84,11 +84,11 @@ internal sealed partial class ProcedureHost : IProcedureHost
         {
             ProcedureCall? current = calls.Current;
             (call, looks) = (current, current is not null && ReferenceEquals(current, call) ? looks + 1 : 0);
-            bool isEndless = looks >= MostSeconds * LooksPerSecond && !Debugger.IsAttached;
+            bool isEndless = looks >= MaxSeconds * LooksPerSecond && !Debugger.IsAttached;
             if (!isEndless && (looks == 0 || !cancel.IsCancellationRequested)) continue;
             calls.IsAbandoned = true;
             cancel.ThrowIfCancellationRequested();
-            throw current!.Error(FormattableString.Invariant($"it ran for {MostSeconds} s while no simulated time ")
+            throw current!.Error(FormattableString.Invariant($"it ran for {MaxSeconds} s while no simulated time ")
                 + "passed, as in an endless loop; wait with 'yield return operators.Until(...)'");
         }
 

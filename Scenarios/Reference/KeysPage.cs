@@ -15,7 +15,7 @@ internal sealed class KeysPage
         marked "Only if" has no effect otherwise. For an introduction, see [Describe a network](../write-a-scenario.md).
         """);
 
-    private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).World;
+    private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).Model;
     private readonly Dictionary<YamlShape, string> headings = [];
     private readonly Dictionary<Field, string> told = [];
     private readonly HashSet<YamlShape> written = [];
@@ -51,7 +51,7 @@ internal sealed class KeysPage
         page.Line("An arm of an upgrade study that uses one of these keys has no "
             + "[estimate from the schedule](../rare-causes.md#the-estimate-from-the-schedule).");
         IEnumerable<InputPath> inputs = InputList.InStudies
-            .Where(input => input.IsOfStudy && input.Field.CanPreventEstimate);
+            .Where(input => input.BelongsToStudy && input.Field.CanPreventEstimate);
         page.Line(string.Join('\n', inputs.Select(input => $"- `{input.Path}`")));
     }
 
@@ -144,7 +144,7 @@ internal sealed class KeysPage
 
         if (field.Condition?.OnlyIf is { } condition) meaning += $" Only if {condition}.";
         if (InputList.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
-            { IsOfStudy: true, Names: [.. { Length: > 0 } names, _] })
+            { BelongsToStudy: true, Names: [.. { Length: > 0 } names, _] })
             meaning += $" Short name in a study: {string.Join(" or ", names)}.";
         bool isRequired = field.IsRequired && usual.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? other))

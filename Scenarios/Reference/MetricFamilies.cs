@@ -50,7 +50,7 @@ internal static partial class MetricFamilies
         if (family is [var only]) return Row(NameOf(only), only);
         if (IsPercentile(family[0])) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
-        if (!IsOfMessageKind(family[0])) return Row(NameOf(pattern), pattern);
+        if (!IsPerMessageKind(family[0])) return Row(NameOf(pattern), pattern);
         string kinds = string.Join(", ", family.Select(metric => $"`{KindOf(metric)}`"));
         return Row(NameOf(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
     }
@@ -83,7 +83,7 @@ internal static partial class MetricFamilies
             };
         }
 
-        if (IsOfMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
+        if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
         foreach (RejoinClass of in Enum.GetValues<RejoinClass>())
         {
             if (Starts[of].Name != (metric.Among ?? metric).Name) continue;
@@ -103,7 +103,7 @@ internal static partial class MetricFamilies
 
     private static bool IsPercentile(MetricDefinition metric) => PercentileName().IsMatch(metric.Name);
 
-    private static bool IsOfMessageKind(MetricDefinition metric) =>
+    private static bool IsPerMessageKind(MetricDefinition metric) =>
         metric.Name.StartsWith(Messages, StringComparison.Ordinal) && metric != PipelineMetrics.MessagesPerBlock;
 
     private static string KindOf(MetricDefinition metric) => metric.Name[Messages.Length..];
@@ -119,8 +119,8 @@ internal static partial class MetricFamilies
     private static string[] Row(string names, MetricDefinition metric, string? margins = null) =>
     [
         names, metric.Unit, metric.Meaning,
-        metric.Unfinished == CensoringPolicy.Nothing ? "" : UnfinishedWords[metric.Unfinished],
-        metric.Criterion.Good is PreferredDirection.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Good),
+        metric.CensoringPolicy == CensoringPolicy.Nothing ? "" : UnfinishedWords[metric.CensoringPolicy],
+        metric.Criterion.Preferred is PreferredDirection.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Preferred),
         margins ?? MarginOf(metric), metric.FlowGo is { } flowGo ? $"`{flowGo}`" : "",
     ];
 

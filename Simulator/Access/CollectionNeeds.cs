@@ -15,7 +15,7 @@ namespace FlowSim.Access;
 internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose chance, CollectionFetcher fetcher)
 {
     /// <summary>Maximum collections per request (requester/engine.go: batch threshold).</summary>
-    private const int MostPerRequest = 32;
+    private const int MaxPerRequest = 32;
 
     private readonly SimDuration phase = interval == SimDuration.Zero
         ? SimDuration.Zero
@@ -64,7 +64,7 @@ internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose 
         int kept = 0;
         for (int i = 0; i < needed.Count; i++)
         {
-            if (asked.Count < MostPerRequest && Participants.Contains(needed[i].Guarantors, one)) asked.Add(needed[i]);
+            if (asked.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, one)) asked.Add(needed[i]);
             else needed[kept++] = needed[i];
         }
 

@@ -55,12 +55,12 @@ internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predi
     private void AskNext(SimTime now, Open last, Effects into)
     {
         int count = last.Executors.Count;
-        for (int tried = last.Attempt; tried < int.Min(spec.MostNodes, count); tried++)
+        for (int tried = last.Attempt; tried < int.Min(spec.MaxNodes, count); tried++)
         {
             int first = (int)KeyedRandom.Below(chance.Draw(last.Call), count);
             NodeId executor = last.Executors[(first + tried) % count];
             if (isUnreachable(executor)) continue;
-            Open next = last with { Attempt = tried + 1, Until = now + spec.ScriptPatience };
+            Open next = last with { Attempt = tried + 1, Until = now + spec.ScriptTimeout };
             open.Add(next.Nonce, next);
             waiting.Enqueue(next);
             into.Send(executor, new Message.Pipeline.ScriptRequest(next.At.BlockId, next.Nonce));

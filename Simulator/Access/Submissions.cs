@@ -49,7 +49,7 @@ internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, P
         int tried = last.Attempt;
         while (tried < last.Nodes.Count && isUnreachable(last.Nodes[tried])) tried++;
         if (tried == last.Nodes.Count) return false;
-        Open next = last with { Attempt = tried + 1, Until = now + spec.Patience };
+        Open next = last with { Attempt = tried + 1, Until = now + spec.NodeTimeout };
         open[next.Transaction.Id] = next;
         waiting.Enqueue(next);
         into.Send(next.Nodes[tried], new Message.Pipeline.Submission(next.Transaction, next.Attempt));
@@ -62,7 +62,7 @@ internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, P
         KeyedRandom.Purpose draws = chance.About(transaction.Id.Value);
         List<NodeId> left = [.. cluster];
         List<NodeId> chosen = [];
-        while (left.Count > 0 && chosen.Count < spec.MostNodes)
+        while (left.Count > 0 && chosen.Count < spec.MaxNodes)
         {
             int place = (int)KeyedRandom.Below(draws.Draw((ulong)chosen.Count), left.Count);
             chosen.Add(left[place]);

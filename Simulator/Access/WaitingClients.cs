@@ -49,7 +49,7 @@ internal sealed class WaitingClient(ClientCall call, Transaction transaction, Si
     }
 
     /// <summary>Tells the client a status, unless an earlier process has done so.</summary>
-    public void Tell(TransactionStatus status, SimTime since, Effects into)
+    public void Notify(TransactionStatus status, SimTime since, Effects into)
     {
         if (status <= known) return;
         known = status;

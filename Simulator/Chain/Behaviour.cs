@@ -76,7 +76,7 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
 
     private Sum? Terms { get; init; }
 
-    Behaviour IBehaviours.Of(Height height, CommittedState? state) => this;
+    Behaviour IBehaviours.Get(Height height, CommittedState? state) => this;
 
     /// <summary>Whether this behaviour gives a chunk a different outcome than the correct behaviour (<c>Specified</c>)
     /// does.</summary>
@@ -138,9 +138,9 @@ internal interface IBehaviours
 {
     /// <summary>The behaviour for a block.</summary>
     /// <param name="state">The block's protocol state; null in runs without one.</param>
-    Behaviour Of(Height height, CommittedState? state);
+    Behaviour Get(Height height, CommittedState? state);
 
     /// <summary>The behaviour for a block, which may also depend on its timestamp. Nodes and recorders call this
     /// overload.</summary>
-    Behaviour Of(Height height, CommittedState? state, SimTime timestamp) => Of(height, state);
+    Behaviour Get(Height height, CommittedState? state, SimTime timestamp) => Get(height, state);
 }

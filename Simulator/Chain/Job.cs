@@ -10,32 +10,32 @@ internal abstract record Job
     }
 
     /// <summary>Identifies the job in random draws.</summary>
-    public abstract ulong Occasion { get; }
+    public abstract ulong RandomKey { get; }
 
     /// <summary>An execution node executes a block.</summary>
     /// <param name="Transactions">The number of transactions in the block.</param>
     public sealed record Execute(Block Block, int Transactions) : Job
     {
-        public override ulong Occasion => Mix64.Then(70, Block.Id.Value);
+        public override ulong RandomKey => Mix64.Then(70, Block.Id.Value);
     }
 
     /// <summary>An execution node loads its state from disk after a restart.</summary>
     public sealed record LoadState : Job
     {
-        public override ulong Occasion => 71;
+        public override ulong RandomKey => 71;
     }
 
     /// <summary>An execution node reconnects to its external ledger process after a restart.</summary>
     public sealed record ReachLedger : Job
     {
-        public override ulong Occasion => 74;
+        public override ulong RandomKey => 74;
     }
 
     /// <summary>A verification node re-executes a chunk.</summary>
     /// <param name="Chunk">The chunk index.</param>
     public sealed record Verify(ExecutionResult Result, int Chunk) : Job
     {
-        public override ulong Occasion => Mix64.Then(Mix64.Then(72, Result.Id.Value), (ulong)Chunk);
+        public override ulong RandomKey => Mix64.Then(Mix64.Then(72, Result.Id.Value), (ulong)Chunk);
     }
 
     /// <summary>A cluster's leader builds its proposal and publishes it, no earlier than the target time.</summary>
@@ -43,13 +43,13 @@ internal abstract record Job
     /// <param name="Target">When to publish at the earliest, by the node's own clock.</param>
     public sealed record PublishInCluster(Message.OfCluster Proposal, SimTime Target) : Job
     {
-        public override ulong Occasion => Proposal.Occasion;
+        public override ulong RandomKey => Proposal.RandomKey;
     }
 
     /// <summary>An access node handles a client's request.</summary>
     public sealed record Serve(ClientCall Call) : Job
     {
-        public override ulong Occasion => Mix64.Then(73, Call.Id);
+        public override ulong RandomKey => Mix64.Then(73, Call.Id);
     }
 }
 

@@ -28,7 +28,7 @@ internal sealed record FailedLeaders(Height AsOf, (NodeId Node, LeaderFailures F
 {
     public static readonly FailedLeaders None = new(default, []);
 
-    public LeaderFailures Of(NodeId node)
+    public LeaderFailures Get(NodeId node)
     {
         foreach ((NodeId other, LeaderFailures failures) in Records)
         {

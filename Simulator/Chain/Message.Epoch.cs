@@ -20,9 +20,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + CallBytes;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(90, Id.Value), Call.Key);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(90, Id.Value), Call.Key);
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
         }
 
         /// <summary>A dealer's secret share for one participant (engine/consensus/dkg, private channel).</summary>
@@ -34,9 +34,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + ShareBytes;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(91, Epoch), (ulong)Attempt);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(91, Epoch), (ulong)Attempt);
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
         }
 
         /// <summary>Asks an execution node for the system contracts' state as of a block.</summary>
@@ -47,9 +47,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + QueryBytes;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(92, BlockId.Value), Nonce);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(92, BlockId.Value), Nonce);
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
         }
 
         /// <summary>The response to a contract query, or an access node's refusal of a node's transaction.</summary>
@@ -61,9 +61,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + QueryBytes;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(93, BlockId.Value), Nonce);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(93, BlockId.Value), Nonce);
 
-            protected override ulong ContentKey => Mix64.Then(Occasion, Contracts is null ? 0UL : 1UL);
+            protected override ulong ContentKey => Mix64.Then(RandomKey, Contracts is null ? 0UL : 1UL);
 
             /// <summary>The error for a transaction that no collection node accepted.</summary>
             internal static ContractAnswer Refusal(TransactionId id) => new(default, null, id.Value);
@@ -79,9 +79,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + QueryBytes;
 
-            public override ulong Occasion => Mix64.Then(94, Nonce);
+            public override ulong RandomKey => Mix64.Then(94, Nonce);
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
         }
 
         /// <summary>The response to a snapshot request.</summary>
@@ -92,9 +92,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Snapshot.Segment.Count * SnapshotBytesPerBlock;
 
-            public override ulong Occasion => Mix64.Then(95, Nonce);
+            public override ulong RandomKey => Mix64.Then(95, Nonce);
 
-            protected override ulong ContentKey => Mix64.Then(Occasion, Snapshot.Head.Id.Value);
+            protected override ulong ContentKey => Mix64.Then(RandomKey, Snapshot.Head.Id.Value);
         }
     }
 }

@@ -26,8 +26,8 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.Key);
 
-        public override ulong Occasion { get; } =
-            Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.Occasion);
+        public override ulong RandomKey { get; } =
+            Mix64.Then(Mix64.Then(50, (ulong)Cluster.Index), Inner.RandomKey);
     }
 
     /// <summary>Messages about transactions, execution, verification and sealing.</summary>
@@ -58,9 +58,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Transaction.Bytes;
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(51, Transaction.Id.Value), (ulong)Attempt);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(51, Transaction.Id.Value), (ulong)Attempt);
         }
 
         /// <summary>A collection node has accepted a submitted transaction.</summary>
@@ -71,9 +71,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Hash;
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(52, TransactionId.Value), (ulong)Attempt);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(52, TransactionId.Value), (ulong)Attempt);
         }
 
         /// <summary>A transaction forwarded to other members of its cluster.</summary>
@@ -83,9 +83,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Transaction.Bytes;
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
 
-            public override ulong Occasion => Mix64.Then(53, Transaction.Id.Value);
+            public override ulong RandomKey => Mix64.Then(53, Transaction.Id.Value);
         }
 
         /// <summary>A collection guarantee, pushed to a consensus node and never resent (engine/collection/pusher).
@@ -96,9 +96,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + 3 * Hash;
 
-            protected override ulong ContentKey => Occasion;
+            protected override ulong ContentKey => RandomKey;
 
-            public override ulong Occasion => Mix64.Then(54, Guarantee.CollectionId.Value);
+            public override ulong RandomKey => Mix64.Then(54, Guarantee.CollectionId.Value);
         }
 
         /// <summary>Asks a guarantor for collections.</summary>
@@ -114,14 +114,14 @@ public abstract partial record Message
             {
                 get
                 {
-                    ulong key = Occasion;
+                    ulong key = RandomKey;
                     foreach (Guarantee guarantee in Guarantees.Items())
                         key = Mix64.Then(key, guarantee.CollectionId.Value);
                     return key;
                 }
             }
 
-            public override ulong Occasion => Mix64.Then(55, Nonce);
+            public override ulong RandomKey => Mix64.Then(55, Nonce);
         }
 
         /// <summary>The requested collections that the sender has.</summary>
@@ -144,13 +144,13 @@ public abstract partial record Message
             {
                 get
                 {
-                    ulong key = Occasion;
+                    ulong key = RandomKey;
                     foreach (Collection collection in Collections.Items()) key = Mix64.Then(key, collection.Id.Value);
                     return key;
                 }
             }
 
-            public override ulong Occasion => Mix64.Then(56, Nonce);
+            public override ulong RandomKey => Mix64.Then(56, Nonce);
         }
     }
 }

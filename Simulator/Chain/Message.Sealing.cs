@@ -14,7 +14,7 @@ public abstract partial record Message
 
             protected override ulong ContentKey => Mix64.Then(Mix64.Then(57, Signed.Key), 0);
 
-            public override ulong Occasion => Mix64.Then(Mix64.Then(57, Signed.Result.BlockId.Value), 0);
+            public override ulong RandomKey => Mix64.Then(Mix64.Then(57, Signed.Result.BlockId.Value), 0);
 
             internal static long BytesOf(ExecutionReceipt receipt) => receipt.Result.Chunks.Count * 4 * Hash;
         }
@@ -31,13 +31,13 @@ public abstract partial record Message
             {
                 get
                 {
-                    ulong key = Occasion;
+                    ulong key = RandomKey;
                     foreach (BlockId block in Blocks) key = Mix64.Then(key, block.Value);
                     return key;
                 }
             }
 
-            public override ulong Occasion => Mix64.Then(58, Nonce);
+            public override ulong RandomKey => Mix64.Then(58, Nonce);
         }
 
         /// <summary>The requested receipts that the sender has.</summary>
@@ -60,13 +60,13 @@ public abstract partial record Message
             {
                 get
                 {
-                    ulong key = Occasion;
+                    ulong key = RandomKey;
                     foreach (ExecutionReceipt receipt in Receipts) key = Mix64.Then(key, receipt.Key);
                     return key;
                 }
             }
 
-            public override ulong Occasion => Mix64.Then(65, Nonce);
+            public override ulong RandomKey => Mix64.Then(65, Nonce);
         }
 
         /// <summary>A verification node's approval of a chunk.</summary>
@@ -79,7 +79,7 @@ public abstract partial record Message
 
             protected override ulong ContentKey => Mix64.Then(Mix64.Then(59, Signed.Key), Nonce);
 
-            public override ulong Occasion => Mix64.Then(
+            public override ulong RandomKey => Mix64.Then(
                 Mix64.Then(Mix64.Then(59, Signed.ResultId.Value), (ulong)Signed.Chunk), Nonce);
         }
 
@@ -93,9 +93,9 @@ public abstract partial record Message
             public override long Bytes => Envelope + Hash;
 
             protected override ulong ContentKey =>
-                Mix64.Then(Mix64.Then(Occasion, ResultId.Value), (ulong)Chunk);
+                Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
 
-            public override ulong Occasion => Mix64.Then(60, Nonce);
+            public override ulong RandomKey => Mix64.Then(60, Nonce);
         }
 
         /// <summary>Requests a chunk data pack from an execution node.</summary>
@@ -108,9 +108,9 @@ public abstract partial record Message
             public override long Bytes => Envelope + Hash;
 
             protected override ulong ContentKey =>
-                Mix64.Then(Mix64.Then(Occasion, ResultId.Value), (ulong)Chunk);
+                Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
 
-            public override ulong Occasion => Mix64.Then(61, Nonce);
+            public override ulong RandomKey => Mix64.Then(61, Nonce);
         }
 
         /// <summary>A chunk's data pack: the collection and the registers that it touches.</summary>
@@ -124,9 +124,9 @@ public abstract partial record Message
             public override long Bytes => Envelope + Size;
 
             protected override ulong ContentKey =>
-                Mix64.Then(Mix64.Then(Occasion, ResultId.Value), (ulong)Chunk);
+                Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
 
-            public override ulong Occasion => Mix64.Then(62, Nonce);
+            public override ulong RandomKey => Mix64.Then(62, Nonce);
         }
 
         /// <summary>Asks an execution node to run a script at the end of a block.</summary>
@@ -137,9 +137,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Hash;
 
-            protected override ulong ContentKey => Mix64.Then(Occasion, BlockId.Value);
+            protected override ulong ContentKey => Mix64.Then(RandomKey, BlockId.Value);
 
-            public override ulong Occasion => Mix64.Then(63, Nonce);
+            public override ulong RandomKey => Mix64.Then(63, Nonce);
         }
 
         /// <summary>A script's result, represented by the state that it read.</summary>
@@ -151,9 +151,9 @@ public abstract partial record Message
 
             public override long Bytes => Envelope + Hash;
 
-            protected override ulong ContentKey => Mix64.Then(Occasion, State?.Value ?? 0);
+            protected override ulong ContentKey => Mix64.Then(RandomKey, State?.Value ?? 0);
 
-            public override ulong Occasion => Mix64.Then(64, Nonce);
+            public override ulong RandomKey => Mix64.Then(64, Nonce);
         }
     }
 }

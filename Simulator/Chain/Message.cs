@@ -47,7 +47,7 @@ public abstract partial record Message
     /// The value excludes the content, so that two parameter sets whose certificates differ still get the same network
     /// draws. A retry gets a new value.
     /// </remarks>
-    public abstract ulong Occasion { get; }
+    public abstract ulong RandomKey { get; }
 
     /// <summary>How many signatures the receiver verifies, including two per certificate.</summary>
     public virtual int Signatures => 0;
@@ -67,7 +67,7 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(5, Block.Id.Value), LastViewTc?.Key ?? 0);
 
-        public override ulong Occasion { get; } = Mix64.Then(5, Block.View.Value);
+        public override ulong RandomKey { get; } = Mix64.Then(5, Block.View.Value);
     }
 
     /// <summary>A vote for a block, sent to the leader of the next view.</summary>
@@ -83,7 +83,7 @@ public abstract partial record Message
         protected override ulong ContentKey =>
             Mix64.Then(Mix64.Then(Mix64.Then(6, View.Value), BlockId.Value), (ulong)Signer.Index);
 
-        public override ulong Occasion { get; } = Mix64.Then(6, View.Value);
+        public override ulong RandomKey { get; } = Mix64.Then(6, View.Value);
     }
 
     /// <summary>A QC, broadcast by the proposer of the certified block. flow-go has no such message.</summary>
@@ -95,7 +95,7 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(99, Qc.Key);
 
-        public override ulong Occasion { get; } = Mix64.Then(99, Qc.View.Value);
+        public override ulong RandomKey { get; } = Mix64.Then(99, Qc.View.Value);
     }
 
     /// <summary>A timeout object: the signer has timed out in a view.</summary>
@@ -117,7 +117,7 @@ public abstract partial record Message
         protected override ulong ContentKey =>
             Mix64.Then(Mix64.Then(Mix64.Then(Mix64.Then(7, View.Value), NewestQc.Key), (ulong)Signer.Index), Tick);
 
-        public override ulong Occasion { get; } = Mix64.Then(Mix64.Then(7, View.Value), Tick);
+        public override ulong RandomKey { get; } = Mix64.Then(Mix64.Then(7, View.Value), Tick);
     }
 
     /// <summary>A node reports its finalized height, to find peers that are ahead.</summary>
@@ -129,7 +129,7 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(8, Height.Value), Nonce);
 
-        public override ulong Occasion => Mix64.Then(8, Nonce);
+        public override ulong RandomKey => Mix64.Then(8, Nonce);
     }
 
     /// <summary>Answers a sync request; sent by a peer whose finalized height is greater.</summary>
@@ -141,7 +141,7 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(9, Height.Value), Nonce);
 
-        public override ulong Occasion => Mix64.Then(9, Nonce);
+        public override ulong RandomKey => Mix64.Then(9, Nonce);
     }
 
     /// <summary>Asks for finalized blocks by height.</summary>
@@ -154,7 +154,7 @@ public abstract partial record Message
 
         protected override ulong ContentKey => Mix64.Then(Mix64.Then(Mix64.Then(10, From.Value), To.Value), Nonce);
 
-        public override ulong Occasion => Mix64.Then(10, Nonce);
+        public override ulong RandomKey => Mix64.Then(10, Nonce);
     }
 
     /// <summary>Requests blocks by ID.</summary>
@@ -173,7 +173,7 @@ public abstract partial record Message
             }
         }
 
-        public override ulong Occasion => Mix64.Then(11, Nonce);
+        public override ulong RandomKey => Mix64.Then(11, Nonce);
     }
 
     /// <summary>Answers a range or batch request with those requested blocks that the sender has.</summary>
@@ -193,7 +193,7 @@ public abstract partial record Message
             }
         }
 
-        public override ulong Occasion => Mix64.Then(12, Nonce);
+        public override ulong RandomKey => Mix64.Then(12, Nonce);
     }
 }
 
@@ -243,7 +243,7 @@ internal static class MessageKinds
     /// Whether this kind is handled by the main chain's replica or follower, rather than by a role's engine.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static bool IsOfMainChain(this MessageKind kind) =>
+    public static bool IsMainChain(this MessageKind kind) =>
         kind is <= MessageKind.BlockResponse or MessageKind.Certificate;
 
     /// <summary>

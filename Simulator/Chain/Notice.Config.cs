@@ -13,12 +13,12 @@ internal enum LiveSetting : byte
 /// <param name="Value">Nanoseconds for a duration, and 1 or 0 for a switch.</param>
 internal readonly record struct LiveValue(LiveSetting Setting, long Value)
 {
-    public bool IsOfCruiseControl => Setting <= LiveSetting.MaxViewDuration;
+    public bool IsCruiseControl => Setting <= LiveSetting.MaxViewDuration;
 
-    public bool IsOfThrottle => Setting is >= LiveSetting.MinSealingLag and <= LiveSetting.MinCollectionSize;
+    public bool IsThrottle => Setting is >= LiveSetting.MinSealingLag and <= LiveSetting.MinCollectionSize;
 
     /// <summary>The role whose nodes have the setting.</summary>
-    public Role Role => IsOfThrottle ? Role.Collection : Role.Consensus;
+    public Role Role => IsThrottle ? Role.Collection : Role.Consensus;
 }
 
 /// <summary>What became of a value of set-config at one node. Run records store the number.</summary>

@@ -53,7 +53,7 @@ internal sealed class ClusterReplica
     public ClusterReplicaDisk Disk => start with { Chain = replica.Disk };
 
     /// <summary>Classifies a member's unwrapped cluster message before validation.</summary>
-    public FilterResult WorthOf(Message inner) => replica.WorthOf(inner);
+    public FilterResult Filter(Message inner) => replica.Filter(inner);
 
     /// <summary>Called when the process or the cluster starts.</summary>
     public void Start(SimTime now, Effects into) => Step(now, new Input(InputKind.Started, default, null), into);
@@ -112,7 +112,7 @@ internal sealed class ClusterReplica
         switch (effect.Kind)
         {
             case EffectKind.Report when effect.Payload is not Notice.Pledged:
-                into.Report(noticeCache.Of((Notice)effect.Payload!));
+                into.Report(noticeCache.Get((Notice)effect.Payload!));
                 break;
             case EffectKind.Send:
                 into.Send(effect.To, Enveloped(effect));
@@ -159,8 +159,8 @@ internal sealed record ClusterReplicaDisk(ClusterId Cluster, Disk Chain, Ledger 
 /// <summary>A collection node's persisted state, apart from the main chain's blocks.</summary>
 /// <param name="Main">Its index of the finalized main chain.</param>
 /// <param name="Store">Its stored collections.</param>
-/// <param name="Seats">The states of its cluster replicas, oldest first.</param>
-internal sealed record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<ClusterReplicaDisk> Seats);
+/// <param name="Replicas">The states of its cluster replicas, oldest first.</param>
+internal sealed record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<ClusterReplicaDisk> Replicas);
 
 /// <summary>
 /// Tells whether a cluster member is ejected, as of a cluster block's reference block on the main chain.

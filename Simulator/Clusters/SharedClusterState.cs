@@ -132,7 +132,7 @@ internal sealed class ClusterNoticeCache(ClusterId cluster)
     /// <summary>Buffers a replica's effects until they are wrapped for the cluster; empty between inputs.</summary>
     public Effects Meant { get; } = new();
 
-    public Notice.OfCluster Of(Notice notice)
+    public Notice.OfCluster Get(Notice notice)
     {
         if (notice is not (Notice.Incorporated or Notice.Finalized or Notice.EnteredView))
             return new Notice.OfCluster(cluster, notice);

@@ -9,7 +9,7 @@ namespace FlowSim.Epochs;
 internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal Seal, Ledger Chain)
 {
     /// <summary>With fewer matching receipts than this, flow-go queries any execution node.</summary>
-    private const int LeastReceipts = 2;
+    private const int MinReceipts = 2;
 
     /// <summary>The newest sealed block as of the last finalized block.</summary>
     public BlockId LastSealed => Seal.BlockId;
@@ -39,6 +39,6 @@ internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal S
 
         IReadOnlyList<NodeId> active = State.Active(Role.Execution);
         NodeId[] current = [.. active.Where(signers.Contains)];
-        return current.Length >= LeastReceipts ? current : active;
+        return current.Length >= MinReceipts ? current : active;
     }
 }

@@ -46,7 +46,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         execution = spec.Execution;
         foreach (IEpochPart part in parts) dkg ??= part as DkgPart;
         payloads = role as IPayloads;
-        (evolutions, committees) = (shared.Evolutions, shared.Committees);
+        (evolutions, committees) = (shared.Transitions, shared.Committees);
         (found, ledger) = (start.Disk, start.Ledger);
         states = new BlockStates(found);
         peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
@@ -103,12 +103,12 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
 
     public bool Admits(NodeId sender, Message message) => sender == self || peers.Admits(sender, message);
 
-    public FilterResult WorthOf(Message message) => message switch
+    public FilterResult Filter(Message message) => message switch
     {
         Message.Pipeline.SnapshotRequest => snapshotServer is null ? FilterResult.NothingEver : FilterResult.Reading,
         Message.Pipeline.DkgShare or Message.Pipeline.ContractAnswer =>
             parts.Length == 0 ? FilterResult.NothingEver : FilterResult.Reading,
-        _ => role.WorthOf(message),
+        _ => role.Filter(message),
     };
 
     public void Incorporated(SimTime now, Block block, Effects into)
@@ -202,7 +202,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     {
         try
         {
-            TransitionResult evolved = evolutions.Of(block, parent, support);
+            TransitionResult evolved = evolutions.Get(block, parent, support);
             return CanExecute(evolved.Snapshot, block.View, into) ? evolved : null;
         }
         catch (ProtocolStateException)
@@ -267,7 +267,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         peers.Renew(after.Epochs, changes);
         foreach (EpochChange change in changes)
         {
-            if (change == EpochChange.CommittedPhaseStarted) epochs.Add(committees.Of(after.Epochs.Next!));
+            if (change == EpochChange.CommittedPhaseStarted) epochs.Add(committees.Get(after.Epochs.Next!));
             else if (change == EpochChange.Extended) epochs.Extend(after.Epochs.Current.Timing);
             else if (change == EpochChange.CommittedWithoutSetup) into.Exit();
         }

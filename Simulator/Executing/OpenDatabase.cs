@@ -20,5 +20,5 @@ internal sealed class OpenDatabase(ExecutionArchive archive, Seal lastSeal) : IR
 
     public ExecutionDisk Copy() => archive.Written(lastSeal);
 
-    public object Mended(Remedy what) => Copy().Mended(what);
+    public object Repaired(Remedy what) => Copy().Repaired(what);
 }

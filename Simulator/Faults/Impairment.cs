@@ -6,7 +6,7 @@ namespace FlowSim.Faults;
 internal sealed record Impairment
 {
     /// <summary>A healthy node's processing time multiplier, in millionths.</summary>
-    public const long UsualCost = 1_000_000;
+    public const long NormalCost = 1_000_000;
 
     /// <summary>The process is down.</summary>
     public bool IsDown { get; init; }
@@ -21,7 +21,7 @@ internal sealed record Impairment
     public bool KeepsAway => IsDown || IsFrozen;
 
     /// <summary>The time multiplier for validation, building and persisting, in millionths.</summary>
-    public long CostPerMillion { get; init; } = UsualCost;
+    public long CostPerMillion { get; init; } = NormalCost;
 
     /// <summary>The node's clock minus true time.</summary>
     public SimDuration ClockOffset { get; init; }
@@ -33,7 +33,7 @@ internal sealed record Impairment
         { IsDown: true, Loses: DiskLoss.Everything } => ("crash", "are offline, with all data lost"),
         { IsDown: true } => ("crash", "are offline"),
         { IsFrozen: true } => ("pause", "are paused"),
-        { CostPerMillion: not UsualCost } =>
+        { CostPerMillion: not NormalCost } =>
             ("slowdown", Invariant($"take {CostPerMillion / 1e6:0.##} times the processing time")),
         _ => ("clock skew", Invariant($"have a clock offset of {ClockOffset.TotalSeconds:0.###} s")),
     };

@@ -60,10 +60,10 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
         public override Copies Strike(in LinkFaultInput message, Copies copies)
         {
             SimTime arrival = copies.First;
-            SimDuration wait = SimDuration.Max(TcpTransfer.LeastTimeout, message.RoundTrip.Times(3, 2));
+            SimDuration wait = SimDuration.Max(TcpTransfer.MinTimeout, message.RoundTrip.Times(3, 2));
             for (ulong attempt = 0; message.Happens(attempt, ChancePerMillion); attempt++)
             {
-                if (attempt == TcpTransfer.MostRetransmissions) return copies with { First = SimTime.Never };
+                if (attempt == TcpTransfer.MaxRetransmissions) return copies with { First = SimTime.Never };
                 arrival += wait;
                 wait += wait;
             }

@@ -8,10 +8,10 @@ namespace FlowSim.Faults;
 internal struct TcpTransfer
 {
     /// <summary>Linux aborts a connection after about this many retransmissions (tcp_retries2).</summary>
-    public const int MostRetransmissions = 15;
+    public const int MaxRetransmissions = 15;
 
     /// <summary>The smallest retransmission timeout of Linux (TCP_RTO_MIN).</summary>
-    public static readonly SimDuration LeastTimeout = SimDuration.FromMilliseconds(200);
+    public static readonly SimDuration MinTimeout = SimDuration.FromMilliseconds(200);
 
     /// <summary>The largest one (TCP_RTO_MAX).</summary>
     private static readonly SimDuration LongestTimeout = SimDuration.FromSeconds(120);
@@ -31,7 +31,7 @@ internal struct TcpTransfer
 
     // A message's first window is 0.77 to 1.43 packets over the square root of the loss rate, and a round without loss
     // adds 0.6 packets. These three were fitted to the open-window rows of Scenarios/Data/tcp-delivery.csv.
-    private const long LeastWindowScale = 770, MostWindowScale = 1_430, Growth = 600;
+    private const long MinWindowScale = 770, MaxWindowScale = 1_430, Growth = 600;
 
     private readonly KeyedRandom.Purpose luck;
     private readonly long chancePerMillion;
@@ -60,7 +60,7 @@ internal struct TcpTransfer
         TcpTransfer transfer = new(message, chancePerMillion);
         while (transfer.packetsLeft > 0)
         {
-            if (transfer.timeoutsInARow > MostRetransmissions) return null;
+            if (transfer.timeoutsInARow > MaxRetransmissions) return null;
             transfer.SendRound();
         }
 
@@ -95,7 +95,7 @@ internal struct TcpTransfer
 
     private void TimeOut()
     {
-        delay += SimDuration.Min(LongestTimeout, (LeastTimeout + roundTrip).Times(1L << timeoutsInARow));
+        delay += SimDuration.Min(LongestTimeout, (MinTimeout + roundTrip).Times(1L << timeoutsInARow));
         timeoutsInARow++;
         window = Packet;
     }
@@ -110,7 +110,7 @@ internal struct TcpTransfer
 
     private long FirstWindow()
     {
-        long scale = LeastWindowScale + KeyedRandom.Below(luck.DrawPrepared(draws++), MostWindowScale - LeastWindowScale);
+        long scale = MinWindowScale + KeyedRandom.Below(luck.DrawPrepared(draws++), MaxWindowScale - MinWindowScale);
         return SquareRoot(scale * scale * Million / chancePerMillion);
     }
 

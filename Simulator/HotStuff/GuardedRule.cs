@@ -13,7 +13,7 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
 {
     /// <summary>The cap on a rule's result. It exceeds every configurable limit, but is too small to cause an
     /// overflow.</summary>
-    private const double MostSeconds = 1e9;
+    private const double MaxSeconds = 1e9;
 
     private TRule? first;
     private TRule? second;
@@ -44,7 +44,7 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
     {
         double seconds = Ask(view, input, ask);
         return double.IsFinite(seconds)
-            ? double.Clamp(seconds, -MostSeconds, MostSeconds)
+            ? double.Clamp(seconds, -MaxSeconds, MaxSeconds)
             : throw Error(view,
                 FormattableString.Invariant($"it returned {seconds}; return a finite number of seconds"));
     }

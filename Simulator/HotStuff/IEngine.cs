@@ -61,7 +61,7 @@ internal interface IEngine : IChainListener
     bool Admits(NodeId sender, Message message) => true;
 
     /// <summary>Classifies a pipeline or cluster message before validation.</summary>
-    FilterResult WorthOf(Message message);
+    FilterResult Filter(Message message);
 
     /// <summary>The persisted state that would survive a crash now; null if none.</summary>
     object? Saved { get; }

@@ -31,7 +31,7 @@ internal sealed class LeaderChoice
     public NodeId? After(Block parent, View view) => In(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
 
     /// <summary>A block's rightful proposer; null if its epoch is unknown.</summary>
-    public NodeId? Of(Block block) => In(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
+    public NodeId? FindProposer(Block block) => In(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
 
     /// <summary>Attaches the chain's leader history to a new block.</summary>
     public Block WithHistory(Block block, Block parent)
@@ -40,7 +40,7 @@ internal sealed class LeaderChoice
         FailedLeaders failed = WithVotes(before.Own with { AsOf = block.Height }, block.Qc);
         var last = new View(block.View.Value - 1);
         if (last != parent.View && After(parent, last) is { } leader)
-            failed = failed.With(leader, new LeaderFailures(failed.Of(leader).Count + 1, last.Value, false));
+            failed = failed.With(leader, new LeaderFailures(failed.Get(leader).Count + 1, last.Value, false));
 
         // The block certifies its parent, which finalizes the grandparent if their views are consecutive.
         FailedLeaders final = !constants.LeadersNeedFinality ? failed
@@ -66,7 +66,7 @@ internal sealed class LeaderChoice
 
     private NodeId? Leader(View view, FailedLeaders failed)
     {
-        if (epochs.Of(view) is not { } epoch) return null;
+        if (epochs.Find(view) is not { } epoch) return null;
         var input = new LeaderInput(view, epoch, failed);
         if (own is null) return epoch.Committee.Members[reputation?.Leader(input) ?? input.Draw(0)];
         int member = own.Ask(view, input, static (rule, asked) => rule.Leader(asked));

@@ -6,11 +6,11 @@ namespace FlowSim.HotStuff;
 internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILeaderRule
 {
     /// <summary>The limit on draws per view. Few are needed, as two thirds of the weight stay eligible.</summary>
-    private const int MostDraws = 32;
+    private const int MaxDraws = 32;
 
     public int Leader(LeaderInput input)
     {
-        for (int attempt = 0; attempt < MostDraws; attempt++)
+        for (int attempt = 0; attempt < MaxDraws; attempt++)
         {
             int member = input.Draw(attempt);
             LeaderFailures own = input.FailuresOf(member);

@@ -45,7 +45,7 @@ public readonly struct LeaderInput
     public IReadOnlyList<ulong> Weights => epoch.Committee.Weights;
 
     /// <summary>A member's failed views.</summary>
-    public LeaderFailures FailuresOf(int member) => failed.Of(epoch.Committee.Members[member]);
+    public LeaderFailures FailuresOf(int member) => failed.Get(epoch.Committee.Members[member]);
 
     /// <summary>A member drawn by weight, the same at all nodes. Attempt 0 is flow-go's leader; each other attempt is
     /// an independent draw.</summary>

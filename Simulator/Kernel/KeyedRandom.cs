@@ -16,7 +16,7 @@ internal readonly record struct KeyedRandom(ulong Seed)
     public Purpose For(string purpose) => For(Mix64.OfText(purpose));
 
     /// <summary>The random stream for an already hashed name.</summary>
-    public Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Of(unchecked(Seed + 1)), purpose));
+    public Purpose For(ulong purpose) => new(Mix64.Then(Mix64.Mix(unchecked(Seed + 1)), purpose));
 
     /// <summary>A random stream of 64-bit draws, each keyed by up to three words.</summary>
     public readonly record struct Purpose(ulong Key)
@@ -49,7 +49,7 @@ internal static class Mix64
 
     /// <summary>Mixes one word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong Of(ulong word)
+    public static ulong Mix(ulong word)
     {
         unchecked
         {
@@ -67,10 +67,10 @@ internal static class Mix64
     /// <summary>The half of <see cref="Then"/> that depends only on the word, to precompute for frequent
     /// words.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong Prepared(ulong word) => unchecked(Of(word + Golden));
+    public static ulong Prepared(ulong word) => unchecked(Mix(word + Golden));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Of((key + Golden) ^ prepared));
+    public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Mix((key + Golden) ^ prepared));
 
     /// <summary>The hash of a string's UTF-8 bytes.</summary>
     public static ulong OfText(string text)

@@ -67,7 +67,7 @@ internal sealed class Quantiles : IEquatable<Quantiles>
     public bool IsConstant { get; }
 
     /// <summary>The smallest value that can be drawn.</summary>
-    public long Least => body[0];
+    public long Min => body[0];
 
     /// <summary>Maps a 64-bit draw from <see cref="KeyedRandom"/> to a sample.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

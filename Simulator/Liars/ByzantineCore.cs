@@ -10,7 +10,7 @@ internal abstract class ByzantineCore(ICore honest) : ICore
 
     public virtual Disk? Disk => honest.Disk;
 
-    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult Filter(Message message) => honest.Filter(message);
 
     public void Step(SimTime now, in Input input, Effects into)
     {

@@ -23,13 +23,13 @@ internal sealed class ActiveLinkFaults
     }
 
     /// <summary>Whether the run has no link faults.</summary>
-    public bool IsCalm => faults.Length == 0;
+    public bool HasNoFaults => faults.Length == 0;
 
     /// <summary>Applies the faults to a message.</summary>
     /// <param name="delivery">The message as it would arrive without faults.</param>
     /// <returns>Its arrival times with faults.</returns>
     public Copies Strike(in Delivery delivery) => Strike(
-        delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.Occasion, delivery.Bytes);
+        delivery.Departure, delivery.From, delivery.To, delivery.Arrival, delivery.Message.RandomKey, delivery.Bytes);
 
     /// <summary>The periods in which the link faults are active.</summary>
     internal IEnumerable<Window> Windows => faults.Select(fault => fault.During);

@@ -47,7 +47,7 @@ internal sealed class Audiences
     /// <summary>The nodes in an audience.</summary>
     /// <remarks>A planned member that is left out of its cluster still receives the cluster's messages, and ignores
     /// them.</remarks>
-    public int[] Of(Audience audience)
+    public int[] Get(Audience audience)
     {
         int cluster = audience.Index - Audience.Fixed;
         if (cluster >= 0 && !ReferenceEquals(known[cluster], clusters[cluster])) Admit(cluster);

@@ -26,14 +26,14 @@ internal enum Channel
 internal static class Channels
 {
     /// <summary>The channel of a message to a role; null for unicast and gRPC.</summary>
-    public static Channel? Of(Message message, Role receiver) => message.Kind switch
+    public static Channel? Find(Message message, Role receiver) => message.Kind switch
     {
         MessageKind.Proposal or MessageKind.Certificate =>
             receiver == Role.Consensus ? Channel.ConsensusCommittee : Channel.PushBlocks,
         MessageKind.Timeout => Channel.ConsensusCommittee,
         MessageKind.SyncRequest or MessageKind.RangeRequest or MessageKind.BatchRequest => Channel.SyncCommittee,
         MessageKind.ClusterProposal or MessageKind.ClusterTimeout => Channel.ClusterConsensus,
-        MessageKind.ClusterSync when Of(((Message.OfCluster)message).Inner, receiver) is not null =>
+        MessageKind.ClusterSync when Find(((Message.OfCluster)message).Inner, receiver) is not null =>
             Channel.ClusterSync,
         MessageKind.Offer => Channel.PushTransactions,
         MessageKind.Pledge => Channel.PushGuarantees,

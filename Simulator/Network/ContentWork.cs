@@ -16,13 +16,13 @@ internal sealed class ContentWork(KeyedRandom luck)
     private readonly KeyedRandom.Purpose hashes = luck.For("work in a scan for duplicates");
 
     public static SimDuration Drawn(Quantiles cost, KeyedRandom.Purpose purpose, ulong occasion) =>
-        new(cost.IsConstant ? cost.Least : cost.Value(purpose.Draw(occasion)));
+        new(cost.IsConstant ? cost.Min : cost.Value(purpose.Draw(occasion)));
 
     public SimDuration Execution(ProcessingSpec spec, Job.Execute job)
     {
         SimDuration time = Drawn(spec.ExecuteBlock, blocks, job.Block.Height.Value);
         Quantiles each = spec.ExecuteTransaction;
-        if (each.IsConstant) return time + new SimDuration(each.Least).Times(job.Transactions);
+        if (each.IsConstant) return time + new SimDuration(each.Min).Times(job.Transactions);
         int drawn = 0;
         foreach (Guarantee guarantee in (job.Block.Payload as Payload.Main)?.Guarantees ?? [])
         {
@@ -42,12 +42,12 @@ internal sealed class ContentWork(KeyedRandom luck)
 
     /// <summary>The time to validate a cluster proposal, without its signatures.</summary>
     public SimDuration Validation(ProcessingSpec spec, Message.OfCluster proposal) =>
-        Drawn(spec.ValidateCollection, collections, proposal.Occasion) + Scan(spec, proposal, isLeader: false);
+        Drawn(spec.ValidateCollection, collections, proposal.RandomKey) + Scan(spec, proposal, isLeader: false);
 
     /// <summary>The time to scan a cluster proposal's fork for duplicates.</summary>
     public SimDuration Scan(ProcessingSpec spec, Message.OfCluster proposal, bool isLeader) =>
         spec.DeduplicateTransaction is { } each
         && proposal.Inner is Message.Proposal { Block.Payload: Payload.OfCluster payload }
-            ? Drawn(each, hashes, proposal.Occasion).Times(isLeader ? payload.HashedToBuild : payload.HashedToValidate)
+            ? Drawn(each, hashes, proposal.RandomKey).Times(isLeader ? payload.HashedToBuild : payload.HashedToValidate)
             : SimDuration.Zero;
 }

@@ -14,12 +14,12 @@ internal sealed class Gossip
     /// The smallest size class of cached routes: transmission times below 65 µs. Above it, messages share routes if
     /// their times round down to the same power of two.
     /// </summary>
-    private const int LeastWireBits = 16;
+    private const int MinWireBits = 16;
 
     /// <summary>
     /// Limits the route cache per topic and message size to 100 MB, enough for all publishers among 2,000 members.
     /// </summary>
-    private const int MostCachedRoutes = 4_000_000;
+    private const int MaxCachedRoutes = 4_000_000;
 
     private readonly GossipSpec spec;
     private readonly Role[] roles;
@@ -81,15 +81,15 @@ internal sealed class Gossip
         in Links.Sending sending, out Published published)
     {
         published = default;
-        if (targets.Length == 0 || Channels.Of(message, roles[targets[0]]) is not { } channel) return false;
+        if (targets.Length == 0 || Channels.Find(message, roles[targets[0]]) is not { } channel) return false;
         EnterPeriodOf(now);
         Topic topic = TopicOf(channel, message, now);
         TopicMesh mesh = topic.Mesh;
         if (mesh.PositionOf(from) < 0 || mesh.PositionOf(targets[0]) < 0) return false;
         mesh.Advance(now);
 
-        ulong occasion = Mix64.Then(message.Occasion, peers.Keys[from]);
-        if (last.Query.Mesh != mesh || last.Query.Occasion != occasion || last.At != at)
+        ulong occasion = Mix64.Then(message.RandomKey, peers.Keys[from]);
+        if (last.Query.Mesh != mesh || last.Query.RandomKey != occasion || last.At != at)
         {
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
                 occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
@@ -137,9 +137,9 @@ internal sealed class Gossip
 
     private Routes Cached(Topic topic, Channel channel, in RouteQuery query)
     {
-        int bits = query.Wire >> LeastWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.Wire);
+        int bits = query.Wire >> MinWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.Wire);
         int members = topic.Mesh.Members.Length;
-        Routes?[] bySender = topic.BySize[bits] ??= new Routes?[Math.Min(members, MostCachedRoutes / members)];
+        Routes?[] bySender = topic.BySize[bits] ??= new Routes?[Math.Min(members, MaxCachedRoutes / members)];
         ref Routes? routes = ref bySender[query.Origin % bySender.Length];
         if (routes is null || routes.Version != topic.Mesh.Version || routes.Origin != query.Origin)
             routes = Renewed(routes, channel, query with { Wire = bits == 0 ? 0 : 1L << bits, Begin = null });
@@ -176,7 +176,7 @@ internal sealed class Gossip
 
         // Rebuild a cluster's topic if its members changed, as a recovery epoch may add some. Nodes subscribe to the
         // other topics when the run begins.
-        int[]? members = cluster is { } id ? audiences.Of(Audience.Of(id)) : null;
+        int[]? members = cluster is { } id ? audiences.Get(Audience.Of(id)) : null;
         return topics[index] is { } topic && (members is null || members == topic.Mesh.Members)
             ? topic
             : topics[index] = new Topic(new TopicMesh(members ?? Subscribers(channel), peers, spec,

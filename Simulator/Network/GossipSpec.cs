@@ -40,7 +40,7 @@ internal sealed record GossipSpec
     internal SimDuration Settling => Heartbeat.Times(AnnouncedHeartbeats + 1);
 
     /// <summary>An upper bound on hops in a repaired mesh: the depth of a tree of minimum degree, plus one.</summary>
-    internal int MostHops(int members)
+    internal int MaxHops(int members)
     {
         int hops = 1;
         for (long reached = LowDegree + 1; reached < members; reached *= Math.Max(2, LowDegree)) hops++;

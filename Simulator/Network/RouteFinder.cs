@@ -9,11 +9,11 @@ namespace FlowSim.Network;
 /// <param name="Origin">The publisher's position in the mesh.</param>
 /// <param name="Wire">The transmission time of one copy, nanoseconds.</param>
 /// <param name="Begin">When transmission starts; null for any time while the current faults are unchanged.</param>
-/// <param name="Occasion">Keys the random draws for this message and publisher.</param>
+/// <param name="RandomKey">Keys the random draws for this message and publisher.</param>
 /// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
 /// <param name="Bytes">The message's size.</param>
 internal readonly record struct RouteQuery(
-    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong Occasion, NodeSet? FirstHop, long Bytes = 0);
+    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong RandomKey, NodeSet? FirstHop, long Bytes = 0);
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
@@ -49,7 +49,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         (routes[query.Origin], times[query.Origin]) = (new Route(0, 0, 0, query.Origin), 0);
         isSettled[query.Origin] = true;
         int copies = Forward(query.Origin, 0);
-        (TopicMesh mesh, bool isCalm) = (query.Mesh, weather.IsCalm);
+        (TopicMesh mesh, bool isCalm) = (query.Mesh, weather.HasNoFaults);
         long[][] latencies = mesh.Latencies ??= links.BaseLatenciesAmong(mesh.Members);
         while (TrySettle(out int member))
         {
@@ -206,7 +206,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         int from = NodeOf(holder);
         SimTime begin = query.Begin!.Value;
         long first = (peers.HeartbeatAfter(from, begin + new SimDuration(times[holder] + pause)) - begin).Nanoseconds;
-        KeyedRandom.Purpose choice = announcements.About(peers.Keys[from]).About(query.Occasion);
+        KeyedRandom.Purpose choice = announcements.About(peers.Keys[from]).About(query.RandomKey);
         foreach (int member in missing)
         {
             if (isSettled[member] || first >= times[member] || inMesh.Contains(member)) continue;
@@ -233,10 +233,10 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// <summary>When a copy arrives over one link, counted from publication.</summary>
     private long Cross(int from, int to, long departure, long latency, ulong attempt, long bytes)
     {
-        if (weather.IsCalm) return departure + latency;
+        if (weather.HasNoFaults) return departure + latency;
         SimTime leaves = query.Begin + new SimDuration(departure) ?? peers.PeriodStart;
         SimTime arrives = weather.Strike(leaves, from, to, leaves + new SimDuration(latency),
-            unchecked(query.Occasion + attempt), bytes).First;
+            unchecked(query.RandomKey + attempt), bytes).First;
         return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;
     }
 

@@ -21,7 +21,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults weather, Pee
 
     public bool CanRepair(Routes old, in RouteQuery query)
     {
-        if (!weather.IsCalm || peers.HasPauses || query.FirstHop is not null) return false;
+        if (!weather.HasNoFaults || peers.HasPauses || query.FirstHop is not null) return false;
         if (query.Wire != 0 || hopCost == 0) return false;
         return old.Origin == query.Origin && old.Mesh.Changes.ReachesBackTo(old.ChangesSeen);
     }

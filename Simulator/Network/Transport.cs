@@ -34,10 +34,10 @@ internal sealed class Transport(
     EventScheduler agenda, Links links, OutboundQueues queues, ActiveLinkFaults weather, Audiences audiences, BroadcastOrder order,
     StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
-    private readonly bool isQuiet = weather.IsCalm && schedule is null && listener is null;
+    private readonly bool isQuiet = weather.HasNoFaults && schedule is null && listener is null;
 
     /// <summary>The number of copies that were already stale when sent.</summary>
-    public long Spared { get; private set; }
+    public long StaleCopies { get; private set; }
 
     /// <summary>Stores broadcast timeout objects in flight; null if each copy is delivered individually.</summary>
     public ITimeoutBuffer? Gatherer { get; set; }
@@ -96,7 +96,7 @@ internal sealed class Transport(
         if (isQuiet && message is Message.Timeout timeout && Gatherer is { } gatherer)
         {
             SimTime begin = isPublished ? published.Begin : sending.Depart(at, audience.Length - 1);
-            Spared += gatherer.Gather(
+            StaleCopies += gatherer.Gather(
                 new Broadcast(timeout, sending, from, next, audience, begin, agenda.Reserve(audience.Length))
                 {
                     Routes = published.Routes,
@@ -138,7 +138,7 @@ internal sealed class Transport(
     private RedundantReceipts.Multicast? SkippedCopiesOf(Message message, int from, int[] audience)
     {
         if (message is not Message.Pipeline.Receipt receipt) return null;
-        if (audience == audiences.Of(Audience.Of(Role.Consensus))) return null;
+        if (audience == audiences.Get(Audience.Of(Role.Consensus))) return null;
         return Redundant?.Begin(receipt, from, audience.Length);
     }
 
@@ -163,12 +163,12 @@ internal sealed class Transport(
         if (schedule is not null) arrival = schedule(new Delivery(published.Begin, from, to, message, arrival));
         if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
         if (listener is not null)
-            Tell(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
+            Notify(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
     }
 
     private void Spare(SimTime departure, int from, int to, Message message)
     {
-        Spared++;
+        StaleCopies++;
         listener?.Invoke(new DeliveryEvent(DeliveryStage.Spared, departure, from, to, message, departure));
     }
 
@@ -191,11 +191,11 @@ internal sealed class Transport(
         if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
         if (second != SimTime.Never) agenda.PushArrival(second, to, from, message);
         if (listener is null) return;
-        Tell(delivery with { Arrival = arrival });
-        if (second != SimTime.Never) Tell(delivery with { Arrival = second });
+        Notify(delivery with { Arrival = arrival });
+        if (second != SimTime.Never) Notify(delivery with { Arrival = second });
     }
 
-    private void Tell(in Delivery delivery, GossipPath? path = null)
+    private void Notify(in Delivery delivery, GossipPath? path = null)
     {
         bool isLost = delivery.Arrival == SimTime.Never;
         listener!(new DeliveryEvent(isLost ? DeliveryStage.Lost : DeliveryStage.Sent, delivery.Departure, delivery.From,
@@ -215,7 +215,7 @@ internal sealed class BroadcastOrder(ulong[] keys, KeyedRandom luck)
 
     /// <summary>The audience index at which a broadcast starts.</summary>
     public int First(int from, int[] audience, Message message) =>
-        (int)KeyedRandom.Below(order.Draw(keys[from], message.Occasion), audience.Length);
+        (int)KeyedRandom.Below(order.Draw(keys[from], message.RandomKey), audience.Length);
 }
 
 /// <summary>A node's bounded outbound queues for proposals, votes and timeout objects; overflow drops the

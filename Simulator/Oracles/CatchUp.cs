@@ -20,8 +20,8 @@ namespace FlowSim.Oracles;
 /// </remarks>
 /// <param name="Fixed">The time that is independent of the gap.</param>
 /// <param name="PerHeight">The time per missed height.</param>
-/// <param name="MostHeights">The largest possible gap when the network becomes stable.</param>
-internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong MostHeights)
+/// <param name="MaxHeights">The largest possible gap when the network becomes stable.</param>
+internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong MaxHeights)
 {
     /// <summary>The time bound for catching up this many heights.</summary>
     public SimDuration Longest(ulong heights) =>

@@ -15,13 +15,13 @@ internal sealed class CertificatesAddUp(CheckedNodes cast) : Oracle(
     private TimeoutCertificate? lastTc;
     private readonly HashSet<BlockId> trusted = [cast.Root.Id];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.QcAssembled), typeof(Notice.TcAssembled), typeof(Notice.Incorporated), typeof(Notice.Published),
         typeof(Notice.TimedOut), typeof(Notice.Bootstrapped),
     ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -79,7 +79,7 @@ internal sealed class CertificatesAddUp(CheckedNodes cast) : Oracle(
         lastQc = qc;
     }
 
-    private Committee CommitteeOf(in TraceEvent entry, View view) => Cast.CommitteeAt(view)
+    private Committee CommitteeOf(in TraceEvent entry, View view) => CheckedNodes.CommitteeAt(view)
         ?? throw Broken(entry, view, "there is a certificate", "no committed epoch contains this view");
 
     /// <summary>The signers' total weight; non-members count as zero.</summary>

@@ -172,7 +172,7 @@ internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast
 {
     private readonly NodeSettings settings = new(cast.Spec);
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Runs), typeof(Notice.ParametersAgreed), typeof(Notice.ConfigSet), typeof(Notice.Stopped)];
 
     public override void On(in TraceEvent entry)
@@ -180,11 +180,11 @@ internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast
         settings.On(entry.Node.Index, entry.Notice, entry.At);
         Parameters others = entry.Notice switch
         {
-            Notice.Runs runs => Cast.Spec.ParametersOf(runs.Image),
-            Notice.ParametersAgreed agreed => Cast.Spec.AgreedParameters[agreed.Number],
-            _ => Cast.ParametersOf(entry.Node),
+            Notice.Runs runs => CheckedNodes.Spec.ParametersOf(runs.Image),
+            Notice.ParametersAgreed agreed => CheckedNodes.Spec.AgreedParameters[agreed.Number],
+            _ => CheckedNodes.ParametersOf(entry.Node),
         };
-        Cast.Set(entry.Node, others with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
+        CheckedNodes.Set(entry.Node, others with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
     }
 }
 
@@ -199,12 +199,12 @@ internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast
 /// </remarks>
 internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : NoticeObserver(cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         cast.Spec is { Pipeline: null, Upgrade: null, Outages: null }
             ? []
             : [typeof(Notice.Stopped), typeof(Notice.Sporked)];
 
-    public override bool HearsLiars => true;
+    public override bool ObservesByzantine => true;
 
     public override void On(in TraceEvent entry)
     {
@@ -214,8 +214,8 @@ internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : Noti
             return;
         }
 
-        if (!Cast.IsHonest(entry.Node)) return;
-        foreach (NodeFault fault in Cast.Spec.NodeFaults)
+        if (!CheckedNodes.IsHonest(entry.Node)) return;
+        foreach (NodeFault fault in CheckedNodes.Spec.NodeFaults)
         {
             if (fault.Effect.IsDown && fault.During.From == entry.At && fault.Nodes.Contains(entry.Node.Index))
                 return;

@@ -14,10 +14,10 @@ internal sealed class ClusterChains(CheckedNodes cast) : Oracle(
     private readonly ClusterPlan plan = cast.Spec.PlanClusters();
     private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
     private readonly ulong[] final = new ulong[cast.Nodes];
-    private readonly ulong?[] firstHeights = new ulong?[cast.Spec.MostEpochs()];
+    private readonly ulong?[] firstHeights = new ulong?[cast.Spec.MaxEpochs()];
     private readonly Dictionary<int, SharedChain> chains = [];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Finalized), typeof(Notice.OfCluster), typeof(Notice.Bootstrapped)];
 
     public override void On(in TraceEvent entry)
@@ -76,7 +76,7 @@ internal sealed class ClusterChains(CheckedNodes cast) : Oracle(
         if (!chains.TryGetValue(cluster.Index, out SharedChain? chain))
             chains.Add(cluster.Index, chain = Begun(cluster));
         if (!chain.IsOwed) return;
-        int member = plan.CommitteeOf(cluster).IndexOf(Cast.IdentityOf(entry.Node));
+        int member = plan.CommitteeOf(cluster).IndexOf(CheckedNodes.IdentityOf(entry.Node));
         if (member < 0) throw Broken(entry, block.View, $"finalizes in cluster {cluster.Index}", "it is not a member");
         ulong expected = chain.NextOf(member);
         if (block.Height.Value != expected)
@@ -94,7 +94,7 @@ internal sealed class ClusterChains(CheckedNodes cast) : Oracle(
         ulong faulty = 0;
         for (int member = 0; member < committee.Size; member++)
         {
-            if (!Cast.IsHonest(committee.Members[member])) faulty += committee.WeightOf(member);
+            if (!CheckedNodes.IsHonest(committee.Members[member])) faulty += committee.WeightOf(member);
         }
 
         return new SharedChain(committee.Size, 2 * committee.WeightToCertify > committee.TotalWeight + faulty);

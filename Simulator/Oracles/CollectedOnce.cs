@@ -15,9 +15,9 @@ internal sealed class CollectedOnce(CheckedNodes cast) : Oracle(
     private readonly Dictionary<int, Collected> clusters = [];
     private Height highest;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated), typeof(Notice.OfCluster)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated), typeof(Notice.OfCluster)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {

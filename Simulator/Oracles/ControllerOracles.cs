@@ -11,12 +11,12 @@ namespace FlowSim.Oracles;
 internal sealed class ControllerStaysInLimits(CheckedNodes cast) : Oracle(
     "The cruise controller's target is its output, clamped to the configured limits.", cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.ControllerUpdated)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.ControllerUpdated)];
 
     public override void On(in TraceEvent entry)
     {
         ControllerObservation seen = ((Notice.ControllerUpdated)entry.Notice).Observation;
-        CruiseControlConfig config = Cast.ParametersOf(entry.Node).CruiseControl;
+        CruiseControlConfig config = CheckedNodes.ParametersOf(entry.Node).CruiseControl;
         SimDuration due = SimDuration.Min(
             SimDuration.Max(seen.Unconstrained, config.MinViewDuration), config.MaxViewDuration);
         if (seen.Target != due)
@@ -39,7 +39,7 @@ internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
     private readonly View[] taken = new View[cast.Nodes];
     private readonly View[] built = new View[cast.Nodes];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.ControllerUpdated), typeof(Notice.Incorporated), typeof(Notice.Built), typeof(Notice.Started),
     ];
@@ -53,7 +53,7 @@ internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
                 // A block that the controller observed when it was built must not be observed again.
                 taken[node] = block.View == built[node] ? default : block.View;
                 break;
-            case Notice.Built { Block: var block } when Cast.ParametersOf(entry.Node).CruiseControl.OwnBlock
+            case Notice.Built { Block: var block } when CheckedNodes.ParametersOf(entry.Node).CruiseControl.OwnBlock
                 == OwnBlockObservation.AtConstruction:
                 taken[node] = block.View;
                 built[node] = block.View;
@@ -77,7 +77,7 @@ internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
         if (view != taken[node])
             throw Broken(entry, view, "the controller observes it",
                 $"the block just incorporated is for view {taken[node]}");
-        if (at != entry.At && Cast.IsPunctual(entry.Node))
+        if (at != entry.At && CheckedNodes.IsPunctual(entry.Node))
             throw Broken(entry, view, $"the controller observes it at {at.Nanoseconds} ns",
                 $"the block arrived at {entry.At.Nanoseconds} ns");
     }
@@ -97,7 +97,7 @@ internal sealed class ControllersAimAtPlans(CheckedNodes cast) : Oracle(
     private readonly Queue<EpochState>?[] known = new Queue<EpochState>?[cast.Nodes];
     private readonly bool[] isExempt = new bool[cast.Nodes];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.StateChanged), typeof(Notice.Bootstrapped), typeof(Notice.Restored),
         typeof(Notice.ControllerUpdated),

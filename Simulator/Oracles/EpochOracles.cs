@@ -66,8 +66,8 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
     "Without faults, and if the controller's limits allow it, an epoch ends within 1 s of its target end time.",
     cast)
 {
-    private const ulong LeastViews = 200;
-    private const int LeastMembers = 4;
+    private const ulong MinViews = 200;
+    private const int MinMembers = 4;
     private static readonly SimDuration ShortDelay = SimDuration.FromMilliseconds(40);
     private static readonly SimDuration Margin = SimDuration.FromMilliseconds(50);
 
@@ -75,22 +75,22 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
     private int epoch;
     private SimTime previousEnd;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
         if (!isUndisturbed || calm.HasLost) return;
         View view = ((Notice.Incorporated)entry.Notice).Block.View;
-        CommittedEpoch ending = Cast.Epochs.All[epoch];
+        CommittedEpoch ending = CheckedNodes.Epochs.All[epoch];
         EpochTiming current = ending.Timing;
-        if (view <= current.FinalView || epoch + 1 == Cast.Epochs.All.Count) return;
+        if (view <= current.FinalView || epoch + 1 == CheckedNodes.Epochs.All.Count) return;
         epoch++;
         double end = entry.At.TotalSeconds;
         bool isSteerable = IsSteerable(current);
         previousEnd = entry.At;
-        if (ending.Committee.Size >= LeastMembers && isSteerable && double.Abs(end - current.TargetEnd) > 1)
+        if (ending.Committee.Size >= MinMembers && isSteerable && double.Abs(end - current.TargetEnd) > 1)
             throw Broken(entry, view, $"the epoch before it ends at {entry.At.Nanoseconds} ns",
                 $"its target is {current.TargetEnd} s");
     }
@@ -113,11 +113,11 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
     /// <summary>Whether the controller can meet the epoch's schedule.</summary>
     private bool IsSteerable(EpochTiming timing)
     {
-        long began = epoch == 1 ? 0 : Cast.Epochs.All[epoch - 2].Timing.TargetEnd;
+        long began = epoch == 1 ? 0 : CheckedNodes.Epochs.All[epoch - 2].Timing.TargetEnd;
         // Uses the actual time left: the network may still be off schedule from an earlier epoch.
         var view = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
-        CruiseControlConfig config = Cast.Spec.Parameters.CruiseControl;
-        return timing.Views >= LeastViews
+        CruiseControlConfig config = CheckedNodes.Spec.Parameters.CruiseControl;
+        return timing.Views >= MinViews
             && view > config.MinViewDuration + Margin + calm.LongestDelay + calm.LongestDelay
             && view < config.MaxViewDuration - Margin
             && timing.TargetEnd - began == (long)timing.TargetDurationSeconds;
@@ -134,10 +134,10 @@ internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
     private readonly View first = cast.Spec.Epochs[0].FirstView;
     private bool isChecked;
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Started), typeof(Notice.Built), typeof(Notice.Incorporated)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -158,7 +158,7 @@ internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
     private void Judge(in TraceEvent entry, Block block)
     {
         View view = block.View;
-        View final = Cast.Epochs.Newest.Timing.FinalView;
+        View final = CheckedNodes.Epochs.Newest.Timing.FinalView;
         if (view < first || view > final)
             throw Broken(entry, view, "there is a block", $"the epochs cover views {first} to {final}");
         if (block.State is KeyValueSnapshot { Epochs.Current: var own }) JudgeOwn(entry, view, own);
@@ -174,7 +174,7 @@ internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
     private void JudgeEpochs(in TraceEvent entry)
     {
         isChecked = true;
-        EpochTiming[] epochs = [.. Cast.Epochs.All.Select(epoch => epoch.Timing)];
+        EpochTiming[] epochs = [.. CheckedNodes.Epochs.All.Select(epoch => epoch.Timing)];
         for (int i = 0; i < epochs.Length; i++)
         {
             if (epochs[i].FinalView < epochs[i].FirstView
@@ -240,7 +240,7 @@ internal sealed class NodesHearAtFinality(CheckedNodes cast) : Oracle(
     private readonly Block?[] finalized = new Block?[cast.Nodes];
     private readonly bool?[] isOwed = new bool?[cast.Nodes];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Finalized), typeof(Notice.StateChanged), typeof(Notice.Bootstrapped), typeof(Notice.Restored),
         typeof(Notice.EnteredView),

@@ -30,7 +30,7 @@ internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates
         foreach (NodeId node in step.After.Epochs.Current.Ejected)
         {
             if (!step.Before.IsEjected(node) && !SealsEjection(step, node))
-                throw Broken(entry, step.View, $"{Cast.NameOf(node)} is ejected", "the block seals no such event");
+                throw Broken(entry, step.View, $"{CheckedNodes.NameOf(node)} is ejected", "the block seals no such event");
         }
     }
 
@@ -42,7 +42,7 @@ internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates
             case ServiceEvent.EjectNode { Id: var node }
                 when after.Current.HasMember(node) && !after.Current.HasEjected(node)
                     || after.Next?.HasMember(node) == true && !after.Next.HasEjected(node):
-                throw Broken(entry, step.View, $"the block seals that {Cast.NameOf(node)} is ejected",
+                throw Broken(entry, step.View, $"the block seals that {CheckedNodes.NameOf(node)} is ejected",
                     "it is still a member");
             case ServiceEvent.EpochSetup setup when !after.IsFallback && after.Next?.Setup.Key != setup.Key
                 && !HasRecovered(step):

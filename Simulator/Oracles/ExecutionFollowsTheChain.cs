@@ -19,7 +19,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         : base(
     "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
     {
-        if (cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) Hears = [.. Hears, typeof(Notice.QcAssembled)];
+        if (cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
         records = new Record?[cast.Nodes];
         for (int node = 0; node < records.Length; node++)
         {
@@ -27,13 +27,13 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         }
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Executed), typeof(Notice.Bootstrapped),
         typeof(Notice.Restored), typeof(Notice.Cloned), typeof(Notice.Mended), typeof(Notice.BackedUp),
     ];
 
-    public override bool HearsLiars => true;
+    public override bool ObservesByzantine => true;
 
     public override void On(in TraceEvent entry)
     {
@@ -47,13 +47,13 @@ internal sealed class ExecutionFollowsTheChain : Oracle
                 break;
             case Notice.Incorporated { Block: var block }:
                 Learn(block);
-                if (Cast.IsHonest(entry.Node)) records[entry.Node.Index]?.Take(block);
+                if (CheckedNodes.IsHonest(entry.Node)) records[entry.Node.Index]?.Take(block);
                 break;
             case Notice.Bootstrapped { Head: { Payload: Payload.Main { LastSeal: var seal } } head }:
                 records[entry.Node.Index]?.Begin(head, seal);
                 break;
             case Notice.BackedUp { Backup: var backup } when records[entry.Node.Index] is { } own:
-                (backups[(entry.Node, backup)] = new Record(Cast.Root)).Copy(own);
+                (backups[(entry.Node, backup)] = new Record(CheckedNodes.Root)).Copy(own);
                 break;
             case Notice.Restored { Backup: { } backup } when backups.Remove((entry.Node, backup), out Record? saved):
                 records[entry.Node.Index] = saved;
@@ -66,7 +66,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
                 records[entry.Node.Index]?.Copy(source);
                 break;
             case Notice.Executed { Result: var result }
-                when Cast.IsHonest(entry.Node) && records[entry.Node.Index] is { } record:
+                when CheckedNodes.IsHonest(entry.Node) && records[entry.Node.Index] is { } record:
                 Judge(entry, record, result);
                 break;
         }
@@ -92,7 +92,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             return;
         }
 
-        if (record.IsOfSegment(result.Height))
+        if (record.IsInSegment(result.Height))
         {
             if (!record.HasResult(result.PreviousId))
                 throw Broken(entry, default, "executed a block of its snapshot", "not from its own parent result");
@@ -141,7 +141,7 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         }
 
         /// <summary>Whether a height is part of the node's bootstrap snapshot.</summary>
-        public bool IsOfSegment(Height height) => height <= segmentEnd;
+        public bool IsInSegment(Height height) => height <= segmentEnd;
 
         public bool HasResult(ResultId id) => blocks.Any(known => known.Result == id);
 

@@ -14,7 +14,7 @@ internal sealed class Agreement(CheckedNodes cast) : Oracle(
     private readonly int[] length = new int[cast.Nodes];
     private View tip = cast.Root.View;
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Restored)];
 
     public override void On(in TraceEvent entry)
@@ -36,7 +36,7 @@ internal sealed class Agreement(CheckedNodes cast) : Oracle(
 
     private void Finalize(in TraceEvent entry, Block block)
     {
-        if (!Cast.IsSafetyOwed(block.View)) return;
+        if (!CheckedNodes.IsSafetyOwed(block.View)) return;
         int height = ++length[entry.Node.Index];
         if (block.Height.Value != (ulong)height)
             throw Broken(entry, block.View, $"finalizes height {block.Height.Value}",
@@ -71,22 +71,22 @@ internal sealed class FinalityHasProof(CheckedNodes cast, KnownBlocks blocks) : 
     private (Block Block, NodeId Node)? unproven;
     private Block? last;
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
         .. cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
     ];
 
-    public override bool HearsLiars => true;
+    public override bool ObservesByzantine => true;
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height.Value > highest && Cast.IsHonest(entry.Node)) FinalizedFirst(entry, block);
+                if (block.Height.Value > highest && CheckedNodes.IsHonest(entry.Node)) FinalizedFirst(entry, block);
                 return;
             case Notice.Incorporated { Block: var block }:
                 Learn(block);
@@ -100,7 +100,7 @@ internal sealed class FinalityHasProof(CheckedNodes cast, KnownBlocks blocks) : 
         }
 
         if (unproven is { } lacking)
-            throw Broken(entry.At, Cast.NameOf(lacking.Node), lacking.Block.View, "finalized it",
+            throw Broken(entry.At, CheckedNodes.NameOf(lacking.Node), lacking.Block.View, "finalized it",
                 "neither it nor a descendant has a certified child in the next view");
     }
 
@@ -158,9 +158,9 @@ internal sealed class FinalizationAdvances : Oracle
         isOwed = calm.IsLivenessOwed && cruise.MaxViewDuration + network + network < pacemaker.MaxTimeout;
     }
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -194,7 +194,7 @@ internal sealed class FinalizationAdvances : Oracle
     /// <summary>Whether this view and the three before have healthy leaders.</summary>
     private bool IsChance(View last, SimTime at)
     {
-        if (last.Value < Cast.Root.View.Value + LeadersInARow) return false;
+        if (last.Value < CheckedNodes.Root.View.Value + LeadersInARow) return false;
         for (ulong back = 0; back < LeadersInARow; back++)
         {
             if (!calm.IsLedByFit(new View(last.Value - back), at)) return false;
@@ -226,9 +226,9 @@ internal sealed class FinalizationGap(CheckedNodes cast, Stabilization calm) : O
     private SimDuration timeout;
     private ulong excused;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {

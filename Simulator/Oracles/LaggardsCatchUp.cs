@@ -21,7 +21,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
     private ulong promised;
     private SimTime owedFrom;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
 
     /// <summary>How often a lagging node was checked against a deadline.</summary>
     internal int JudgedAfterAbsence { get; private set; }
@@ -53,7 +53,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
         SimTime from = SimTime.Max(entry.At, calm.OwedFrom);
         promises.Enqueue((block, entry.At, from + calm.LongestView));
         if (calm.CatchUp is { } catchUp)
-            latePromises.Enqueue((block, entry.At, from + catchUp.Longest(block.Height.Value - LeastOfAway())));
+            latePromises.Enqueue((block, entry.At, from + catchUp.Longest(block.Height.Value - MinOfAway())));
     }
 
     public override void End(SimTime at) => Judge(at);
@@ -65,7 +65,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
             (Block block, SimTime made, _) = promises.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (calm.WasThere(new NodeId(node)) && Cast.KnownSince(new NodeId(node), block.View) <= made
+                if (calm.WasThere(new NodeId(node)) && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
                     && finalized[node].View < block.View) throw Behind(at, node, block);
             }
         }
@@ -76,7 +76,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
             for (int node = 0; node < finalized.Length; node++)
             {
                 if (!calm.WasAway(new NodeId(node)) || joined[node] > made
-                    || Cast.KnownSince(new NodeId(node), block.View) > made) continue;
+                    || CheckedNodes.KnownSince(new NodeId(node), block.View) > made) continue;
                 JudgedAfterAbsence++;
                 if (finalized[node].Height.Value + tolerance < block.Height.Value) throw Behind(at, node, block);
             }
@@ -88,7 +88,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
     /// <summary>
     /// The lowest finalized height among lagging nodes, capped at the latest height that has a deadline.
     /// </summary>
-    private ulong LeastOfAway()
+    private ulong MinOfAway()
     {
         ulong least = promised;
         for (int node = 0; node < finalized.Length; node++)
@@ -99,7 +99,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
         return least;
     }
 
-    private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at, Cast.NameOf(new NodeId(node)),
+    private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at, CheckedNodes.NameOf(new NodeId(node)),
         block.View, "another node finalized it", $"this node's finalized view is {finalized[node].View}");
 
     private static Block[] Repeated(Block block, int count)

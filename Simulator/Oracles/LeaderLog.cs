@@ -28,7 +28,7 @@ internal sealed class LeaderLog
 
     /// <summary>A view's leader, predicted from the newest certified block if necessary; null if its epoch is unknown.
     /// </summary>
-    public NodeId? Of(View view) =>
+    public NodeId? FindLeader(View view) =>
         (view >= first && view.Value - first.Value < (ulong)views.Count ? views[IndexOf(view)].Leader : null)
         ?? ChoiceOf(foremost).After(certified, view);
 
@@ -54,7 +54,7 @@ internal sealed class LeaderLog
                 break;
             case Notice.EnteredView { View: var view } when views[Reach(view)].Leader is null:
                 foremost = entry.Node;
-                views[IndexOf(view)] = (Of(view), false);
+                views[IndexOf(view)] = (FindLeader(view), false);
                 break;
         }
     }
@@ -78,13 +78,13 @@ internal sealed class LeaderLog
 /// </summary>
 internal sealed class LeaderRegister(CheckedNodes cast) : NoticeObserver(cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Runs), typeof(Notice.Built), typeof(Notice.QcAssembled), typeof(Notice.Bootstrapped),
         typeof(Notice.EnteredView),
     ];
 
-    public override bool HearsLiars => true;
+    public override bool ObservesByzantine => true;
 
-    public override void On(in TraceEvent entry) => Cast.Leaders!.On(entry);
+    public override void On(in TraceEvent entry) => CheckedNodes.Leaders!.On(entry);
 }

@@ -9,7 +9,7 @@ internal sealed class LeadersFollowFinality(CheckedNodes cast) : Oracle(
 {
     private readonly Height[] finalized = new Height[cast.Nodes];
 
-    public override IReadOnlyList<Type> Hears { get; } = cast.Leaders is null
+    public override IReadOnlyList<Type> ObservedNotices { get; } = cast.Leaders is null
         ? []
         :
         [

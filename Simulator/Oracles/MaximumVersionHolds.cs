@@ -21,7 +21,7 @@ internal sealed class MaximumVersionHolds(CheckedNodes cast) : Oracle(
             .OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)]
         : [];
 
-    public override IReadOnlyList<Type> Hears =>
+    public override IReadOnlyList<Type> ObservedNotices =>
         ranges.Length > 0 ? [typeof(Notice.Runs), typeof(Notice.Executed), typeof(Notice.ChunkFault)] : [];
 
     public override void On(in TraceEvent entry)
@@ -29,10 +29,10 @@ internal sealed class MaximumVersionHolds(CheckedNodes cast) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Runs runs:
-                running[entry.Node.Index] = Cast.Spec.Upgrade!.Images[runs.Image];
+                running[entry.Node.Index] = CheckedNodes.Spec.Upgrade!.Images[runs.Image];
                 break;
             case Notice.Executed { Result: var result }:
-                if (Cast.Spec.Upgrade!.Images.Any(image => IsTooNew(image, result.Height)))
+                if (CheckedNodes.Spec.Upgrade!.Images.Any(image => IsTooNew(image, result.Height)))
                     capped[result.BlockId] = result.Height;
                 Check(entry, result.BlockId, "executed");
                 break;

@@ -21,10 +21,10 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
 
     private readonly ReplacedTimings replaced = new(cast);
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Started), typeof(Notice.Incorporated), typeof(Notice.ControllerUpdated), typeof(Notice.Built),
-        typeof(Notice.Published), .. cast.Spec.LiveChanges.Count > 0 ? ReplacedTimings.Hears : [],
+        typeof(Notice.Published), .. cast.Spec.LiveChanges.Count > 0 ? ReplacedTimings.ObservedNotices : [],
     ];
 
     public override void On(in TraceEvent entry)
@@ -43,11 +43,11 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
                 observed[node] = default;
                 break;
             case Notice.Built due:
-                if (Cast.IsPunctual(entry.Node)) Judge(entry, due);
+                if (CheckedNodes.IsPunctual(entry.Node)) Judge(entry, due);
                 // If the node observes its own block at construction, the next controller update concerns this block.
                 taken[node] = due.Block.Id;
                 break;
-            case Notice.Published published when Cast.IsPunctual(entry.Node):
+            case Notice.Published published when CheckedNodes.IsPunctual(entry.Node):
                 Judge(entry, published);
                 break;
             default:
@@ -61,7 +61,7 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
         built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
         built.Prune(due.Block.View);
         SimTime couldBuild = entry.At - due.Wait;
-        SimTime expected = TargetUnder(Cast.ParametersOf(entry.Node).CruiseControl, entry.Node, due.Block, couldBuild);
+        SimTime expected = TargetUnder(CheckedNodes.ParametersOf(entry.Node).CruiseControl, entry.Node, due.Block, couldBuild);
         foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, due.Block.Qc.View))
         {
             if (TargetUnder(earlier, entry.Node, due.Block, couldBuild) == due.Target) expected = due.Target;

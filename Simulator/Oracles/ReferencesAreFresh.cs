@@ -5,9 +5,9 @@ internal sealed class ReferencesAreFresh(CheckedNodes cast) : Oracle(
 {
     private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {

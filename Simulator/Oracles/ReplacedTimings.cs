@@ -7,7 +7,7 @@ namespace FlowSim.Oracles;
 /// </summary>
 internal sealed class ReplacedTimings(CheckedNodes cast)
 {
-    public static readonly Type[] Hears =
+    public static readonly Type[] ObservedNotices =
         [typeof(Notice.ConfigSet), typeof(Notice.Runs), typeof(Notice.Stopped), typeof(Notice.EnteredView)];
 
     private readonly NodeSettings settings = new(cast.Spec);

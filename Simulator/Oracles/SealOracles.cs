@@ -14,7 +14,7 @@ internal sealed class SealedBelowFinal : Oracle
         Array.Fill(lastSealed, cast.Root.Height);
     }
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Finalized), typeof(Notice.Restored)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Finalized), typeof(Notice.Restored)];
 
     public override void On(in TraceEvent entry)
     {
@@ -48,13 +48,13 @@ internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
     private readonly BlockTable<ResultId> results = new();
     private readonly HashSet<NodeId> warned = [];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Finalized), typeof(Notice.ExecutionFork), typeof(Notice.Built), typeof(Notice.Bootstrapped),
         typeof(Notice.Mended),
     ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -73,7 +73,7 @@ internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
                 when warned.Contains(entry.Node):
                 throw Broken(entry, block.View, "it builds a block with seals", "it has found an execution fork");
             case Notice.Finalized { Block: { Payload: Payload.Main { Seals: var seals } } block }
-                when Cast.IsHonest(block.Proposer):
+                when CheckedNodes.IsHonest(block.Proposer):
                 foreach (Seal seal in seals.Items()) Judge(entry, block, seal);
                 break;
         }

@@ -15,7 +15,7 @@ internal sealed class SealsAreEarned : Oracle
     /// The least height difference between a block and its seal: the result is incorporated in a descendant, and sealed
     /// at least two blocks later.
     /// </summary>
-    private const ulong LeastDistance = 3;
+    private const ulong MinDistance = 3;
 
     private readonly HeightQueue<BlockId> blocksByHeight = new();
     private readonly HeightQueue<ResultId> meritsByHeight = new();
@@ -44,15 +44,15 @@ internal sealed class SealsAreEarned : Oracle
             cast.Spec.Pipeline.Verification.PerChunk);
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Executed), typeof(Notice.Approved), typeof(Notice.Incorporated), typeof(Notice.Finalized),
         typeof(Notice.Runs), typeof(Notice.Built), typeof(Notice.ConfigSet), typeof(Notice.Stopped),
     ];
 
-    public override bool HearsLiars => true;
+    public override bool ObservesByzantine => true;
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -60,15 +60,15 @@ internal sealed class SealsAreEarned : Oracle
         {
             case Notice.Executed { Result: var result }:
                 if (MeritsOf(result.Id, result.Height, entry.At)?.Executors is { } executors
-                    && !executors.Contains(Cast.IdentityOf(entry.Node))) executors.Add(Cast.IdentityOf(entry.Node));
+                    && !executors.Contains(CheckedNodes.IdentityOf(entry.Node))) executors.Add(CheckedNodes.IdentityOf(entry.Node));
                 break;
             case Notice.Approved { Approval: var approval }:
                 merits.Find(approval.ResultId.Value)?.Approvals.Add(KeyOf(approval.Chunk, approval.Approver));
                 break;
-            case Notice.Incorporated { Block: var block } when Cast.IsHonest(entry.Node):
+            case Notice.Incorporated { Block: var block } when CheckedNodes.IsHonest(entry.Node):
                 if (block.Height > final.Height && blocks.TryAdd(block.Id.Value, block)) Take(entry, block);
                 break;
-            case Notice.Finalized { Block: var block } when Cast.IsHonest(entry.Node):
+            case Notice.Finalized { Block: var block } when CheckedNodes.IsHonest(entry.Node):
                 if (block.Height > final.Height) Prune(block);
                 break;
             case Notice.Built { Block: var block }:
@@ -85,8 +85,8 @@ internal sealed class SealsAreEarned : Oracle
     {
         if (block.Payload is not Payload.Main { Seals: [var oldest, ..] }) return;
         SimTime computed = merits.Find(oldest.Result.Id.Value)?.ComputedAt ?? SimTime.Zero;
-        int required = settings.FewestApprovalsSince(builder.Index, computed);
-        if (required != Cast.Spec.Pipeline!.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
+        int required = settings.MinApprovalsSince(builder.Index, computed);
+        if (required != CheckedNodes.Spec.Pipeline!.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
     }
 
     private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
@@ -127,13 +127,13 @@ internal sealed class SealsAreEarned : Oracle
             throw Broken(entry, block.View, what, $"height {last.Height.Value} is sealed before it");
         if (seal.Result.PreviousId != last.Result.Id)
             throw Broken(entry, block.View, what, "it does not build on the result sealed before it");
-        if (block.Height.Value < seal.Height.Value + LeastDistance)
+        if (block.Height.Value < seal.Height.Value + MinDistance)
             throw Broken(entry, block.View, what, $"the block's own height is {block.Height.Value}");
         Block? incorporating = FirstWith(seal.Result.Id, parent);
         if (incorporating is null) throw Broken(entry, block.View, what, "no ancestor has a receipt for it");
         if (incorporating.Id == parent.Id)
             throw Broken(entry, block.View, what, "its first receipt is in the block's parent");
-        if (Cast.IsHonest(block.Proposer) && !seal.IsEmergency)
+        if (CheckedNodes.IsHonest(block.Proposer) && !seal.IsEmergency)
             JudgeMerits(entry, block, incorporating, seal.Result, what);
     }
 
@@ -141,11 +141,11 @@ internal sealed class SealsAreEarned : Oracle
     {
         Merits? known = merits.Find(result.Id.Value);
         int executors = known?.Executors.Count(node => Roster.May(node, Role.Execution, result.State)) ?? 0;
-        if (executors < Cast.Spec.Pipeline!.Sealing.RequiredExecutors)
+        if (executors < CheckedNodes.Spec.Pipeline!.Sealing.RequiredExecutors)
             throw Broken(entry, block.View, what, $"only {executors} execution nodes produced it");
         if (!assignments.ArePossible(result))
             throw Broken(entry, block.View, what, "there are too few verification nodes to check it");
-        int required = ownApprovals.GetValueOrDefault(block.Id, Cast.Spec.Pipeline.Sealing.RequiredApprovals);
+        int required = ownApprovals.GetValueOrDefault(block.Id, CheckedNodes.Spec.Pipeline.Sealing.RequiredApprovals);
         NodeId[][] assigned = assignments.Verifiers(incorporating.Id, result);
         for (int chunk = 0; chunk < assigned.Length; chunk++)
         {

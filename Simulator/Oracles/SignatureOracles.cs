@@ -11,7 +11,7 @@ internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
     private readonly View[] acknowledged = new View[cast.Nodes];
     private readonly Message.Timeout?[] timeouts = new Message.Timeout?[cast.Nodes];
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.TimedOut)];
 
     public override void On(in TraceEvent entry)
@@ -60,7 +60,7 @@ internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
 internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
     "Only members of a view's committee vote, propose and time out in it, each under its own identity.", cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.Published), typeof(Notice.TimedOut)];
 
     public override void On(in TraceEvent entry)
@@ -84,8 +84,8 @@ internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
 
     private void Judge(in TraceEvent entry, View view, NodeId signer, string what)
     {
-        if (signer != Cast.IdentityOf(entry.Node))
-            throw Broken(entry, view, $"{what} as {Cast.NameOf(signer)}", "that is not its identity");
-        if (!Cast.IsMember(entry.Node, view)) throw Broken(entry, view, what, "it is not in the committee");
+        if (signer != CheckedNodes.IdentityOf(entry.Node))
+            throw Broken(entry, view, $"{what} as {CheckedNodes.NameOf(signer)}", "that is not its identity");
+        if (!CheckedNodes.IsMember(entry.Node, view)) throw Broken(entry, view, what, "it is not in the committee");
     }
 }

@@ -26,7 +26,7 @@ internal sealed class Stabilization
 {
     /// <summary>The maximum number of upcoming views whose epoch a quorum must know before liveness is
     /// required.</summary>
-    private const ulong MostReserve = 10;
+    private const ulong MaxReserve = 10;
 
     private readonly CheckedNodes cast;
     private readonly Attendance[] attendance;
@@ -47,7 +47,7 @@ internal sealed class Stabilization
         isBorn = new bool[cast.Nodes];
         for (int node = 0; node < isBorn.Length; node++)
             isBorn[node] = cast.Spec.Protocol is null || cast.Spec.Nodes[node].FirstEpoch == 0;
-        reserve = ulong.Min(MostReserve, (cast.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
+        reserve = ulong.Min(MaxReserve, (cast.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
         for (int node = 0; node < attendance.Length; node++)
             attendance[node] = cast.IsHonest(new NodeId(node)) ? Attendance.There : Attendance.Lost;
         foreach (LinkFault fault in cast.Spec.LinkFaults) Note(fault);
@@ -124,10 +124,10 @@ internal sealed class Stabilization
         + spec.Pipeline!.OfNodes.Select(own => own.Spec).Append(spec.Pipeline).Max(one => one.Clusters.ProposalDelay);
 
     /// <summary>Whether no fault could have made a node miss a message.</summary>
-    public bool WasThere(NodeId node) => Of(node) == Attendance.There;
+    public bool WasThere(NodeId node) => Get(node) == Attendance.There;
 
     /// <summary>Whether a node may lack blocks but can fetch them.</summary>
-    public bool WasAway(NodeId node) => Of(node) == Attendance.Away;
+    public bool WasAway(NodeId node) => Get(node) == Attendance.Away;
 
     /// <summary>Whether a view's leader is healthy at a given time.</summary>
     public bool IsLedByFit(View view, SimTime at) => cast.LeaderOf(view) is { } leader
@@ -193,7 +193,7 @@ internal sealed class Stabilization
         if (From != SimTime.Never)
             CatchUp = CatchUp.Of(cast.Spec, From, LongestView, LongestDelay, wasQuorumThere);
         BackFrom = CatchUp is null ? SimTime.Never
-            : SimTime.Max(From, lastBirth) + CatchUp.Longest(CatchUp.MostHeights);
+            : SimTime.Max(From, lastBirth) + CatchUp.Longest(CatchUp.MaxHeights);
         SimTime owed = Owed();
         if (owed != OwedFrom) OwedFrom = SimTime.Max(SimTime.Max(owed, at), notBefore);
     }
@@ -204,7 +204,7 @@ internal sealed class Stabilization
         : HasQuorum(Attendance.Away, horizon) ? BackFrom
         : SimTime.Never;
 
-    private Attendance Of(NodeId node) => isBorn[node.Index] ? attendance[node.Index] : Attendance.Lost;
+    private Attendance Get(NodeId node) => isBorn[node.Index] ? attendance[node.Index] : Attendance.Lost;
 
     private void Note(LinkFault fault)
     {
@@ -221,7 +221,7 @@ internal sealed class Stabilization
     {
         Impairment effect = fault.Effect;
         bool isForever = fault.During.Until == SimTime.Never;
-        bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.UsualCost;
+        bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.NormalCost;
         From = SimTime.Max(From, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
         if (effect.IsDown && !isForever && cast.Spec.Upgrade is { } upgrade)
             From = SimTime.Max(From, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
@@ -248,7 +248,7 @@ internal sealed class Stabilization
         for (int member = 0; member < committee.Size; member++)
         {
             NodeId node = committee.Members[member];
-            if (Of(node) > atMost || !cast.Knows(node, known)) continue;
+            if (Get(node) > atMost || !cast.Knows(node, known)) continue;
             weight += committee.WeightOf(member);
             if (cast.HoldsKey(committee, member)) keys++;
         }
@@ -258,12 +258,12 @@ internal sealed class Stabilization
 
     private static SimDuration Longest(RunSpec spec)
     {
-        long Most(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
-        Int128 signatures = (Int128)4 * Most(work => work.CheckSignature);
+        long Max(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
+        Int128 signatures = (Int128)4 * Max(work => work.CheckSignature);
         Int128 queue = spec.Nodes.Count
-            * (signatures + long.Max(Most(work => work.VerifyVote), Most(work => work.VerifyTimeout))) + signatures
-            + Most(work => work.ValidateProposal) + Most(work => work.BuildProposal)
-            + 2 * (Int128)Most(work => work.Persist);
+            * (signatures + long.Max(Max(work => work.VerifyVote), Max(work => work.VerifyTimeout))) + signatures
+            + Max(work => work.ValidateProposal) + Max(work => work.BuildProposal)
+            + 2 * (Int128)Max(work => work.Persist);
         Int128 delay = Links.WithoutNodes(spec.Network).LongestDelivery(spec.Nodes.Count) + queue;
         return new SimDuration((long)Int128.Min(delay, long.MaxValue / 16));
     }
@@ -276,7 +276,7 @@ internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : 
     private readonly HashSet<NodeId> ejected = [];
     private View highest;
 
-    public override IReadOnlyList<Type> Hears { get; } = cast.Spec.Protocol is null
+    public override IReadOnlyList<Type> ObservedNotices { get; } = cast.Spec.Protocol is null
         ? [typeof(Notice.EnteredView)]
         :
         [
@@ -284,7 +284,7 @@ internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : 
             typeof(Notice.Started),
         ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -292,7 +292,7 @@ internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : 
         {
             case Notice.EnteredView { View: var view }:
                 highest = View.Max(highest, view);
-                if (Cast.CommitteeAt(view) is { } committee) calm.Succeed(committee, entry.At);
+                if (CheckedNodes.CommitteeAt(view) is { } committee) calm.Succeed(committee, entry.At);
                 break;
             case Notice.StateChanged { After: KeyValueSnapshot after }:
                 foreach (NodeId node in after.Epochs.Current.Ejected) Expel(node);
@@ -302,7 +302,7 @@ internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : 
                 break;
         }
 
-        if (Cast.Spec.Protocol is not null) calm.Reach(highest, entry.At);
+        if (CheckedNodes.Spec.Protocol is not null) calm.Reach(highest, entry.At);
     }
 
     private void Expel(NodeId node)

@@ -25,7 +25,7 @@ internal sealed class TimeoutsAreDue : Oracle
         hasGivenUp = new bool[cast.Nodes];
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Started), typeof(Notice.Bootstrapped), typeof(Notice.EnteredView),
         typeof(Notice.PartialTcAssembled), typeof(Notice.TimedOut), typeof(Notice.Runs),
@@ -38,7 +38,7 @@ internal sealed class TimeoutsAreDue : Oracle
         switch (entry.Notice)
         {
             case Notice.Started or Notice.Bootstrapped or Notice.Runs or Notice.ParametersAgreed:
-                Wait(node, entry.At + new TimeoutController(Cast.ParametersOf(entry.Node).Pacemaker).Timeout);
+                Wait(node, entry.At + new TimeoutController(CheckedNodes.ParametersOf(entry.Node).Pacemaker).Timeout);
                 break;
             case Notice.EnteredView entered:
                 EnsureNotLate(entry, entered.From);
@@ -66,12 +66,12 @@ internal sealed class TimeoutsAreDue : Oracle
     private void EnsureNotLate(in TraceEvent entry, View view)
     {
         int node = entry.Node.Index;
-        if (entry.At <= due[node] || hasGivenUp[node] || !Cast.IsPunctual(entry.Node)
-            || !Cast.IsMember(entry.Node, view) || !Cast.Knows(entry.Node, view)) return;
-        SimTime learned = Cast.KnownSince(entry.Node, view);
+        if (entry.At <= due[node] || hasGivenUp[node] || !CheckedNodes.IsPunctual(entry.Node)
+            || !CheckedNodes.IsMember(entry.Node, view) || !CheckedNodes.Knows(entry.Node, view)) return;
+        SimTime learned = CheckedNodes.KnownSince(entry.Node, view);
         SimTime deadline = learned < due[node]
             ? due[node]
-            : learned + Cast.ParametersOf(entry.Node).Pacemaker.MaxRebroadcastInterval;
+            : learned + CheckedNodes.ParametersOf(entry.Node).Pacemaker.MaxRebroadcastInterval;
         if (entry.At > deadline)
             throw Broken(entry, view, "is still in the view and has not timed out",
                 FormattableString.Invariant($"its timeout was at {deadline.TotalSeconds:F9} s"));
@@ -100,7 +100,7 @@ internal sealed class TimeoutsFollowFailures : Oracle
         (ruled, isUnknown) = (new UserTimeouts?[cast.Nodes], new bool[cast.Nodes]);
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.EnteredView), typeof(Notice.Started), typeof(Notice.Runs), typeof(Notice.Bootstrapped)];
 
     public override void On(in TraceEvent entry)
@@ -110,18 +110,18 @@ internal sealed class TimeoutsFollowFailures : Oracle
         if (entry.Notice is not Notice.EnteredView entered)
         {
             rounds = new TimeoutController(parameters[node].Pacemaker);
-            ConsensusRules rules = Cast.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
-            ruled[node] = rules.Timeouts is { } rule ? new UserTimeouts(rule, Cast.NameOf(entry.Node), entry.At) : null;
-            isUnknown[node] = (rules.Timeouts is not null && !Cast.IsPunctual(entry.Node))
+            ConsensusRules rules = CheckedNodes.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
+            ruled[node] = rules.Timeouts is { } rule ? new UserTimeouts(rule, CheckedNodes.NameOf(entry.Node), entry.At) : null;
+            isUnknown[node] = (rules.Timeouts is not null && !CheckedNodes.IsPunctual(entry.Node))
                 || (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
             return;
         }
 
         if (entered.ByTc) rounds.OnTimeout();
         else rounds.OnProgress();
-        if (!ReferenceEquals(parameters[node], Cast.ParametersOf(entry.Node)))
+        if (!ReferenceEquals(parameters[node], CheckedNodes.ParametersOf(entry.Node)))
         {
-            parameters[node] = Cast.ParametersOf(entry.Node);
+            parameters[node] = CheckedNodes.ParametersOf(entry.Node);
             rounds = rounds.Under(parameters[node].Pacemaker);
         }
 

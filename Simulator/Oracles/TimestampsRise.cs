@@ -7,7 +7,7 @@ namespace FlowSim.Oracles;
 internal sealed class TimestampsRise(CheckedNodes cast, KnownBlocks blocks) : Oracle(
     "Where blocks have timestamps, each is 1 ms to 90 s after its parent's, and a result has that of its block.", cast)
 {
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
         cast.Spec.HasTimestamps ? [typeof(Notice.Built), typeof(Notice.Executed)] : [];
 
     public override void On(in TraceEvent entry)

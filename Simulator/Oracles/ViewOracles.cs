@@ -14,13 +14,13 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
     private readonly bool[] isTooOld = new bool[cast.Nodes];
     private View finalized;
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Published), typeof(Notice.Voted), typeof(Notice.TimedOut), typeof(Notice.Rejected),
         typeof(Notice.Finalized), typeof(Notice.UnsupportedVersion), typeof(Notice.Started),
     ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -41,14 +41,14 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
             case Notice.Started:
                 isTooOld[entry.Node.Index] = false;
                 break;
-            case Notice.Rejected { Reason: RejectReason.VoteForEquivocatedView } when Cast.Leaders is not null:
+            case Notice.Rejected { Reason: RejectReason.VoteForEquivocatedView } when CheckedNodes.Leaders is not null:
             case Notice.Rejected { Reason: RejectReason.WrongLeader } when mayDisputeLeaders:
                 break;
             case Notice.Rejected rejected:
-                if (!isTooOld[entry.Node.Index] && (uint)rejected.From.Index < (uint)Cast.Nodes
-                    && Cast.IsHonest(rejected.From) && Cast.Knows(entry.Node, rejected.View))
+                if (!isTooOld[entry.Node.Index] && (uint)rejected.From.Index < (uint)CheckedNodes.Nodes
+                    && CheckedNodes.IsHonest(rejected.From) && CheckedNodes.Knows(entry.Node, rejected.View))
                     throw Broken(entry, rejected.View, $"rejects a message: {rejected.Reason}",
-                        $"the sender, {Cast.NameOf(rejected.From)}, is honest");
+                        $"the sender, {CheckedNodes.NameOf(rejected.From)}, is honest");
                 break;
             case Notice.Finalized { Block: var block }:
                 finalized = View.Max(finalized, block.View);
@@ -86,9 +86,9 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization calm) : Orac
     private View highest = cast.Root.View;
     private SimTime rose;
 
-    public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.EnteredView), typeof(Notice.TimedOut)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.TimedOut)];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -132,13 +132,13 @@ internal sealed class OncePerView : Oracle
         }
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.QcAssembled), typeof(Notice.PartialTcAssembled), typeof(Notice.TcAssembled),
         typeof(Notice.Started), typeof(Notice.Finalized),
     ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -184,13 +184,13 @@ internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
     private readonly ByView<(NodeId Leader, BlockId Block)> published = new();
     private QuorumCertificate? last;
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Published), typeof(Notice.Incorporated), typeof(Notice.QcAssembled),
         typeof(Notice.TimedOut), typeof(Notice.Finalized),
     ];
 
-    public override bool HearsRepeats => false;
+    public override bool ObservesRepeats => false;
 
     public override void On(in TraceEvent entry)
     {
@@ -231,7 +231,7 @@ internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
 
     private void Certified(in TraceEvent entry, QuorumCertificate qc)
     {
-        if (ReferenceEquals(qc, last) || !Cast.IsSafetyOwed(qc.View)) return;
+        if (ReferenceEquals(qc, last) || !CheckedNodes.IsSafetyOwed(qc.View)) return;
         last = qc;
         if (!certified.TryAdd(qc.View, qc.BlockId, out BlockId other) && other != qc.BlockId)
             throw Broken(entry, qc.View, $"there is a QC for {qc.BlockId.Value:x16}",

@@ -23,7 +23,7 @@ internal sealed class ViewsOnlyRise : Oracle
         finalized = new View[cast.Nodes];
     }
 
-    public override IReadOnlyList<Type> Hears { get; } =
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.EnteredView), typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.TimedOut),
         typeof(Notice.Finalized), typeof(Notice.Bootstrapped),

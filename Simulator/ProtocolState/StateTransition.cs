@@ -58,7 +58,7 @@ internal sealed class Snapshots
     }
 
     /// <summary>The state after a block; null if the block is unknown.</summary>
-    public KeyValueSnapshot? Of(BlockId block) => byBlock.GetValueOrDefault(block);
+    public KeyValueSnapshot? Find(BlockId block) => byBlock.GetValueOrDefault(block);
 
     /// <summary>Computes and stores a block's state.</summary>
     /// <remarks>flow-go orders the seals before it looks for the parent.</remarks>

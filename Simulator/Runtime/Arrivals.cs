@@ -18,7 +18,7 @@ internal sealed class Arrivals
     private const long NanosecondsPerThousandSeconds = 1_000 * SimDuration.NanosecondsPerSecond;
 
     /// <summary>How long the service account waits for an access node's answer.</summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(1);
+    private static readonly SimDuration Timeout = SimDuration.FromSeconds(1);
 
     private readonly EventScheduler agenda;
     private readonly Workload workload;
@@ -140,7 +140,7 @@ internal sealed class Arrivals
         }
 
         int next = nodes[(Array.IndexOf(nodes, node) + 1) % nodes.Length];
-        agenda.Push(now + Patience, EventClass.Call, next, next, call);
+        agenda.Push(now + Timeout, EventClass.Call, next, next, call);
     }
 
     /// <summary>A node has started: its waiting clients retry.</summary>

@@ -147,7 +147,7 @@ internal sealed class CoreFactory
         Installations?.Run(node);
         disk.Schema = Installations?.ImageOf(node).Schema ?? 0;
         if (disk.Written is null && joining?.IsLater(node) == true)
-            return new Joiner(joining.Of(node, identities[node], served => Born(node, disk, served)));
+            return new Joiner(joining.Get(node, identities[node], served => Born(node, disk, served)));
         Snapshot? snapshot = spork?.Take(node);
         disk.Chain ??= new Ledger(archive);
         return Made(node, disk.Written ?? Disk.Bootstrapped(root), disk.Chain,
@@ -215,7 +215,7 @@ internal sealed class CoreFactory
     }
 
     private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
-        ledger, peers.Of(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
+        ledger, peers.Get(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
 
     /// <summary>Draws the initial phase of a node's sync poll timer, as nodes started at arbitrary times before the
     /// run.</summary>
@@ -246,11 +246,11 @@ internal sealed class SyncPeers(KeyedRandom luck, ulong[] keys)
     private readonly KeyedRandom.Purpose draws = luck.For("peers to synchronise with");
     private readonly Dictionary<Committee, PeerTable> tables = [];
 
-    public Peers Of(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
+    public Peers Get(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
         new(draws.About(keys[node]), () => TableOf(Current(ledger, epochs)), identity);
 
     private static Committee Current(Ledger ledger, KnownEpochs epochs) =>
-        ((ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Of(view) : null)
+        ((ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Find(view) : null)
             ?? epochs.All[0]).Committee;
 
     private PeerTable TableOf(Committee committee)
@@ -285,7 +285,7 @@ internal sealed class JoiningNodes
 
     /// <summary>A joining node's configuration. Each attempt to fetch a snapshot goes to a random access
     /// node.</summary>
-    public JoinStart Of(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
+    public JoinStart Get(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
         spec.Nodes[node].FirstEpoch, protocol.Joining,
         attempt => servers[(int)KeyedRandom.Below(draws.Draw(keys[node], attempt), servers.Count)], born);
 }

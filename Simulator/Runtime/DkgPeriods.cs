@@ -15,12 +15,12 @@ internal static class DkgPeriods
     public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by) =>
         spec is { Upgrade.Operators.QuietDkg: true, Protocol: not null }
         && role is Role.Consensus or Role.Collection or Role.Access
-            ? Of(spec, by)
+            ? Plan(spec, by)
             : [];
 
     /// <summary>The planned DKG periods, padded by half a phase on each side: views deviate from their schedule, and
     /// the result is submitted after the third phase.</summary>
-    private static IEnumerable<Window> Of(RunSpec spec, SimTime by)
+    private static IEnumerable<Window> Plan(RunSpec spec, SimTime by)
     {
         SimTime reached = SimTime.Zero;
         SporkPlan? spork = spec.Upgrade!.Strategy.Spork;
@@ -38,7 +38,7 @@ internal static class DkgPeriods
 
         if (spork is null) yield break;
         // A spork starts a new epoch schedule.
-        for (reached = cut + spork.Preparation; epoch < spec.MostEpochs() && reached <= by; epoch++)
+        for (reached = cut + spork.Preparation; epoch < spec.MaxEpochs() && reached <= by; epoch++)
         {
             SimTime end = reached + SimDuration.FromSeconds((long)spec.Epochs[^1].TargetDurationSeconds);
             yield return Around(spec.Protocol!, epoch, spec.Epochs[^1], end, reached);

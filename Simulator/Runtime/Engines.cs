@@ -89,7 +89,7 @@ internal sealed class Engines
             {
                 Execution = run.Nodes[node].Role is Role.Execution or Role.Verification ? start.Image?.Execution : null,
             }, epochs, commons!);
-        return seams.Keeper?.Invoke(start, keeper) ?? keeper;
+        return seams.ProtocolState?.Invoke(start, keeper) ?? keeper;
     }
 
     /// <summary>The epochs that a node knows from its disk; null in runs without a protocol state.</summary>
@@ -111,7 +111,7 @@ internal sealed class Engines
 
     private IEngine? RoleEngine(int node, EngineStart start, Func<EngineStart, IEngine?, IEngine?>? replaced)
     {
-        IEngine? engine = OfRole(node, start, spec.Of(node, start.Image?.Name));
+        IEngine? engine = OfRole(node, start, spec.ForNode(node, start.Image?.Name));
         return replaced is null ? engine : replaced(start, engine);
     }
 

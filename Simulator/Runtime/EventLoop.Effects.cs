@@ -63,7 +63,7 @@ internal sealed partial class EventLoop
             return;
         }
 
-        observation.Deeds?.Invoke(new DigestEntry(now, node, -1, effect), observation.Digest);
+        observation.DigestListener?.Invoke(new DigestEntry(now, node, -1, effect), observation.Digest);
         observation.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
             unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
         switch (effect.Kind)
@@ -104,7 +104,7 @@ internal sealed partial class EventLoop
     /// time.</summary>
     private void Check(int node, NodeId from, Message proposal)
     {
-        FilterResult worth = fleet.CoreOf(node).WorthOf(from, proposal, asksAdmission: false);
+        FilterResult worth = fleet.CoreOf(node).Filter(from, proposal, asksAdmission: false);
         if (worth is FilterResult.Reading or FilterResult.Caching)
             work.Check(now, node, from.Index, proposal, isUnchecked: worth == FilterResult.Caching);
     }
@@ -120,7 +120,7 @@ internal sealed partial class EventLoop
     }
 
     private void Multicast(int node, Audience to, Message message) =>
-        transport.Multicast(work.Persisted(now, node, message), node, audiences.Of(to), message);
+        transport.Multicast(work.Persisted(now, node, message), node, audiences.Get(to), message);
 
     private void SetTimer(int node, TimerKind kind, SimTime at) => alarms.Set(node, kind, SimTime.Max(at, now));
 }

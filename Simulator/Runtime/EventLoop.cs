@@ -55,7 +55,7 @@ internal sealed partial class EventLoop
         var luck = new KeyedRandom(spec.Seed);
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
 
-        observation = new RunObservers(probes, spec, seams.Deeds);
+        observation = new RunObservers(probes, spec, seams.DigestListener);
         passages = observation.Passages;
         effects.Stages = StageNotices.For(probes, () => now, () => last.Node);
         agenda = new EventScheduler(seams.Queue());
@@ -116,7 +116,7 @@ internal sealed partial class EventLoop
             throw;
         }
 
-        deliveries[(int)MessageKind.Timeout] += transport.Spared + (inboxes?.Delivered ?? 0);
+        deliveries[(int)MessageKind.Timeout] += transport.StaleCopies + (inboxes?.Delivered ?? 0);
         events += inboxes?.Delivered + inboxes?.Checks ?? 0;
         events += deferred?.Events ?? 0;
         return new RunResult(observation.Digest.Text, observation.Checkpoints, end, deliveries, events)
@@ -253,7 +253,7 @@ internal sealed partial class EventLoop
         deliveries[(int)kind]++;
         if (!kind.MayBeDeferred())
         {
-            observation.Deeds?.Invoke(new DigestEntry(now, due.Node, due.From, message), observation.Digest);
+            observation.DigestListener?.Invoke(new DigestEntry(now, due.Node, due.From, message), observation.Digest);
             observation.Digest.Add(
                 PackEventKey(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
         }
@@ -300,7 +300,7 @@ internal sealed partial class EventLoop
     /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
     private FilterResult Classify(int node, int from, Message message)
     {
-        FilterResult worth = fleet.CoreOf(node).WorthOf(audiences.IdentityOf(from), message, asksAdmission);
+        FilterResult worth = fleet.CoreOf(node).Filter(audiences.IdentityOf(from), message, asksAdmission);
         if (worth is FilterResult.Nothing or FilterResult.NothingEver)
             passages?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
         return worth;
@@ -313,7 +313,7 @@ internal sealed partial class EventLoop
         AddToDigest(due, kind, due.Payload switch
         {
             Publication publication => publication.Proposal.Key,
-            Job job => job.Occasion,
+            Job job => job.RandomKey,
             ClientCall call => call.Id,
             _ => 0,
         });
@@ -324,15 +324,15 @@ internal sealed partial class EventLoop
     /// <summary>Adds a node's input to the run's trace digest.</summary>
     private void AddToDigest(in Event due, InputKind kind, ulong key)
     {
-        if (observation.Deeds is not null) ReportDeed(due, kind);
+        if (observation.DigestListener is not null) ReportDigestEntry(due, kind);
         observation.Digest.Add(PackEventKey(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
     }
 
-    private void ReportDeed(in Event due, InputKind kind)
+    private void ReportDigestEntry(in Event due, InputKind kind)
     {
         bool isMessage = kind == InputKind.Received;
         var input = new Input(kind, isMessage ? audiences.IdentityOf(due.From) : default, due.Payload);
-        observation.Deeds!(new DigestEntry(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
+        observation.DigestListener!(new DigestEntry(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
     }
 
     /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>

@@ -94,10 +94,10 @@ internal sealed class ProcessTable
     /// <summary>Whether a running collection node has yet to catch up with one of its clusters.</summary>
     public bool LagsInCluster(int node)
     {
-        return CoreOf(node).Seats?.All.Any(seat => !seat.HasCaughtUpWith(RunningIn(seat.Cluster))) is true;
+        return CoreOf(node).Replicas?.All.Any(seat => !seat.HasCaughtUpWith(RunningIn(seat.Cluster))) is true;
 
         ClusterReplica[] RunningIn(ClusterId cluster) =>
-            [.. processes.Select(process => process.Running.Seats?.Find(cluster)).OfType<ClusterReplica>()];
+            [.. processes.Select(process => process.Running.Replicas?.Find(cluster)).OfType<ClusterReplica>()];
     }
 
     /// <summary>Copies a node's disk into a numbered backup.</summary>
@@ -175,12 +175,12 @@ internal sealed class NodeDisk
     public object? OfRole => (Written?.Engine as ProtocolStateDisk)?.Role ?? Written?.Engine;
 
     /// <summary>Applies an operator's repair to the role engine's persisted state, while the process is down.</summary>
-    public void Mend(Remedy what)
+    public void Repair(Remedy what)
     {
         if (Written is not { } written) return;
         object? engine = written.Engine is ProtocolStateDisk { Role: IRepairable role } keeper
-            ? keeper with { Role = role.Mended(what) }
-            : (written.Engine as IRepairable)?.Mended(what) ?? written.Engine;
+            ? keeper with { Role = role.Repaired(what) }
+            : (written.Engine as IRepairable)?.Repaired(what) ?? written.Engine;
         Written = written with { Engine = engine };
         if (what is Remedy.RollBack) Reload = StateReload.RollBack;
     }

@@ -79,13 +79,13 @@ internal sealed class Processes
         ProcessScheduler.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
         operations?.Begin();
         new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Take)
-            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsSpared);
+            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsUnaffected);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
-            new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed), operations!, Take, IsSpared).Begin();
+            new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed), operations!, Take, IsUnaffected).Begin();
         EpochTiming epoch = spec.Epochs[^1];
         observation.Restarts = operations?.BeginRestarts(
             SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views),
-            new KeyedRandom(spec.Seed), IsSpared);
+            new KeyedRandom(spec.Seed), IsUnaffected);
         admin?.Begin(agenda);
     }
 
@@ -108,7 +108,7 @@ internal sealed class Processes
         }
 
         clock = now;
-        observation.Deeds?.Invoke(new DigestEntry(now, node, -1, order.GetType().Name), observation.Digest);
+        observation.DigestListener?.Invoke(new DigestEntry(now, node, -1, order.GetType().Name), observation.Digest);
         observation.Digest.Add(EventLoop.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
             (ulong)order.Image);
         switch (order)
@@ -151,7 +151,7 @@ internal sealed class Processes
                 CopyDisk(now, node, copy.From);
                 break;
             case NodeCommand.Mend mend:
-                fleet.DiskOf(node).Mend(mend.What);
+                fleet.DiskOf(node).Repair(mend.What);
                 Report(now, node, new Notice.Mended(mend.What));
                 break;
             case NodeCommand.BeginAnew spork:
@@ -221,7 +221,7 @@ internal sealed class Processes
         int needed = Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => spec.Nodes[node] is { Role: Role.Consensus, Weight: > 0 } && fleet.IsUp(node))
             .Select(node => fleet.CoreOf(node).Sealer?.ApprovalsForNextSeal
-                ?? pipeline.Of(node, installations!.ImageOf(node).Name).Sealing.RequiredApprovals)
+                ?? pipeline.ForNode(node, installations!.ImageOf(node).Name).Sealing.RequiredApprovals)
             .DefaultIfEmpty(pipeline.Sealing.RequiredApprovals).Min();
         return needed > 0 ? pipeline.Verification.PerChunk - needed : int.MaxValue;
     }
@@ -337,7 +337,7 @@ internal sealed class Processes
         Report(now, node, new Notice.Cloned(new NodeId(from)));
     }
 
-    private bool IsSpared(Role role, SimTime at) =>
+    private bool IsUnaffected(Role role, SimTime at) =>
         DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
     /// <summary>Schedules an operation on a node. A start is skipped if a fault holds the node down.</summary>

@@ -48,7 +48,7 @@ internal readonly struct RunningCore
     public VerificationEngine? Verifier => role as VerificationEngine;
 
     /// <summary>The node's cluster replicas, if it has a collection engine.</summary>
-    public ClusterReplicas? Seats => (role as CollectionEngine)?.Seats;
+    public ClusterReplicas? Replicas => (role as CollectionEngine)?.Replicas;
 
     /// <summary>The node's execution engine, if any.</summary>
     public ExecutionEngine? Executor => ((Core as Joiner)?.Node ?? Core) is RoleNode node
@@ -71,26 +71,26 @@ internal readonly struct RunningCore
     /// <summary>Whether the node processes a message now.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Reads(NodeId from, Message message, bool asksAdmission) =>
-        WorthOf(from, message, asksAdmission) == FilterResult.Reading;
+        Filter(from, message, asksAdmission) == FilterResult.Reading;
 
     /// <summary>Classifies a sender's message before validation.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public FilterResult WorthOf(NodeId from, Message message, bool asksAdmission) =>
-        !asksAdmission || Core!.Admits(from, message) ? WorthOf(message) : FilterResult.Nothing;
+    public FilterResult Filter(NodeId from, Message message, bool asksAdmission) =>
+        !asksAdmission || Core!.Admits(from, message) ? Filter(message) : FilterResult.Nothing;
 
-    /// <inheritdoc cref="ICore.WorthOf"/>
-    private FilterResult WorthOf(Message message)
+    /// <inheritdoc cref="ICore.Filter"/>
+    private FilterResult Filter(Message message)
     {
         MessageKind kind = message.CachedKind;
-        if (kind.IsOfMainChain())
-            return Replica?.WorthOf(message) ?? follower?.WorthOf(message) ?? Core!.WorthOf(message);
-        return ProtocolStateEngine.ReadsItself(kind) ? Core!.WorthOf(message) : role switch
+        if (kind.IsMainChain())
+            return Replica?.Filter(message) ?? follower?.Filter(message) ?? Core!.Filter(message);
+        return ProtocolStateEngine.ReadsItself(kind) ? Core!.Filter(message) : role switch
         {
-            ConsensusEngine consensus => consensus.WorthOf(message),
-            CollectionEngine collection => collection.WorthOf(message),
-            AccessEngine engine => engine.WorthOf(message),
-            VerificationEngine verification => verification.WorthOf(message),
-            _ => Core!.WorthOf(message),
+            ConsensusEngine consensus => consensus.Filter(message),
+            CollectionEngine collection => collection.Filter(message),
+            AccessEngine engine => engine.Filter(message),
+            VerificationEngine verification => verification.Filter(message),
+            _ => Core!.Filter(message),
         };
     }
 
@@ -98,7 +98,7 @@ internal readonly struct RunningCore
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
     {
         MessageKind kind = message.CachedKind;
-        if (kind.IsOfMainChain()) StepChain(now, new Input(InputKind.Received, from, message), into);
+        if (kind.IsMainChain()) StepChain(now, new Input(InputKind.Received, from, message), into);
         else if (role is null || ProtocolStateEngine.ReadsItself(kind))
             Core!.Step(now, new Input(InputKind.Received, from, message), into);
         else if (role is ConsensusEngine consensus) consensus.Receive(now, from, message, into);

@@ -157,7 +157,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     public bool Prepare(in Event next)
     {
         if (!isConsensus[next.Node]
-            || (next.Class == EventClass.Arrival && !((Message)next.Payload!).CachedKind.IsOfMainChain())) return false;
+            || (next.Class == EventClass.Arrival && !((Message)next.Payload!).CachedKind.IsMainChain())) return false;
         CatchUpIfNeeded(next);
         return true;
     }
@@ -257,7 +257,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     /// worker.</summary>
     private bool Begins(in Copy copy, int node, Replica core)
     {
-        if (core.WorthOf(copy.Message) != FilterResult.Reading) return false;
+        if (core.Filter(copy.Message) != FilterResult.Reading) return false;
         int from = copy.Message.Signer.Index;
         if (processing.Checked(copy.At, node, from, copy.Message) is not { } done) return false;
         if (done == SimTime.Never) throw new UnreachableException("a timeout object was dropped unseen");
@@ -316,7 +316,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         for (long number = Math.Max(vigil.Seen, broadcasts.First); number < broadcasts.End; number++)
         {
             Message.Timeout timeout = broadcasts[number];
-            if (timeout.Tick > 0 && core?.WorthOf(timeout) != FilterResult.Reading) continue;
+            if (timeout.Tick > 0 && core?.Filter(timeout) != FilterResult.Reading) continue;
             if (broadcasts.TryTake(number, node, out Copy copy)) inboxes[node].Add(copy);
         }
 

@@ -20,7 +20,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     /// <summary>How many of the lowest unsealed heights never have their requests suspended.</summary>
     private const ulong ProbedHeights = 20;
 
-    private readonly KeyedRandom.Purpose blackouts = start.Luck.For("blackout of an approval request").About(start.Key)
+    private readonly KeyedRandom.Purpose blackouts = start.Random.For("blackout of an approval request").About(start.Key)
         .About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly PriorityQueue<Lack, (SimTime Until, long Order)> waiting = new();
@@ -43,7 +43,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
         {
             foreach (IncorporatedResult incorporated in tree.FinalAt(height)!.Incorporated)
             {
-                for (int chunk = 0; chunk < incorporated.Of.Result.Chunks.Count; chunk++)
+                for (int chunk = 0; chunk < incorporated.Known.Result.Chunks.Count; chunk++)
                     Wait(now, new Lack(incorporated, chunk, 0), tree);
             }
 
@@ -59,10 +59,10 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     }
 
     private static bool IsLacking(Lack lack, BlockTree tree) =>
-        lack.In.Of.Height > tree.SealedHeight && lack.In.IsAssigned && lack.In.Lacks(lack.Chunk);
+        lack.In.Known.Height > tree.SealedHeight && lack.In.IsAssigned && lack.In.Lacks(lack.Chunk);
 
     private static bool IsProbed(Lack lack, BlockTree tree) =>
-        lack.In.Of.Height.Value <= tree.SealedHeight.Value + ProbedHeights;
+        lack.In.Known.Height.Value <= tree.SealedHeight.Value + ProbedHeights;
 
     private void Wait(SimTime now, Lack lack, BlockTree tree)
     {
@@ -72,7 +72,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
         SimDuration blackout = spec.ShortestBlackout + new SimDuration(drawn);
         if (lack.Attempt < Attempts || spec.RepeatsAllRequests || IsProbed(lack, tree))
             waiting.Enqueue(lack, (now + blackout, order++));
-        else suspended.Enqueue(new Suspended(lack, now, blackout), (lack.In.Of.Height.Value, order++));
+        else suspended.Enqueue(new Suspended(lack, now, blackout), (lack.In.Known.Height.Value, order++));
     }
 
     /// <summary>Resumes suspended requests after any answer, or when their height is among the lowest unsealed. After
@@ -94,10 +94,10 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     private void Ask(SimTime now, Lack lack, BlockTree tree, Effects into)
     {
         ulong nonce = blackouts.Draw(lack.Key, (ulong)lack.Attempt, 1);
-        var request = new Message.Pipeline.ApprovalRequest(lack.In.Of.Result.Id, lack.Chunk, nonce);
+        var request = new Message.Pipeline.ApprovalRequest(lack.In.Known.Result.Id, lack.Chunk, nonce);
         foreach (NodeId verifier in lack.In.VerifiersOf(lack.Chunk))
         {
-            if (!lack.In.Of.IsApprovedBy(lack.Chunk, verifier)) into.Send(verifier, request);
+            if (!lack.In.Known.IsApprovedBy(lack.Chunk, verifier)) into.Send(verifier, request);
         }
 
         Wait(now, lack with { Attempt = lack.Attempt + 1 }, tree);
@@ -107,7 +107,7 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     private sealed record Lack(IncorporatedResult In, int Chunk, int Attempt)
     {
         public ulong Key => Mix64.Then(
-            Mix64.Then(In.Of.Result.Id.Value, In.Block.Block.Id.Value), (ulong)Chunk);
+            Mix64.Then(In.Known.Result.Id.Value, In.Block.Block.Id.Value), (ulong)Chunk);
     }
 
     /// <summary>A suspended approval request, and the retry delay (blackout) that began with its last

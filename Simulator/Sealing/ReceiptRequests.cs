@@ -10,7 +10,7 @@ namespace FlowSim.Sealing;
 /// </remarks>
 internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
-    private readonly KeyedRandom.Purpose choice = start.Luck.For("whom to ask for receipts").About(start.Key)
+    private readonly KeyedRandom.Purpose choice = start.Random.For("whom to ask for receipts").About(start.Key)
         .About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly List<Wanted> wanted = [];
@@ -40,7 +40,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
 
     public void Want(SimTime now, Block block)
     {
-        if (start.Roster.Of(Role.Execution).Count == 0 || !blocks.Add(block.Id)) return;
+        if (start.Roster.NodesOf(Role.Execution).Count == 0 || !blocks.Add(block.Id)) return;
         wanted.Add(new Wanted(block) { DueAt = now, Wait = spec.ReceiptRetry });
     }
 
@@ -83,7 +83,7 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         }
 
         List<NodeId> executors =
-            [.. start.Roster.Of(Role.Execution).Where(one => Roster.IsAsked(one, finalized.State))];
+            [.. start.Roster.NodesOf(Role.Execution).Where(one => Roster.MayRequestFrom(one, finalized.State))];
         if (due.Count == 0 || executors.Count == 0) return;
         ulong occasion = unchecked((ulong)now.Nanoseconds);
         NodeId executor = executors[(int)KeyedRandom.Below(choice.Draw(occasion), executors.Count)];

@@ -40,7 +40,7 @@ internal sealed class SealCandidates
     private Height Sealed => tree.SealedHeight;
 
     /// <summary>Whether a receipt needs processing.</summary>
-    public FilterResult WorthOf(ExecutionReceipt receipt)
+    public FilterResult Filter(ExecutionReceipt receipt)
     {
         if (receipt.Result.Height <= Sealed) return FilterResult.NothingEver;
         bool isKnown = Results.Find(receipt.Result.Id) is { } known
@@ -50,7 +50,7 @@ internal sealed class SealCandidates
     }
 
     /// <summary>Whether an approval needs processing. The caller must check for sealed blocks.</summary>
-    public FilterResult WorthOf(ResultApproval approval)
+    public FilterResult Filter(ResultApproval approval)
     {
         bool isKnown = Results.Find(approval.ResultId) is { } known
             ? known.IsApprovedBy(approval.Chunk, approval.Approver) || cache.Contains(approval)
@@ -123,7 +123,7 @@ internal sealed class SealCandidates
         foreach (IncorporatedResult incorporated in block.Parent is { } parent ? parent.Incorporated : [])
         {
             if (incorporated.IsAssigned) continue;
-            if (!assignments.ArePossible(incorporated.Of.Result))
+            if (!assignments.ArePossible(incorporated.Known.Result))
             {
                 LacksVerifiers = true;
                 into.Report(new Notice.TooFewVerifiers());
@@ -131,7 +131,7 @@ internal sealed class SealCandidates
                 return;
             }
 
-            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Of.Result), RequiredApprovals);
+            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Known.Result), RequiredApprovals);
             if (incorporated.IsApproved) Offer(incorporated, false, into);
         }
     }
@@ -168,7 +168,7 @@ internal sealed class SealCandidates
 
     private void Offer(IncorporatedResult incorporated, bool isEmergency, Effects into)
     {
-        KnownResult known = incorporated.Of;
+        KnownResult known = incorporated.Known;
         into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
             incorporated.Block.Block.Id));
         // The seal pool already holds an emergency seal for this incorporated result, so its approval adds none.

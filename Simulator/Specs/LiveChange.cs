@@ -13,14 +13,14 @@ internal sealed record LiveChange(SimTime At, SimDuration Over, NodeSet Nodes, I
     /// <summary>When the last node gets the values.</summary>
     public SimTime Until => At + Over;
 
-    public bool ChangesCruiseControl => Values.Any(value => value.IsOfCruiseControl);
+    public bool ChangesCruiseControl => Values.Any(value => value.IsCruiseControl);
 
     /// <summary>A controller's settings, and the extremes that any selection of some live values makes of them. A
     /// minimum view duration is capped by the maximum, which prevails.</summary>
     public static IEnumerable<CruiseControlConfig> Extremes(CruiseControlConfig flags, IEnumerable<LiveValue> values)
     {
         CruiseControlConfig[] all = [flags];
-        foreach (var same in values.Where(value => value.IsOfCruiseControl).GroupBy(value => value.Setting))
+        foreach (var same in values.Where(value => value.IsCruiseControl).GroupBy(value => value.Setting))
         {
             LiveValue[] ends = [same.MinBy(value => value.Value), same.MaxBy(value => value.Value)];
             all = [.. all.Union(all.SelectMany(config => ends.Select(config.With)))];

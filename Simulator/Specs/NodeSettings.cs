@@ -38,7 +38,7 @@ internal sealed class NodeSettings(RunSpec spec)
         .Aggregate(SwitchesOf(node).Clusters.Throttle, (throttle, change) => throttle.With(change.Value));
 
     /// <summary>A node's pipeline settings without live changes.</summary>
-    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.Of(node, spec.Upgrade?.Images[ImageOf(node)].Name);
+    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, spec.Upgrade?.Images[ImageOf(node)].Name);
 
     /// <summary>The approvals that a node's process requires of a result whose collector dates from a time.</summary>
     public int ApprovalsAt(int node, SimTime at)
@@ -53,14 +53,14 @@ internal sealed class NodeSettings(RunSpec spec)
     }
 
     /// <summary>The fewest approvals that a node's process has required at a time or later.</summary>
-    public int FewestApprovalsSince(int node, SimTime at) => (changes[node] ?? [])
+    public int MinApprovalsSince(int node, SimTime at) => (changes[node] ?? [])
         .Where(change => change.At > at).Select(change => change.At).Append(at).Min(time => ApprovalsAt(node, time));
 
     /// <summary>Whether a node has a value now.</summary>
     public bool Has(int node, LiveValue value)
     {
-        if (value.IsOfCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);
-        if (value.IsOfThrottle) return ThrottleOf(node).With(value) == ThrottleOf(node);
+        if (value.IsCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);
+        if (value.IsThrottle) return ThrottleOf(node).With(value) == ThrottleOf(node);
         return ApprovalsAt(node, SimTime.Never) == value.Value;
     }
 

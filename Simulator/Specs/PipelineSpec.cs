@@ -39,7 +39,7 @@ internal sealed record PipelineSpec
 
     /// <summary>The settings of a node's process.</summary>
     /// <param name="image">The name of the image that it runs; null in a run without images.</param>
-    internal PipelineSpec Of(int node, string? image)
+    internal PipelineSpec ForNode(int node, string? image)
     {
         foreach (NodeSwitches own in OfNodes.Items())
         {

@@ -18,9 +18,9 @@ internal sealed record CompiledTimeUpgrade : Strategy
 
     private sealed class ByTimestamp(Image image) : IBehaviours
     {
-        public Behaviour Of(Height height, CommittedState? state) => Of(height, state, SimTime.Zero);
+        public Behaviour Get(Height height, CommittedState? state) => Get(height, state, SimTime.Zero);
 
-        public Behaviour Of(Height height, CommittedState? state, SimTime timestamp) =>
+        public Behaviour Get(Height height, CommittedState? state, SimTime timestamp) =>
             image.SumOf(entry => entry.FromTime is not { } from || timestamp >= from);
     }
 }

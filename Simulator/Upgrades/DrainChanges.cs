@@ -21,7 +21,7 @@ internal sealed class DrainChanges(
     OperatorContext context, Drain drain, Func<int, IExecutionDatabase?> databaseOf, Action<int> stopSet)
 {
     /// <summary>Tells the reaction times to changes from those to incidents.</summary>
-    private const int FirstOccasion = 1 << 20;
+    private const int FirstRandomKey = 1 << 20;
 
     /// <summary>The beacons that are not sealed yet, with the heights of the blocks that emitted them.</summary>
     private readonly List<(ServiceEvent.VersionBeacon Beacon, Height In)> unsealed = [];
@@ -124,7 +124,7 @@ internal sealed class DrainChanges(
         context.Restarts.Rework(now, node, []);
     }
 
-    private SimTime DueAt(SimTime now, int node) => now + context.Delays.Response(node, FirstOccasion + changes);
+    private SimTime DueAt(SimTime now, int node) => now + context.Delays.Response(node, FirstRandomKey + changes);
 
     private void Report(SimTime now, DrainStep step, int node) =>
         context.Report(now, node, new Notice.Draining(step, Height));

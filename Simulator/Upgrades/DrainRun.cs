@@ -178,14 +178,14 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     private void AwaitVerifiers(SimTime now)
     {
         int[] old = [.. verifiers.Select(one => one.Node), .. Old(Role.Verification).Where(node => !TakesPart(node))];
-        bool couldHalt = old.Length > 0 && Of(Role.Verification).Count(node =>
+        bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(node =>
             context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node))) > tolerated();
         Busy(now);
         if (couldHalt ? now < deadline : verifiers.Count > 0 && now < graceEnd) return;
         phase = Phase.Upgrading;
         if (old.Length == 0) Report(now, DrainStep.VerifiersDown);
         foreach (int node in old) Report(now, DrainStep.VerifierOverdue, node);
-        if (couldHalt || Of(Role.Execution).Any(IsPastHeight)) SealUnverified(now);
+        if (couldHalt || NodesOf(Role.Execution).Any(IsPastHeight)) SealUnverified(now);
     }
 
     /// <summary>The fallback once old verifiers meet new chunks. It could seal an incorrect result unless the old
@@ -229,9 +229,9 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private IEnumerable<int> Waiting() => Old(Role.Execution).Where(node => !executors[node].IsReleased);
 
-    private IEnumerable<int> Old(Role role) => Of(role).Where(IsOld);
+    private IEnumerable<int> Old(Role role) => NodesOf(role).Where(IsOld);
 
-    private IEnumerable<int> Of(Role role) => Enumerable.Range(0, executors.Length)
+    private IEnumerable<int> NodesOf(Role role) => Enumerable.Range(0, executors.Length)
         .Where(node => context.Nodes[node].Role == role && context.Chain.HasRoot(node));
 
     private bool IsNew(Image image) => image.Meets(drain.Boundary.Version);

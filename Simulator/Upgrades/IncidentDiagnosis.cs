@@ -20,7 +20,7 @@ internal sealed class IncidentDiagnosis(
 {
     /// <summary>Operators resort to a spork after <c>FruitlessRepairs</c> repairs without a new seal, or after
     /// <c>MostRepairs</c> repairs of outages in total.</summary>
-    private const int FruitlessRepairs = 2, MostRepairs = 6;
+    private const int FruitlessRepairs = 2, MaxRepairs = 6;
 
     private readonly RollBackDiagnosis rollBack = new(context, logs);
     private Height stalledAt;
@@ -45,7 +45,7 @@ internal sealed class IncidentDiagnosis(
     /// <summary>Whether a node has exited for a reason that alerts its operator.</summary>
     public bool HasFailed(int node) => logs[node].HasFailed;
 
-    public IEnumerable<int> Of(Role role) => All.Where(node => context.Nodes[node].Role == role);
+    public IEnumerable<int> NodesOf(Role role) => All.Where(node => context.Nodes[node].Role == role);
 
     /// <summary>Diagnoses an incident's cause; null if nothing is left to repair.</summary>
     public IncidentCause? Find(SimTime now, bool isDown)
@@ -59,7 +59,7 @@ internal sealed class IncidentDiagnosis(
             return cause;
         IsOutOfRemedies = !maySpork;
         (fruitless, stalledAt) = (context.Chain.Sealed == stalledAt ? fruitless + 1 : 1, context.Chain.Sealed);
-        if (!maySpork || (fruitless <= FruitlessRepairs && ++repairs <= MostRepairs)) return cause;
+        if (!maySpork || (fruitless <= FruitlessRepairs && ++repairs <= MaxRepairs)) return cause;
         maySpork = false;
         return IncidentCause.RepairFailed;
     }
@@ -86,7 +86,7 @@ internal sealed class IncidentDiagnosis(
     public Height NextOf(int node) => (databaseOf(node)?.LastExecuted ?? context.Chain.Sealed).Next;
 
     /// <summary>The execution node whose state matches the most seals; null if all contradict one.</summary>
-    public int? BestMatch(int except) => Of(Role.Execution).Where(node => node != except && Matches(node))
+    public int? BestMatch(int except) => NodesOf(Role.Execution).Where(node => node != except && Matches(node))
         .OrderByDescending(AfterRollBack).Select(node => (int?)node).FirstOrDefault();
 
     /// <summary>The nodes that are down, or that stopped as outdated and now idle on the same version.</summary>
@@ -104,7 +104,7 @@ internal sealed class IncidentDiagnosis(
         bool isRefused = logs.LastFault > context.Chain.Sealed;
         if (IsReleaseFaulty(isRefused)) return IncidentCause.FaultyRelease;
         if (!isDown) return IncidentCause.DivergedNode;
-        if (HasFork || Of(Role.Execution).Any(IsSuspect)) return IncidentCause.WrongVersion;
+        if (HasFork || NodesOf(Role.Execution).Any(IsSuspect)) return IncidentCause.WrongVersion;
         return isRefused ? IncidentCause.RefusingVerifiers
             : Offline().Any() ? IncidentCause.OfflineNodes
             : IncidentCause.Unknown;
@@ -114,14 +114,14 @@ internal sealed class IncidentDiagnosis(
     /// if no node on the previous version matches the seals; operators then complete it instead.</summary>
     private bool IsReleaseFaulty(bool isRefused)
     {
-        if (Of(Role.Execution).Concat(Of(Role.Verification)).Any(RunsFaultyPrevious)) return true;
+        if (NodesOf(Role.Execution).Concat(NodesOf(Role.Verification)).Any(RunsFaultyPrevious)) return true;
         if (!plan.IsRolling && context.Spec.Runbook!.Fix is null) return false;
         if (plan.IsWithdrawn)
             return All.Any(node => context.Nodes[node].Role is Role.Execution or Role.Verification
                 && plan.KindOf(context.Installations.Running(node)) == ImageKind.Release);
         if (logs.IsReleaseUnstable || !plan.IsRolling) return logs.IsReleaseUnstable || logs.DoesReleaseDiffer;
         if (plan.IsForced || !(HasFailedNodes || isRefused)) return false;
-        plan.IsForced = !Of(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
+        plan.IsForced = !NodesOf(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
             && plan.KindOf(context.Installations.Running(node)) == ImageKind.Previous);
         return !plan.IsForced;
     }

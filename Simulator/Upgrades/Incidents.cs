@@ -41,7 +41,7 @@ internal sealed class Incidents
         isSeenTo = new bool[context.Nodes.Count];
         logs = new NodeLogs(plan: null, installations, context.Nodes.Count);
         rollBack = new RollBackDiagnosis(context, logs);
-        if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + delays.Usual);
+        if (context.Spec.Strategy.Spork is { } plan) spork = (plan.At, plan.At + plan.Preparation + delays.Allowance);
     }
 
     /// <summary>The drain, whose planned stall is not an incident; null for none.</summary>
@@ -130,7 +130,7 @@ internal sealed class Incidents
     private void Open(SimTime now, Watch watch, int[] nodes)
     {
         (int incident, SimTime known) = Alert(now, watch, nodes[0]);
-        watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + delays.Usual + watch.Plan.For;
+        watch.OpenUntil = known + watch.Plan.Steps.Max(step => step.After) + delays.Allowance + watch.Plan.For;
         OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, watch.Index));
         context.Attend(known, nodes[0], due =>
         {

@@ -10,7 +10,7 @@ internal sealed class LastingFaults(IReadOnlyList<NodeSpec> nodes, IReadOnlyList
     IReadOnlyList<LinkFault> ofLinks, SimTime limit, int executors)
 {
     /// <summary>How long a stall must last under unchanged faults, to allow for nodes that load and catch up.</summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(3_600);
+    private static readonly SimDuration Threshold = SimDuration.FromSeconds(3_600);
 
     /// <summary>From when too few execution nodes are left for a seal; never if enough remain.</summary>
     private readonly SimTime shortFrom = Enumerable.Range(0, nodes.Count)
@@ -27,7 +27,7 @@ internal sealed class LastingFaults(IReadOnlyList<NodeSpec> nodes, IReadOnlyList
     /// <summary>Whether a stall of sealing is taken to be permanent.</summary>
     /// <param name="triedSince">Since when operators have had nothing new to try; never if they still have.</param>
     public bool PreventSeals(SimTime now, SimTime triedSince) => now >= shortFrom
-        || (SimTime.Max(steadyFrom, triedSince) is var since && since < now && now - since >= Patience);
+        || (SimTime.Max(steadyFrom, triedSince) is var since && since < now && now - since >= Threshold);
 
     private static SimTime SteadyFrom(Window[] faults, SimTime limit) => faults.Any(during => during.Contains(limit))
         ? faults.SelectMany(during => (SimTime[])[during.From, during.Until]).Where(at => at <= limit).Max()

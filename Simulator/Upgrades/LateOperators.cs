@@ -86,7 +86,7 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
     {
         if (returnsAt != SimTime.Never) return;
         returnsAt = from + late!.By;
-        BusyUntil = returnsAt + context.Delays.Usual;
+        BusyUntil = returnsAt + context.Delays.Allowance;
         context.Attend(returnsAt, 0, Return);
     }
 

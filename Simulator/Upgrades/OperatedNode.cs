@@ -29,7 +29,7 @@ public enum NodeExit : byte
 public sealed class OperatedNode
 {
     /// <summary>More restarts of one node are taken for an endless loop.</summary>
-    private const int MostRestarts = 50;
+    private const int MaxRestarts = 50;
 
     private readonly ProcedureRun run;
     private readonly OperatorContext context;
@@ -114,7 +114,7 @@ public sealed class OperatedNode
 
     /// <summary>A uniformly distributed time, which depends only on the seed, the purpose and the node.</summary>
     public TimeSpan Draw(string purpose, TimeSpan most) => Operators.SpanOf(new SimDuration(KeyedRandom.Below(
-        run.Luck.For(purpose).Draw(Mix64.OfText(Name)), Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
+        run.Random.For(purpose).Draw(Mix64.OfText(Name)), Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
 
     /// <summary>Stops the node, and starts it with the rollout's image.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>
@@ -187,9 +187,9 @@ public sealed class OperatedNode
             throw new ProcedureMistake($"it restarted {Name} too early; first write 'yield return operators.Begin'");
         if (isPaused && Role is not Role.Execution)
             throw new ProcedureMistake($"it paused the execution of {Name}, which does not execute");
-        if (++restarts > MostRestarts)
+        if (++restarts > MaxRestarts)
             throw new ProcedureMistake(
-                FormattableString.Invariant($"it restarted {Name} over {MostRestarts} times, as in an endless loop"));
+                FormattableString.Invariant($"it restarted {Name} over {MaxRestarts} times, as in an endless loop"));
         SimDuration? down = downtime is { } some ? Operators.DurationOf(some, "a downtime") : null;
         (IsRestarting, stoppedAt) = (true, SimTime.Never);
         context.Late.WhenPresent(run.Now, Index, now =>

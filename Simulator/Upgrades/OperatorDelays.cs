@@ -35,7 +35,7 @@ internal sealed class OperatorDelays
 
     /// <summary>The time allowed for an image swap: the 90th percentiles of operator delay and of downtime, plus the
     /// start-up allowance.</summary>
-    public SimDuration Usual =>
+    public SimDuration Allowance =>
         new SimDuration(spec.SwapDelay.Value(NineInTen) + spec.Downtime.Value(NineInTen)) + StartUp;
 
     /// <summary>The time that operators allow for the start-up of an image.</summary>

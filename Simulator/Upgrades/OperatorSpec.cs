@@ -51,14 +51,14 @@ internal sealed record OperatorSpec
     public bool QuietDkg { get; init; }
 
     /// <summary>How long a role's nodes are down for a restart.</summary>
-    public Quantiles DowntimeOf(Role role) => RoleDowntime.Of(role, Downtimes) ?? Downtime;
+    public Quantiles DowntimeOf(Role role) => RoleDowntime.Find(role, Downtimes) ?? Downtime;
 }
 
 /// <summary>The distribution of a role's downtime.</summary>
 internal sealed record RoleDowntime(Role Role, Quantiles Time)
 {
     /// <summary>Looks up a role's downtime; null if it is not listed.</summary>
-    public static Quantiles? Of(Role role, IReadOnlyList<RoleDowntime> among)
+    public static Quantiles? Find(Role role, IReadOnlyList<RoleDowntime> among)
     {
         foreach (RoleDowntime entry in among)
         {

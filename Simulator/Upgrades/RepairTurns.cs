@@ -7,7 +7,7 @@ namespace FlowSim.Upgrades;
 internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis diagnosis, int receipts)
 {
     /// <summary>How long operators wait for a node to catch up.</summary>
-    private static readonly SimDuration Patience = SimDuration.FromSeconds(3_600);
+    private static readonly SimDuration Timeout = SimDuration.FromSeconds(3_600);
 
     /// <summary>How long sealing may take to resume once a node has caught up.</summary>
     private static readonly SimDuration Resumption = SimDuration.FromSeconds(60);
@@ -70,7 +70,7 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
         if (!CanSpare([next]))
         {
             heldSince ??= now;
-            if (now < heldSince + Patience && ExecutionNodes.Any(node => IsReturning(node, now))) return [];
+            if (now < heldSince + Timeout && ExecutionNodes.Any(node => IsReturning(node, now))) return [];
             indispensable = next;
         }
 
@@ -79,11 +79,11 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     }
 
     private bool IsReturning(int node, SimTime now) => !Contributes(node) && diagnosis.Matches(node)
-        && !context.Restarts.IsAbandoned(node) && context.Restarts.CanStart(node, now + Patience);
+        && !context.Restarts.IsAbandoned(node) && context.Restarts.CanStart(node, now + Timeout);
 
     private bool IsOver(int node, SimTime stoppedAt, SimTime now)
     {
-        if (now >= stoppedAt + Patience || context.Restarts.IsAbandoned(node)) return true;
+        if (now >= stoppedAt + Timeout || context.Restarts.IsAbandoned(node)) return true;
         if (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now)) return true;
         return context.Status.HasCaughtUp(node) || diagnosis.HasFailed(node);
     }

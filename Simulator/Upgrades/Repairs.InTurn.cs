@@ -5,7 +5,7 @@ namespace FlowSim.Upgrades;
 internal sealed partial class Repairs
 {
     /// <summary>How often the step repairs a node with the right version: by a rollback, and then by a copy.</summary>
-    private const int MostRepairs = 2;
+    private const int MaxRepairs = 2;
 
     /// <summary>The nodes that have had their turn in the step.</summary>
     private readonly SortedSet<int> served = [];
@@ -27,7 +27,7 @@ internal sealed partial class Repairs
 
     /// <summary>Whether the usual steps for a cause would stop a chain that is still sealing.</summary>
     public bool WouldStopSealing(IncidentCause cause) => cause is IncidentCause.FaultyRelease
-        || !turns.CanSpare([.. diagnosis.Of(Role.Execution).Where(diagnosis.IsSuspect)]);
+        || !turns.CanSpare([.. diagnosis.NodesOf(Role.Execution).Where(diagnosis.IsSuspect)]);
 
     /// <summary>Gives the turns up, because the network is down.</summary>
     public void EndTurns(SimTime now) => (inTurn, busyUntil) = (null, now);
@@ -45,9 +45,9 @@ internal sealed partial class Repairs
     private void TakeTurns(SimTime now, bool isStalled)
     {
         bool awaitsFix = now < calledAt;
-        foreach (int node in diagnosis.Of(Role.Execution).Where(IsBroken).ToList())
+        foreach (int node in diagnosis.NodesOf(Role.Execution).Where(IsBroken).ToList())
         {
-            if (awaitsFix || repairs[node]++ < MostRepairs) Repair(now, node);
+            if (awaitsFix || repairs[node]++ < MaxRepairs) Repair(now, node);
         }
 
         if (awaitsFix || isStalled) return;

@@ -36,7 +36,7 @@ internal sealed partial class Repairs(
     /// <summary>Whether emergency sealing is allowed, and has not been tried yet.</summary>
     public bool MayEmergencySeal => context.Spec.Runbook!.TriesEmergencySealing && !hasEmergencySealer;
 
-    private IEnumerable<int> Executing => diagnosis.Of(Role.Execution).Concat(diagnosis.Of(Role.Verification));
+    private IEnumerable<int> Executing => diagnosis.NodesOf(Role.Execution).Concat(diagnosis.NodesOf(Role.Verification));
 
     /// <summary>The consensus node to restart with emergency sealing, if any is up. The heaviest leads, and so proposes
     /// seals, most often.</summary>
@@ -79,7 +79,7 @@ internal sealed partial class Repairs(
                 BeginTurns(now, cause);
                 break;
             case RunbookStep.RollBack:
-                foreach (int node in diagnosis.Of(Role.Execution))
+                foreach (int node in diagnosis.NodesOf(Role.Execution))
                 {
                     if (diagnosis.IsSuspect(node)) Act(now, node, due => RollBack(due, node), isHeld: true);
                     else if (cause != IncidentCause.DivergedNode) Align(now, node);
@@ -88,10 +88,10 @@ internal sealed partial class Repairs(
                 break;
             case RunbookStep.Reverify:
                 logs.LastFault = default;
-                foreach (int node in diagnosis.Of(Role.Verification)) Reverify(now, node);
+                foreach (int node in diagnosis.NodesOf(Role.Verification)) Reverify(now, node);
                 break;
             case RunbookStep.ClearForkEvidence:
-                foreach (int node in diagnosis.Of(Role.Consensus).Where(context.Chain.HasRoot))
+                foreach (int node in diagnosis.NodesOf(Role.Consensus).Where(context.Chain.HasRoot))
                     Act(now, node, _ => OrdersFor(Remedy.ClearForkEvidence));
                 break;
             case RunbookStep.Reexecute:
@@ -142,7 +142,7 @@ internal sealed partial class Repairs(
     {
         if (!finishes || now < plan.FixAt) return;
         if (hasEmergencySealer && plan.IsActive(context.Chain.Sealed))
-            managed.UnionWith(diagnosis.Of(Role.Verification).Where(node => IsDue(now, node)));
+            managed.UnionWith(diagnosis.NodesOf(Role.Verification).Where(node => IsDue(now, node)));
         int[] due = [.. managed.Where(node => IsDue(now, node))];
         // From the activation on, a node without the release is of no use to sealing.
         bool takesTurns = isSealing && plan.HasOldRules && !plan.IsActive(context.Chain.Final);
@@ -156,7 +156,7 @@ internal sealed partial class Repairs(
     }
 
     /// <summary>After an incident, marks every execution node as having to catch up with the seals.</summary>
-    public void AwaitCatchUp() => behind.UnionWith(diagnosis.Of(Role.Execution).Where(context.Chain.HasRoot));
+    public void AwaitCatchUp() => behind.UnionWith(diagnosis.NodesOf(Role.Execution).Where(context.Chain.HasRoot));
 
     public void CallOff(SimTime now)
     {

@@ -6,7 +6,7 @@ internal sealed class Restarts
 {
     /// <summary>After this many starts of a node in one instant, a zero restart delay becomes one second, so that time
     /// advances.</summary>
-    private const int MostAtOnce = 10;
+    private const int MaxAtOnce = 10;
 
     private readonly OperatorDelays delays;
     private readonly Func<int, SimTime, bool> canStart;
@@ -109,7 +109,7 @@ internal sealed class Restarts
     /// <param name="before">Called when the start is due; its flag says whether the start takes place.</param>
     public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? before = null)
     {
-        if (delay == SimDuration.Zero && lastStart[node] == now && startsThen[node] >= MostAtOnce)
+        if (delay == SimDuration.Zero && lastStart[node] == now && startsThen[node] >= MaxAtOnce)
             delay = SimDuration.FromSeconds(1);
         int own = ++planned[node];
         due[node] = SimTime.Max(now + delay, offlineUntil[node]);

@@ -22,7 +22,7 @@ internal sealed record Runbook(int Release)
     public SimDuration FixAfter { get; init; } = SimDuration.FromSeconds(7_200);
 
     /// <summary>Time from the decision to spork until the new root.</summary>
-    public SimDuration SporkAfter { get; init; } = SporkPlan.UsualPreparation;
+    public SimDuration SporkAfter { get; init; } = SporkPlan.DefaultPreparation;
 
     /// <summary>Whether operators first try <see cref="RunbookStep.EmergencySeal"/> on refusing verifiers. That
     /// diagnosis means that no execution node ran a wrong version, and that no fork was found.</summary>

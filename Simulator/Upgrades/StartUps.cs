@@ -15,11 +15,11 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom luck)
 
     /// <summary>Whether a node started with an image at a given time has no start-up time left.</summary>
     public bool IsOver(int node, Image image, SimTime at) => at == SimTime.Zero
-        || (Of(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero);
+        || (Find(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero);
 
     /// <summary>Launches a process; null if one with that image is starting up already.</summary>
     public Launch? Begin(int node, Image image, SimTime now) =>
-        Of(node, image) is null ? launches[node] = new Launch(image, now + TimeOf(node, image)) : null;
+        Find(node, image) is null ? launches[node] = new Launch(image, now + TimeOf(node, image)) : null;
 
     /// <summary>When a node's launched process comes up; null if none is starting up.</summary>
     public SimTime? ReadyAt(int node) => launches[node]?.Ready;
@@ -30,7 +30,7 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom luck)
     /// <summary>Ends a launch: the process came up, refused to start, or was killed.</summary>
     public void End(int node) => launches[node] = null;
 
-    private Launch? Of(int node, Image image) => ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;
+    private Launch? Find(int node, Image image) => ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;
 
     /// <summary>One process's start-up.</summary>
     internal sealed class Launch(Image image, SimTime ready)

@@ -151,7 +151,7 @@ internal sealed record RoleStops(
         new[] { Collection, Consensus, Verification, Access }.Max(stretch => stretch?.Last ?? 0);
 
     /// <summary>How many blocks past a boundary a role's nodes stop; null if the role is not configured here.</summary>
-    public StopRange? Of(Role role) => role switch
+    public StopRange? Find(Role role) => role switch
     {
         Role.Collection => Collection,
         Role.Consensus => Consensus,
@@ -169,13 +169,13 @@ internal readonly record struct StopRange(ulong First, ulong Last)
 {
     /// <summary>How many blocks past the boundary a node stops.</summary>
     public ulong At(Rank rank) =>
-        rank.Of < 2 ? First : First + (Last - First) * (ulong)rank.Place / (ulong)(rank.Of - 1);
+        rank.Total < 2 ? First : First + (Last - First) * (ulong)rank.Place / (ulong)(rank.Total - 1);
 }
 
 /// <summary>A node's index within its role, in population order.</summary>
 /// <param name="Place">Zero-based.</param>
-/// <param name="Of">The role's node count.</param>
-internal readonly record struct Rank(int Place, int Of)
+/// <param name="Total">The role's node count.</param>
+internal readonly record struct Rank(int Place, int Total)
 {
     public static Rank[] Among(IReadOnlyList<NodeSpec> nodes)
     {

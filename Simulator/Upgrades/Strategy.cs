@@ -130,7 +130,7 @@ internal sealed record HeightCoordinatedUpgrade(
 
     public override StopControl? StopOf(Role role, Image image, Rank rank) =>
         role == Role.Execution ? new StopControl(image.Version)
-            : Others?.Of(role) is { } beyond ? new StopControl(image.Version) { Beyond = beyond.At(rank) }
+            : Others?.Find(role) is { } beyond ? new StopControl(image.Version) { Beyond = beyond.At(rank) }
             : null;
 
     /// <summary>The verifiers' stop-height flag, which operators set for the initial image and remove when they
@@ -159,7 +159,7 @@ internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : S
 
     private sealed class ByFlag(Image image, SealedBeacons known, FlagFlip flip) : IBehaviours
     {
-        public Behaviour Of(Height height, CommittedState? state)
+        public Behaviour Get(Height height, CommittedState? state)
         {
             SemanticVersion? required = VersionAt(height);
             return image.FirstOf(entry => entry.FromVersion is not { } from || required?.CompareTo(from) >= 0);
@@ -207,7 +207,7 @@ internal sealed record CompiledHeightUpgrade : Strategy
 
     private sealed class ByHeight(Image image) : IBehaviours
     {
-        public Behaviour Of(Height height, CommittedState? state) =>
+        public Behaviour Get(Height height, CommittedState? state) =>
             image.SumOf(entry => entry.FromHeight is not { } from || height >= from);
     }
 }
@@ -231,7 +231,7 @@ internal sealed record ComponentVersionUpgrade : Strategy
 
     private sealed class ByExecutionVersion(Image image) : IBehaviours
     {
-        public Behaviour Of(Height height, CommittedState? state)
+        public Behaviour Get(Height height, CommittedState? state)
         {
             ulong required = (state as KeyValueSnapshot)?.Execution.Version ?? 0;
             return image.FirstOf(entry => entry.ExecutionVersion is not { } version || version == required);
@@ -311,5 +311,5 @@ internal sealed record SporkUpgrade(SporkPlan Plan) : Strategy
 internal sealed record SporkPlan(int Image, SimTime At, SimDuration Preparation)
 {
     /// <summary>The duration of mainnet's spork of 2023-11-08.</summary>
-    public static readonly SimDuration UsualPreparation = SimDuration.FromSeconds(9_000);
+    public static readonly SimDuration DefaultPreparation = SimDuration.FromSeconds(9_000);
 }

@@ -24,7 +24,7 @@ internal sealed class ChunkRequester
         this.spec = spec;
         roster = start.Roster;
         self = start.Self;
-        chance = start.Luck.For("executor to ask").About(start.Key).About(start.Disk.Finalized.Id.Value);
+        chance = start.Random.For("executor to ask").About(start.Key).About(start.Disk.Finalized.Id.Value);
         phase = KeyedRandom.Below(chance.Draw(0), spec.RequestInterval.Nanoseconds);
     }
 
@@ -59,7 +59,7 @@ internal sealed class ChunkRequester
         targets.Clear();
         others.Clear();
         ResultRecord? file = files.Find(job.Result.Id);
-        foreach (NodeId executor in roster.Of(Role.Execution).Items())
+        foreach (NodeId executor in roster.NodesOf(Role.Execution).Items())
         {
             // As of the executed block, with any status (engine/verification/fetcher, requestChunkDataPack).
             if (!Roster.IsListed(executor, job.Result.State)) continue;

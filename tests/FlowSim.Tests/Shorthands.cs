@@ -15,7 +15,7 @@ internal static class Shorthands
             AnswerLines.InOneLine(DivergenceText.Conclusion(rates).Text);
 
         public static IReadOnlyList<string> Failures(DivergenceResult rates, bool isShort) =>
-            [.. FindingCatalogue.Of(Framed(rates), isShort).Where(finding => !finding.IsInAnswer)
+            [.. FindingCatalogue.DetectAll(Framed(rates), isShort).Where(finding => !finding.IsInAnswer)
                 .Select(finding => finding.Line)];
     }
 

@@ -45,7 +45,7 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
 internal sealed record AnswerContext(string File = "FILE", string Options = "")
 {
     /// <summary>The command that starts this program.</summary>
-    public string Program { get; init; } = "flowsim";
+    public string Executable { get; init; } = "flowsim";
 
     /// <summary>The option <c>--seeds</c> after a space, if the command had it.</summary>
     public string Seeds { get; init; } = "";

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>
-    public static IEnumerable<LabelledLine> Of(ScenarioResult result) =>
+    public static IEnumerable<LabelledLine> List(ScenarioResult result) =>
         result.Bounds.GroupBy(one => (one.Key, one.Entry)).SelectMany(bound => Verdicts(result, bound));
 
     private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> bound) =>

@@ -36,8 +36,8 @@ public sealed record ComposedAnswer
     /// <inheritdoc cref="AnswerDetails"/>
     internal AnswerDetails Appendix => Composer.DetailsOf(this);
 
-    /// <inheritdoc cref="Report.AnswerContent.Favoured"/>
-    internal IReadOnlyList<string> Favoured { get; init; } = [];
+    /// <inheritdoc cref="Report.AnswerContent.Recommended"/>
+    internal IReadOnlyList<string> Recommended { get; init; } = [];
 
     /// <summary>Sentences that complete the Answer.</summary>
     public IReadOnlyList<string> Details => ListSentences(Section.Details);
@@ -57,7 +57,7 @@ public sealed record ComposedAnswer
         Claims.Where(claim => sections.Contains(claim.Section));
 
     internal string[] ListLines(params Section[] sections) =>
-        [.. In(sections).SelectMany(claim => AnswerLines.Of(claim.Sentence))];
+        [.. In(sections).SelectMany(claim => AnswerLines.Split(claim.Sentence))];
 
     internal string[] ListSentences(params Section[] sections) =>
         [.. In(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];

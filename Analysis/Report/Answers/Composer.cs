@@ -12,15 +12,15 @@ internal static class Composer
         IEnumerable<LabelledLine> assumptions = statement.In(Section.Assumptions).GroupBy(claim => claim.Label!)
             .Select(row => new LabelledLine(row.Key, string.Join(' ', row.Select(claim => claim.Sentence))));
         Outcomes outcomes = new(result, statement.Diagnostics);
-        KeyTable? results = KeyLegend.AddedTo(ResultsTable.Of(result, statement, new SetDescriptions(source)));
+        KeyTable? results = KeyLegend.AddedTo(ResultsTable.Build(result, statement, new SetDescriptions(source)));
         return new AnswerParts(statement.Title,
             [.. statement.Diagnostics.Where(one => one.Severity is FindingSeverity.Error).Select(one => one.Line)],
             statement.Lines, HasResults(statement, result) ? results : null,
             new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions],
-            [.. NextSteps.Of(result, statement, outcomes)])
+            [.. NextSteps.List(result, statement, outcomes)])
         {
             Sets = results?.Sets ?? [],
-            Bounds = [.. BoundLines.Of(result)],
+            Bounds = [.. BoundLines.List(result)],
             Decision = statement.ListLines(Section.Verdict, Section.Outcomes, Section.Reasons),
         };
     }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The commands that follow an answer.</summary>
 internal static class NextSteps
 {
-    public static IEnumerable<LabelledLine> Of(ScenarioResult result, ComposedAnswer statement, Outcomes outcomes)
+    public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer statement, Outcomes outcomes)
     {
         AnswerContext context = statement.Context;
         IEnumerable<ScenarioResult> levels =
@@ -20,7 +20,7 @@ internal static class NextSteps
         // Outcomes need the whole plan, but no period for a verdict.
         bool hasVerdicts = result.AsksVerdict;
         bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
-        string? duration = isShort ? NeededDuration.Of(result) : null;
+        string? duration = isShort ? NeededDuration.Find(result) : null;
         if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
             yield return new LabelledLine("lengthen", advice);
         if (duration is not null)
@@ -30,7 +30,7 @@ internal static class NextSteps
         else if (!hasVerdicts)
         {
             if (result is { Samples: [_], IsDisturbed: false, Control: null }
-                && result.Premises.Any(one => one.Label is "faults"))
+                && result.AssumptionRows.Any(one => one.Label is "faults"))
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
@@ -40,11 +40,11 @@ internal static class NextSteps
         {
             yield return ToDecide(open.Told, open.Seeds);
         }
-        else if (result is { IsOfSets: true, Arms: [], Decision.Gains: [var gain, ..] }
+        else if (result is { HasOnlySets: true, Arms: [], Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
             && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set))
         {
-            string seeds = Invariant($" --seeds {SequentialTest.FewestForMean}");
+            string seeds = Invariant($" --seeds {SequentialTest.MinForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
         }
 
@@ -64,7 +64,7 @@ internal static class NextSteps
         }
 
         string Command(string verb, string scenario, string more) =>
-            $"{context.Program} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
+            $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
     }
 
     /// <summary>The comparison that keeps a decision open, with the seeds that should decide it. Null if seeds do not
@@ -79,10 +79,10 @@ internal static class NextSteps
     }
 
     private static bool CanCompare(ScenarioResult result) =>
-        result is { HasDefaultMetric: false, IsOfSets: true }
+        result is { HasDefaultMetric: false, HasOnlySets: true }
             and not { Arms: [{ Factors.Count: > 0 }, ..] }
             and { Subject: AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact }
-        && !(result.Subject.IsOfUpgrade() && IsBeyondSeeds(result, result.Decision!));
+        && !(result.Subject.IsUpgrade() && IsBeyondSeeds(result, result.Decision!));
 
     /// <summary>Whether no set leads, and halts or the design of an upgrade keep more seeds from changing that.
     /// </summary>
@@ -97,7 +97,7 @@ internal static class NextSteps
     {
         if (told.IsAboutMargin) return NoVerdictText.AboutMargin;
         return told.IsOpenAndCensored ? "censored runs hide the size of the change"
-            : Invariant($"a verdict would take over {SeedsNeeded.Most}");
+            : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
     /// <summary>A plain latency would rank plans by the time after them, in which they are alike.</summary>

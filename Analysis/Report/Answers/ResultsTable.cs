@@ -10,15 +10,15 @@ internal static class ResultsTable
 {
     /// <summary>The table of any kind of result; null if it has no values.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    public static KeyTable? Of(ScenarioResult result, ComposedAnswer statement, SetDescriptions descriptions)
+    public static KeyTable? Build(ScenarioResult result, ComposedAnswer statement, SetDescriptions descriptions)
     {
         if (statement.Tables.Count == 0 || result.Sets.Count == 0) return null;
         KeyTable values = result.Subject switch
         {
-            _ when statement.Key is { } own => Of(own, descriptions),
+            _ when statement.Key is { } own => Build(own, descriptions),
             AnswerSubject.Tune => ResultBlocks.Results(result, descriptions),
             _ when LatencySubject.DescribesSets(result) => ResultBlocks.Results(result, descriptions),
-            _ => Of(statement.Tables[0], descriptions),
+            _ => Build(statement.Tables[0], descriptions),
         };
         if (statement.Context.Story is not { } story)
             return values with { Sentences = [.. values.Sentences, .. statement.Values.Select(row => row.Text)] };
@@ -44,7 +44,7 @@ internal static class ResultsTable
             story.TimeNote is { } note ? [note] : []);
     }
 
-    private static KeyTable Of(SummaryTable table, SetDescriptions descriptions)
+    private static KeyTable Build(SummaryTable table, SetDescriptions descriptions)
     {
         IEnumerable<KeyColumn> columns = table.Header.Select((heading, column) =>
             new KeyColumn(heading, [.. table.Cells.Select((row, i) =>

@@ -13,61 +13,61 @@ internal static class TopicCatalogue
     /// may be quoted alone.</param>
     public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
     {
-        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return InputTopic.Of(result)!;
+        if (result is { PlannedRuns: 0, Sensitivity.Inputs: not null }) return InputTopic.Describe(result)!;
         if (result.Runs == 0) return new() { Verdict = ["No run has a result."] };
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new() { Verdict = ["These runs have no answer without their scenario file."] };
         AnswerContent?[] topics =
         [
-            ModelText.Of(result),
-            OverrideTopic.Of(result),
-            UnchangedText.Of(result),
-            RuleRolloutText.Of(result),
-            HaltRiskText.Of(result),
-            ImpactText.Of(result),
-            InputTopic.Of(result),
-            SweepOpening.Of(result),
-            LowestCellText.Of(result),
-            SeedsText.Of(result),
+            ModelText.Describe(result),
+            OverrideTopic.Describe(result),
+            UnchangedText.Describe(result),
+            RuleRolloutText.Describe(result),
+            HaltRiskText.Describe(result),
+            ImpactText.Describe(result),
+            InputTopic.Describe(result),
+            SweepOpening.Describe(result),
+            LowestCellText.Describe(result),
+            SeedsText.Describe(result),
             DescribeStudy(result, marked),
             SweepOpening.WeighLeaders(result),
-            UpgradeEvidence.Of(result),
-            ExpectationText.Of(result),
-            SymptomTopic.Of(result),
-            LivenessText.Of(result),
-            EstimateTopic.Of(result),
+            UpgradeEvidence.Describe(result),
+            ExpectationText.Describe(result),
+            SymptomTopic.Describe(result),
+            LivenessText.Describe(result),
+            EstimateTopic.Describe(result),
             ReasonText.Describe(result),
-            RollbackText.Of(result),
-            ExposureText.Of(result),
-            StageBudget.Of(result),
-            PeriodTopic.Of(result),
-            OutageText.Of(result),
+            RollbackText.Describe(result),
+            ExposureText.Describe(result),
+            StageBudget.Describe(result),
+            PeriodTopic.Describe(result),
+            OutageText.Describe(result),
         ];
         AnswerContent all = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
-        return all + new OutcomeAnswer(new Outcomes(result, findings), all.Favoured, all.Counted).Write();
+        return all + new OutcomeAnswer(new Outcomes(result, findings), all.Recommended, all.Counted).Write();
     }
 
     private static AnswerContent? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch
     {
-        AnswerSubject.RareCause => RareCauseTopic.Of(result.RareCause!),
-        AnswerSubject.Orderings => LimitationsText.Of(result, result.Limitations!),
-        AnswerSubject.Map => MapText.Of(result),
-        AnswerSubject.Tune => new TuneText(result, result.Tune!).Of(),
-        AnswerSubject.Sensitivity => SensitivityTopic.Of(result, marked),
-        AnswerSubject.Robustness => RobustnessTopic.Of(result, marked),
+        AnswerSubject.RareCause => RareCauseTopic.Describe(result.RareCause!),
+        AnswerSubject.Orderings => LimitationsText.Describe(result, result.Limitations!),
+        AnswerSubject.Map => MapText.Describe(result),
+        AnswerSubject.Tune => new TuneText(result, result.Tune!).Describe(),
+        AnswerSubject.Sensitivity => SensitivityTopic.Describe(result, marked),
+        AnswerSubject.Robustness => RobustnessTopic.Describe(result, marked),
         _ when result.Estimates.Count == 0 => DescribeScores(result.Scoreboard),
         _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
     };
 
     private static AnswerContent? JudgeSets(ScenarioResult result, ScenarioResult marked) => result switch
     {
-        { Curve: { } curve } => new CurveText(result).Of(curve),
-        { Committees: { } committees } => new CurveText(result).Of(committees),
+        { Curve: { } curve } => new CurveText(result).Describe(curve),
+        { Committees: { } committees } => new CurveText(result).Describe(committees),
         { JudgesMetrics: false } => null,
-        { Sets.Count: 1 } => SingleSetText.Of(result),
+        { Sets.Count: 1 } => SingleSetText.Describe(result),
         { Decision: null } or { Unchanged.NoSetCanDiffer: true } => null,
         _ when result.Arms is not [] && SweepTrend.HasLines(result) => new CurveText(result).OfStudy(),
-        _ => DecisionText.Of(result, marked),
+        _ => DecisionText.Describe(result, marked),
     };
 
     private static AnswerContent DescribeScores(IReadOnlyList<ScoreResult> scores)

@@ -8,11 +8,11 @@ namespace FlowSim.Analysis.Report;
 internal sealed record Triage(IReadOnlyList<Concern> Findings)
 {
     /// <summary>The ascending sort key for scenarios: by failure, by gravest symptom, then by other concerns.</summary>
-    public int Rank => (Findings.Contains(Concern.Failure) ? -1 << 16 : 0) - (Gravity << 8)
+    public int Rank => (Findings.Contains(Concern.Failure) ? -1 << 16 : 0) - (Severity << 8)
         - Findings.Sum(finding => 1 << (Concern.Other - finding));
 
     /// <summary>0 without symptoms, and higher for graver kinds.</summary>
-    private int Gravity { get; init; }
+    private int Severity { get; init; }
 
     /// <summary>
     /// Whether the result is unexpected: a check failed, a leading set has a symptom that the scenario does not
@@ -21,7 +21,7 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
     public bool IsUnexpected { get; init; }
 
     public static Triage Of(ScenarioResult result) =>
-        Of(result, FindingCatalogue.Of(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
+        Of(result, FindingCatalogue.DetectAll(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
 
     /// <param name="leading">The sets that the conclusion speaks well of, or else all.</param>
     public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> diagnostics, IEnumerable<string> leading)
@@ -31,13 +31,13 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         FindingGroup[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
-        bool studiesDivergence = result.IsOfCells || result.Subject.IsOfUpgrade() || result.Divergence is null;
+        bool studiesDivergence = result.HasCells || result.Subject.IsUpgrade() || result.Divergence is null;
         return new Triage([.. findings])
         {
-            Gravity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest : 0,
+            Severity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest : 0,
             IsUnexpected = findings.Contains(Concern.Failure)
                 || (findings.Contains(Concern.Divergence) && !studiesDivergence)
-                || (!result.IsOfCells
+                || (!result.HasCells
                     && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsStray)),
         };
     }

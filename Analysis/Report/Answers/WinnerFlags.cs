@@ -12,7 +12,7 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
         if (statement.Source is not { } source) return [];
         if (statement.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
         ArmLabels labels = new(source);
-        return ListWinners(labels.Labelled(), statement.Favoured).Take(Strings.MostNamedSets)
+        return ListWinners(labels.Labelled(), statement.Recommended).Take(Strings.MaxNamedSets)
             .Select(label => statement.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
     }
 

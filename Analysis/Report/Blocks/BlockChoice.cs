@@ -12,7 +12,7 @@ internal sealed record BlockSubject(string Metric, string Condition);
 /// <summary>Chooses and orders the blocks of Results and of the details.</summary>
 internal sealed class BlockChoice(ScenarioResult result)
 {
-    private readonly string[] asked = ReportedMetrics.Asked(result);
+    private readonly string[] asked = ReportedMetrics.ForQuestion(result);
 
     private readonly ILookup<string, SamplePeriods> disturbed =
         (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
@@ -57,11 +57,11 @@ internal sealed class BlockChoice(ScenarioResult result)
     {
         if (result.Arms.Count > 0) return [];
         return result.Estimates.Select(one => one.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
-            .Take(ResultTables.MostRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
+            .Take(ResultTables.MaxRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
     }
 
     private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
-        [.. all.DistinctBy(one => (ExposureValues.Shown(result, one.Metric), one.Condition))];
+        [.. all.DistinctBy(one => (ExposureValues.ForDisplay(result, one.Metric), one.Condition))];
 
     private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics

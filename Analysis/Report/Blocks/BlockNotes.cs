@@ -56,7 +56,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private static string PartOf(ExposureRow kind, string metric)
     {
-        if (ReportedMetrics.IsOfNodes(metric)) return kind.Diverged.Text;
+        if (ReportedMetrics.IsAboutNodes(metric)) return kind.Diverged.Text;
         if (metric == ExposureMetrics.Starts.Name) return kind.Starts.Text;
         return metric == ExposureMetrics.Risk.Metric.Name ? kind.Risk.Text : "";
     }
@@ -69,7 +69,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private string? RunsWithAny(EstimateKey key)
     {
-        if (MetricCatalogue.Named(key.Metric).IsOfWindow) return null;
+        if (MetricCatalogue.Named(key.Metric).IsWindowMetric) return null;
         if (Find(key)?.RunsWithAny is not { Share: { } share } any) return null;
         var figure = FormattedValue.Of(share, Notation.WholePercent);
         string bound = any.Censored > 0 ? "≥" : "";
@@ -78,7 +78,7 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private string? MeasuringRuns(EstimateKey key)
     {
-        if (MetricCatalogue.Named(key.Metric).IsOfWindow) return null;
+        if (MetricCatalogue.Named(key.Metric).IsWindowMetric) return null;
         if (Find(key)?.Estimate is not { } value || value.Runs == result.Seeds) return null;
         return Invariant($"{value.Runs}");
     }
@@ -101,6 +101,6 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
         if (!result.RankingMetrics.Contains(result.RankedAs(key.Metric))) return null;
         if (Find(key)?.VersusBaseline is not { IsPooled: false, IsOpenOffZero: true } change) return null;
         if (change.SeedsToDecide is { } seeds) return Invariant($"about {seeds}");
-        return change.IsAboutMargin ? "no forecast near the margin" : Invariant($"over {Statistics.SeedsNeeded.Most}");
+        return change.IsAboutMargin ? "no forecast near the margin" : Invariant($"over {Statistics.SeedsNeeded.Max}");
     }
 }

@@ -30,7 +30,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
             return (Array.ConvertAll(rows, row => row with { Verdict = LimitVerdict(row.Key!) ?? "" }), "");
 
         Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
-        Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(Shown)];
+        Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(ForDisplay)];
         Contrast[] changes = [.. rows.Zip(contrasts).Where(one => HasChange(one.First, one.Second))
             .Select(one => one.Second!)];
         bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
@@ -77,16 +77,16 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private KeyCell? CellOf(EstimateKey key)
     {
         if (PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
-            return cells.Of(key.Metric, key.Set, key.Condition);
+            return cells.Format(key.Metric, key.Set, key.Condition);
         if (BlockTitle.CountsOtherNodes(result, key.Metric))
         {
-            if (arm.Of(result.Divergence!.MainRole) is not { } role) return null;
-            return ResultCells.Of(result.Divergence, role.Nodes, role.ByConstruction is not null);
+            if (arm.Find(result.Divergence!.MainRole) is not { } role) return null;
+            return ResultCells.Format(result.Divergence, role.Nodes, role.ByConstruction is not null);
         }
 
         bool isOfStarts = key.Metric == ExposureMetrics.Starts.Name;
         if (isOfStarts && new ExposureTable(result).Total(arm).Starts is { Text: not "" } starts) return starts;
-        return cells.Of(key.Metric, key.Set, key.Condition);
+        return cells.Format(key.Metric, key.Set, key.Condition);
     }
 
     /// <summary>The comparison behind a row's verdict; null if it has none.</summary>
@@ -115,7 +115,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         if (!AreLevels) row = row with { Verdict = ContrastText.Word(change) };
         if (!AreLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
-        return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(Shown(change)));
+        return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));
     }
 
     private bool HasChange(BlockRow row, Contrast? change)
@@ -129,10 +129,10 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private bool IsPrinted(Contrast change)
     {
         if (change.Metric == ScheduleDrift.Drift.Name) return false;
-        return isDetailed || !(change.IsOfWindow && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
+        return isDetailed || !(change.IsWindowMetric && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
     }
 
-    private Contrast Shown(Contrast change) => ExposureValues.Shown(result, change);
+    private Contrast ForDisplay(Contrast change) => ExposureValues.ForDisplay(result, change);
 
     /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
     private BlockRow VersusBaseCase(BlockRow row)
@@ -140,8 +140,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         EstimateKey key = row.Key!;
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
         if (one.VersusBaseCase is not { Censoring: not CensoringKind.InPart } change) return row;
-        if (ReportedMetrics.IsOfNodes(key.Metric) || row.Bar is null) return row;
-        FormattedValue figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Of(change, isSigned: true);
+        if (ReportedMetrics.IsAboutNodes(key.Metric) || row.Bar is null) return row;
+        FormattedValue figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Format(change, isSigned: true);
         return With(row, figure) with { Verdict = ContrastText.NotTested };
     }
 
@@ -157,14 +157,14 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private static string Interval(KeyCell cell)
     {
         if (cell.IsZeroByConstruction) return DivergenceRows.ZeroMark;
-        if (cell.Figure is not { } figure) return "";
+        if (cell.Value is not { } figure) return "";
         UnitAt unit = figure.Notation.Unit is "%" ? UnitAt.Last : UnitAt.Neither;
         return figure.Ends(unit, figure.Low < 0 ? " to " : "-")?.Text ?? "";
     }
 
     private static ValueBar? Bar(KeyCell cell)
     {
-        if (cell.Figure is not { IsUnknown: false, Never: null } figure || !double.IsFinite(figure.Value))
+        if (cell.Value is not { IsUnknown: false, Never: null } figure || !double.IsFinite(figure.Value))
             return null;
         if (cell.IsZeroByConstruction) return new ValueBar(0, null, null);
         return new ValueBar(figure.Value, figure.Low, figure.High);

@@ -8,7 +8,7 @@ internal sealed class BlockSets(ScenarioResult result)
     public const string NotInFlowGo = "°";
 
     /// <summary>A ranking shows the baseline and the nine best other sets.</summary>
-    private const int MostRanked = 10;
+    private const int MaxRanked = 10;
 
     /// <summary>Whether the sets of a parameter's sweep are labelled by their values alone, under a caption that has
     /// the <see cref="SweptKey"/>.</summary>
@@ -45,7 +45,7 @@ internal sealed class BlockSets(ScenarioResult result)
         if (result.Decision is not { } decision) return All;
         string?[] references = [result.Sets[0], result.Lowest?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
         IEnumerable<string> best = references.OfType<string>().Union(decision.Ranking.Select(one => one.Set));
-        return [.. All.Intersect(best.Take(MostRanked))];
+        return [.. All.Intersect(best.Take(MaxRanked))];
     }
 
     public string Label(string set)
@@ -70,7 +70,7 @@ internal sealed class BlockSets(ScenarioResult result)
         foreach (string set in shown)
         {
             string? series = LevelsIn(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text;
-            if ((descriptions.Of(set) ?? Meaning(set)) is { } text) yield return new(series ?? Name(set), text);
+            if ((descriptions.Find(set) ?? Meaning(set)) is { } text) yield return new(series ?? Name(set), text);
         }
     }
 

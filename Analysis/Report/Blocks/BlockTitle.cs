@@ -8,7 +8,7 @@ internal static class BlockTitle
 {
     /// <summary>For instance <c>median finality after the recovery (outage)</c>.</summary>
     /// <param name="unit">It precedes the condition.</param>
-    public static string Of(ScenarioResult result, string metric, string condition, string unit = "") =>
+    public static string Format(ScenarioResult result, string metric, string condition, string unit = "") =>
         Name(result, PeriodMetrics.Plain(metric)) + When(result, metric, condition) + unit
         + Where(result, metric, condition);
 
@@ -24,18 +24,18 @@ internal static class BlockTitle
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.Has)) return KeyMetricText.Heading(metric) + clock;
         bool isExplaining = result.Causes is not [] && !result.KeyMetrics.Any(ClientLatencies.Has);
         if (isExplaining && metric == ClientLatencies.Finality.Name) return "clients' median time to finality" + clock;
-        MetricFormatter names = new(result.Labelled(ExposureValues.Shown(result, metric)), []);
-        return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.Called + clock;
+        MetricFormatter names = new(result.Labelled(ExposureValues.ForDisplay(result, metric)), []);
+        return (ResultTables.IsCompared(result, metric) ? names.Absolute : "") + names.DisplayName + clock;
     }
 
     /// <summary>What a block's values lack: their unit, or the total of which they are a part.</summary>
     public static string Unit(ScenarioResult result, string metric)
     {
-        if (ReportedMetrics.IsOfNodes(metric) && ExposureValues.CommonNodes(result.Divergence) is { } nodes)
+        if (ReportedMetrics.IsAboutNodes(metric) && ExposureValues.CommonNodes(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
         if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
         MetricFormatter names = new(metric, []);
-        return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.Called.Length..];
+        return metric == ScheduleDrift.Drift.Name ? "" : names.Label[names.DisplayName.Length..];
     }
 
     /// <summary>The period, after a space; empty if the runs have only one.</summary>
@@ -43,12 +43,12 @@ internal static class BlockTitle
     {
         if (PeriodMetrics.Find(metric) is { } part)
             return SamplePeriods.AreWholeRuns(result) ? " over the whole run" : $" {PeriodMetrics.When(part.Period)}";
-        return MetricCatalogue.Named(metric).IsOfWindow ? "" : PeriodText.Over(result, metric, condition);
+        return MetricCatalogue.Named(metric).IsWindowMetric ? "" : PeriodText.Over(result, metric, condition);
     }
 
     /// <summary>Whether the diverged nodes are those of the main role, because that is not execution.</summary>
     public static bool CountsOtherNodes(ScenarioResult result, string metric) =>
-        ReportedMetrics.IsOfNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
+        ReportedMetrics.IsAboutNodes(metric) && result.Divergence is { MainRole: not Role.Execution };
 
     private static string Where(ScenarioResult result, string metric, string condition)
     {

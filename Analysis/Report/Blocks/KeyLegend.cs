@@ -31,7 +31,7 @@ internal static class KeyLegend
         (BlockRows.NeverSettles, "at least half of the runs never settle."),
     ];
 
-    public static IEnumerable<string> Of(IReadOnlyList<ResultBlock> blocks)
+    public static IEnumerable<string> Describe(IReadOnlyList<ResultBlock> blocks)
     {
         BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
         string cells = string.Join('\n', rows.SelectMany(row => row.Cells));
@@ -40,7 +40,7 @@ internal static class KeyLegend
         IEnumerable<string> words = InBlocks.Where(entry => cells.Contains(entry.Word))
             .Select(entry => $"{entry.Word}: {entry.Meaning}");
         IEnumerable<string> around = blocks.SelectMany(block => block.Notes.Prepend(block.Title));
-        return Of(string.Join('\n', [cells, marks, .. around])).Concat(words);
+        return Describe(string.Join('\n', [cells, marks, .. around])).Concat(words);
     }
 
     public static KeyTable? AddedTo(KeyTable? table)
@@ -50,10 +50,10 @@ internal static class KeyLegend
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
         IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
-        return table with { Notes = [.. Of(text).Union(Of(table.Blocks)).Union(own)] };
+        return table with { Notes = [.. Describe(text).Union(Describe(table.Blocks)).Union(own)] };
     }
 
-    public static IEnumerable<string> Of(string text) =>
+    public static IEnumerable<string> Describe(string text) =>
         Entries.Where(entry => text.Contains(entry.Mark, StringComparison.OrdinalIgnoreCase))
             .Select(entry => entry.Meaning);
 }

@@ -13,12 +13,12 @@ internal static class PairedChange
     private const double NoticeableGap = 0.05;
 
     /// <summary>A change of more times the baseline says nothing in percent.</summary>
-    private const int MostTimes = 10;
+    private const int MaxTimes = 10;
 
     /// <summary>A share changes by points, and a baseline that is censored or near 0 in its own unit.</summary>
     public static bool HasPercent(Contrast change) =>
         change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
-        && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MostTimes * baseline.Value;
+        && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MaxTimes * baseline.Value;
 
     /// <summary>In percent of the baseline, with its interval.</summary>
     public static FormattedValue Relative(Contrast change) =>
@@ -27,8 +27,8 @@ internal static class PairedChange
     /// <summary>In the metric's unit, with its interval.</summary>
     public static FormattedValue Absolute(Contrast change)
     {
-        if (change.IsOfWindow) return ArmTable.FigureOf(change);
-        return new MetricFormatter(change).Of(change.Difference!, isSigned: true) with
+        if (change.IsWindowMetric) return ArmTable.FigureOf(change);
+        return new MetricFormatter(change).Format(change.Difference!, isSigned: true) with
         {
             IsMeanPerRun = false,
             HasSignedEnds = true,

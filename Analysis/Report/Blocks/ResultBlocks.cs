@@ -72,7 +72,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
             from row in block.Rows
             select row.Cells.Prepend(block.Title + PlainTable.GroupMark + row.Label).ToArray();
         string[] header = ["", "value", "CI", ResultTables.Change, "CI of the change", "verdict"];
-        return new SummaryTable(Caption(blocks), header, [.. lines], [.. MethodNotes(blocks), .. KeyLegend.Of(blocks)])
+        return new SummaryTable(Caption(blocks), header, [.. lines], [.. MethodNotes(blocks), .. KeyLegend.Describe(blocks)])
         { Blocks = blocks };
     }
 
@@ -85,7 +85,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private ResultBlock BySet(BlockSubject subject, string[] shown)
     {
         (string metric, string condition) = subject;
-        string title = BlockTitle.Of(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
+        string title = BlockTitle.Format(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
         (BlockRow[] own, string margin) =
             rows.Fill(shown.Select(set => (sets.Label(set), new EstimateKey(metric, set, condition))));
         return Block(metric, title, own, row => $" with {sets.Name(row.Key!.Set)}") with
@@ -119,7 +119,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     private ResultBlock Block(string metric, string title, BlockRow[] own, Func<BlockRow, string> nameOf)
     {
-        bool isMedian = MetricCatalogue.Named(metric) is { IsOfWindow: false, CountsCases: false };
+        bool isMedian = MetricCatalogue.Named(metric) is { IsWindowMetric: false, CountsCases: false };
         return new ResultBlock(MetricFormatter.Capitalized(title), StatisticOf(metric, isMedian),
             isMedian ? MedianLevel : MeanLevel, own, new BlockNotes(result, own, nameOf).All(isDetailed));
     }
@@ -131,7 +131,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         if (BlockTitle.CountsOtherNodes(result, metric)) return "count";
         if (result.Seeds == 1) return "value";
         if (isMedian) return "median";
-        return MetricCatalogue.Named(ExposureValues.Shown(result, metric)).Unit is "share" ? "share" : "mean";
+        return MetricCatalogue.Named(ExposureValues.ForDisplay(result, metric)).Unit is "share" ? "share" : "mean";
     }
 
     private static bool HasValue(ResultBlock block) => block.Rows.Any(HasValue);
@@ -158,7 +158,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     }
 
     private bool DependsOnWindow(string metric) =>
-        MetricCatalogue.Named(metric).IsOfWindow && PeriodText.Over(result, metric) is not "";
+        MetricCatalogue.Named(metric).IsWindowMetric && PeriodText.Over(result, metric) is not "";
 
     private string Baseline()
     {
@@ -170,8 +170,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private IEnumerable<string> MethodNotes(ResultBlock[] blocks)
     {
         ResultBlock[] medians = Array.FindAll(blocks, block => block.Statistic is "median");
-        if (medians is not [] && result.Seeds < Median.Fewest)
-            yield return $"A confidence interval of a median needs {Count(Median.Fewest, "seed")}.";
+        if (medians is not [] && result.Seeds < Median.Min)
+            yield return $"A confidence interval of a median needs {Count(Median.Min, "seed")}.";
         if (medians.SelectMany(block => block.Rows).Any(row => row.Change is not ""))
             yield return PairedChange.Definition;
         string[] metrics = MetricsOf(blocks);
@@ -187,6 +187,6 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private static string? OnSlowness(ScenarioResult result)
     {
         if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;
-        return ReportedMetrics.Asked(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
+        return ReportedMetrics.ForQuestion(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
     }
 }

@@ -17,7 +17,7 @@ internal static partial class AnswerLines
     public static bool IsItem(string line) => line.StartsWith(Indent, StringComparison.Ordinal);
 
     /// <summary>The lines of a claim. Each sentence begins one.</summary>
-    public static string[] Of(string claim) => LineEnd().Split(claim);
+    public static string[] Split(string claim) => LineEnd().Split(claim);
 
     /// <summary>A claim as running text, for places that have no room for lists.</summary>
     public static string InOneLine(string claim)

@@ -24,7 +24,7 @@ internal enum ValuePart : byte
 /// </summary>
 /// <param name="Value">In the metric's own unit, like the ends of the interval.</param>
 /// <param name="Notation">That of the value and of both ends.</param>
-internal sealed record FormattedValue(double Value, Notation Notation, CensoringKind Bound = CensoringKind.None)
+internal sealed record FormattedValue(double Value, Notation Notation, CensoringKind Censoring = CensoringKind.None)
 {
     /// <summary>Whether it is a difference, which has a plus sign if positive.</summary>
     public bool IsDifference { get; init; }
@@ -80,7 +80,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         {
             if (Never is not null) return Amount;
             RichText amount = Number + Notation.UnitInWords + (IsMeanPerRun ? " per run" : "");
-            return Bound switch
+            return Censoring switch
             {
                 CensoringKind.AtLeast when !IsUniform => Smallest!.Amount + " to " + amount + " or more",
                 CensoringKind.AtLeast => "at least " + amount,
@@ -110,15 +110,15 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public static FormattedValue Of(Estimate mean, Notation notation) => Of(IntervalEstimate.OfShare(mean)!, notation);
 
     /// <summary>A share of cases, nodes or runs; null without any.</summary>
-    public static FormattedValue? Of(Frequency count) => count.Shown is not { } rate ? null
-        : Of(rate, Notation.Rate) with { Bound = count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None };
+    public static FormattedValue? Of(Frequency count) => count.ForDisplay is not { } rate ? null
+        : Of(rate, Notation.Rate) with { Censoring = count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None };
 
     /// <summary>The share of some cases that diverged; null without any.</summary>
     public static FormattedValue? Of(KindRate rate) => Of(rate.Diverged with { Censored = rate.Censored });
 
     /// <summary>A length of time. If its end was not seen, it is a lower bound.</summary>
     public static FormattedValue Duration(CensoredValue seconds) => new(
-        seconds.Value, Notation.ForDuration(seconds.Value), seconds.Bound is CensoringKind.None ? CensoringKind.None : CensoringKind.AtLeast);
+        seconds.Value, Notation.ForDuration(seconds.Value), seconds.Censoring is CensoringKind.None ? CensoringKind.None : CensoringKind.AtLeast);
 
     /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
     public static FormattedValue Longest(IEnumerable<CensoredValue> seconds) => Largest(seconds.Select(Duration));
@@ -131,7 +131,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         if (all is [var only]) return only;
         return all.MaxBy(one => one.Value)! with
         {
-            Bound = all.All(one => one.Bound is CensoringKind.None) ? CensoringKind.None : CensoringKind.AtLeast,
+            Censoring = all.All(one => one.Censoring is CensoringKind.None) ? CensoringKind.None : CensoringKind.AtLeast,
             Smallest = all.Select(one => one.Smallest ?? one).MinBy(one => one.Value),
         };
     }
@@ -150,8 +150,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public RichText Marked(RichText amount)
     {
         if (Never is not null) return Amount;
-        string sign = IsNarrow ? CensoredValue.Sign(Bound).TrimEnd() : CensoredValue.Sign(Bound);
-        return sign + amount + (Bound is CensoringKind.InPart ? " until halt" : "");
+        string sign = IsNarrow ? CensoredValue.Sign(Censoring).TrimEnd() : CensoredValue.Sign(Censoring);
+        return sign + amount + (Censoring is CensoringKind.InPart ? " until halt" : "");
     }
 
     /// <summary>For instance <c>90% CI 0.31 to 0.43</c>; null without an interval.</summary>

@@ -21,10 +21,10 @@ internal sealed class RichText : IEquatable<RichText>
 
     private RichText(IEnumerable<Piece> pieces) => this.pieces = [.. pieces];
 
-    public string Text => field ??= string.Concat(pieces.Select(one => one.Figure?.Print(one.Part) ?? one.Words));
+    public string Text => field ??= string.Concat(pieces.Select(one => one.Value?.Print(one.Part) ?? one.Words));
 
     /// <summary>The figures that it quotes, in order.</summary>
-    public IEnumerable<FormattedValue> Figures => pieces.Select(one => one.Figure).OfType<FormattedValue>().Distinct();
+    public IEnumerable<FormattedValue> Figures => pieces.Select(one => one.Value).OfType<FormattedValue>().Distinct();
 
     [return: NotNullIfNotNull(nameof(words))]
     public static implicit operator RichText?(string? words) => words is null ? null : new([new Piece(words)]);
@@ -41,7 +41,7 @@ internal sealed class RichText : IEquatable<RichText>
     /// <summary>Changes the words with which it opens, if it does not open with a number.</summary>
     public RichText WithOpening(Func<string, string> change)
     {
-        Piece[] opening = [.. pieces.TakeWhile(one => one.Figure is null)];
+        Piece[] opening = [.. pieces.TakeWhile(one => one.Value is null)];
         return change(new RichText(opening).Text) + new RichText(pieces.Skip(opening.Length));
     }
 
@@ -63,5 +63,5 @@ internal sealed class RichText : IEquatable<RichText>
 
     public override string ToString() => Text;
 
-    private sealed record Piece(string Words, FormattedValue? Figure = null, ValuePart Part = ValuePart.Value);
+    private sealed record Piece(string Words, FormattedValue? Value = null, ValuePart Part = ValuePart.Value);
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Names, counts and lists in words.</summary>
 internal static class Strings
 {
-    public const int MostNamedSets = 3;
+    public const int MaxNamedSets = 3;
 
     /// <summary>The name of a kind, role or outcome in tables and CSV files: <c>old-version</c>.</summary>
     public static string NameOf<T>(T value)

@@ -9,7 +9,7 @@ internal static class FactorColumns
     /// </summary>
     /// <param name="taken">The other headings. A factor that has the name of one gets the prefix <c>factor-</c>.
     /// </param>
-    public static IEnumerable<Column<TRow>> Of<TRow>(
+    public static IEnumerable<Column<TRow>> List<TRow>(
         IEnumerable<TRow> rows, Func<TRow, IEnumerable<FactorLevel>> levels, IEnumerable<string> taken)
     {
         HashSet<string> names = new([.. taken, "file", "program"]);

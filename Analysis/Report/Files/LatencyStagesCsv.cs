@@ -27,7 +27,7 @@ internal static class LatencyStagesCsv
         from own in result.Samples.SelectMany(sample => sample.Runs, (sample, run) => (sample.Scope, Run: run))
             .Where(one => one.Run.Budget is not null).DistinctBy(one => one.Run.Key)
         from stage in StageText.All
-        select new Row(own.Run.Key, own.Scope.Condition ?? VariantComparison.Calm, own.Run.Budget!, stage);
+        select new Row(own.Run.Key, own.Scope.Condition ?? VariantComparison.BaseCase, own.Run.Budget!, stage);
 
     public static void Write(TextWriter text, ScenarioResult result) => CsvFormat.Write(text, Columns, Rows(result));
 

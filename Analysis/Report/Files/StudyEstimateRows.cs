@@ -43,7 +43,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> Beside(MetricEstimate one)
     {
         EstimateRow row = Of(one);
-        if (row.Source!.Criterion.Good is PreferredDirection.Zero) yield return row.Part("absolute", one.Compared);
+        if (row.Source!.Criterion.Preferred is PreferredDirection.Zero) yield return row.Part("absolute", one.Compared);
         if (one is { SkewedMean: { } mean, Estimate: { } median })
             yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
         yield return row.Share("runs-with-any", one.RunsWithAny);
@@ -53,7 +53,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         if (row.Source != ScheduleDrift.Drift) yield break;
 
         Measurement[] runs = KeyMetricText.RunsOf(result, one.Set, one.Condition);
-        if (ScheduleDrift.Of(runs) is { } drift)
+        if (ScheduleDrift.Compute(runs) is { } drift)
             yield return row.Part("pooled", new(drift, Statistic.Mean, runs.Length));
     }
 

@@ -20,7 +20,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         .. result.HaltRisk?.Estimated.SelectMany(HaltRisks) ?? [],
         .. result.RuleRollouts?.SelectMany(Outcomes) ?? [],
         .. result.ScheduleEstimates?.SelectMany(FromSchedule) ?? [],
-        .. LatencySubject.IsOf(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
+        .. LatencySubject.IsAboutLatency(result) ? ChangeLatency.All(result).SelectMany(Phases) : [],
         .. result.Conditions.SelectMany(condition => result.Sets.SelectMany(set => Calculated(set, condition))),
         .. OfPeriodChanges(result),
         .. AsWritten(HaltRiskText.Only(result)),
@@ -29,7 +29,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> Calculated(string set, string condition)
     {
         if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return [];
-        return from risk in CalculatedRisk.Of(arm)
+        return from risk in CalculatedRisk.Compute(arm)
                where risk.Value > 0
                let mean = new IntervalEstimate(risk.Value, Statistic.Mean, arm.Runs) { Censoring = risk.Censoring }
                select Of(set, condition, MetricCatalogue.Named(risk.Metric)).Part("calculated", mean);
@@ -39,7 +39,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     {
         if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return [];
         Role role = result.Divergence!.MainRole;
-        RateResult? nodes = arm.Of(role) is { } main ? RateResult.Of(main.Nodes) : null;
+        RateResult? nodes = arm.Find(role) is { } main ? RateResult.Of(main.Nodes) : null;
         return
         [
             OfShare(set, condition, $"diverged-{Strings.NameOf(role)}-share", role is Role.Execution ? null : nodes),
@@ -62,7 +62,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         yield return PerUpgrade(ExposureMetrics.Diverged, "other", ExposureTable.OtherNodes(arm));
 
         EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
-            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = own.Diverged.Bound });
+            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = own.Diverged.Censoring });
     }
 
     private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
@@ -88,7 +88,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         if (runs is []) yield break;
         LivenessRow seen = new(sample.Scope.Set!, runs);
         FormattedValue longest = FormattedValue.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
-        yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Bound);
+        yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Censoring);
         yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);
         if (seen.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, seen.Missed);
         foreach (MetricDefinition late in (MetricDefinition[])[WindowMetrics.LateNodes, WindowMetrics.LateWeight])

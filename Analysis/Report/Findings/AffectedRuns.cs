@@ -22,7 +22,7 @@ internal static class AffectedRuns
     public static FindingCause[]? Causes(FindingRule rule, Occurrence one)
     {
         IEnumerable<FindingCause> each = rule.OwnCauses is { } own ? one.Runs.SelectMany(own)
-            : Obstacles(rule, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
+            : Blockers(rule, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
                 found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
                 [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
         return each.GroupBy(found => found.Cause)
@@ -50,7 +50,7 @@ internal static class AffectedRuns
     /// <summary>What held up most of the affected runs, after a comma; null if that is not known.</summary>
     public static string? Because(FindingRule rule, Occurrence[] some)
     {
-        string?[] reasons = [.. some.SelectMany(one => Obstacles(rule, one))
+        string?[] reasons = [.. some.SelectMany(one => Blockers(rule, one))
             .GroupBy(found => CauseText.InGeneral(found.Obstacle)).OrderByDescending(same => same.Count())
             .Select(same => same.Key)];
         return reasons is [{ } commonest, _, ..] ? $", mostly{commonest[1..]}" : reasons.FirstOrDefault();
@@ -59,7 +59,7 @@ internal static class AffectedRuns
     /// <summary>The runs that have each cause, the most frequent first.</summary>
     public static (string Name, RunKey[] Runs)[] ByCause(FindingRule rule, IEnumerable<Occurrence> all) =>
     [
-        .. all.SelectMany(one => Obstacles(rule, one))
+        .. all.SelectMany(one => Blockers(rule, one))
             .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
                 found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
@@ -103,7 +103,7 @@ internal static class AffectedRuns
         }
     }
 
-    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Obstacles(FindingRule rule, Occurrence one)
+    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Blockers(FindingRule rule, Occurrence one)
     {
         if ((one.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
         return one.Runs.Where(run => !run.Lacks(NotStored.Causes))

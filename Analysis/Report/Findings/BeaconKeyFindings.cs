@@ -10,8 +10,8 @@ internal static class BeaconKeyFindings
 {
     public const string Code = "missing-beacon-keys";
 
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
-        result.Samples.Where(sample => sample.Runs.Any(IsIn)).Select(Of);
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
+        result.Samples.Where(sample => sample.Runs.Any(IsIn)).Select(Detect);
 
     public static RichText Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
         "with flow-go's default flags, they cannot restart in that epoch");
@@ -24,7 +24,7 @@ internal static class BeaconKeyFindings
         return reasons is [] ? null : $", {(reasons is [_] ? "" : "mainly ")}{CauseText.WhyKeyless(reasons[0])}";
     }
 
-    private static Occurrence Of(ScopedRuns sample)
+    private static Occurrence Detect(ScopedRuns sample)
     {
         Measurement[] affected = [.. sample.Runs.Where(IsIn)];
         Measurement worst = affected.MaxBy(ShareOf)!;

@@ -10,7 +10,7 @@ internal static class DropFindings
     /// <summary>What follows <c>35% of transactions</c>.</summary>
     public const string Predicate = "were dropped from full pools";
 
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         from sample in result.Samples
         let shares = sample.Runs.Select(run => run.Health?.Drops?.Share).OfType<double>().ToArray()
         where shares.Length > 0

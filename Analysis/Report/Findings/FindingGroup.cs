@@ -47,11 +47,11 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
         };
 
     /// <summary>The same finding, for some of its occurrences.</summary>
-    public FindingGroup Of(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
+    public FindingGroup WithOccurrences(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
 
     /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
-        .GroupBy(one => one.Scope).Select(same => Of([.. same], result, isShort: false).Line);
+        .GroupBy(one => one.Scope).Select(same => WithOccurrences([.. same], result, isShort: false).Line);
 
     private static bool IsNote(Occurrence[] found) =>
         found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);

@@ -14,7 +14,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    public FindingText Of(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
+    public FindingText For(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
 
     /// <summary>
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
@@ -26,7 +26,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     public RichText ListPlaces()
     {
         bool isShared = all.Select(one => one.Detail).Distinct().Count() == 1;
-        Occurrence[] named = [.. all.Take(isShort ? Strings.MostNamedSets : all.Count)];
+        Occurrence[] named = [.. all.Take(isShort ? Strings.MaxNamedSets : all.Count)];
         List<RichText> places = [.. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))];
         if (named.Length < all.Count) places.Add($"in {Count(all.Count - named.Length, "more case")}");
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");

@@ -29,7 +29,7 @@ internal static class HaltFindings
             where !listed.Any(one => Covers(result.AsSampled(one.Scope), found.Sample.Scope))
             let kind = KindOf(found.Symptom.Worst.Run)
             where kind is not null
-            let one = SymptomFindings.Of(found.Sample, found.Symptom)
+            let one = SymptomFindings.Detect(found.Sample, found.Symptom)
             select one with
             {
                 Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
@@ -59,7 +59,7 @@ internal static class HaltFindings
            where !problem.IsInDivergence || result is { Divergence: null, RareCause: null }
            let kind = KindOf(problem.Kind)
            where kind is not null
-           let one = ProblemFindings.Of(problem)
+           let one = ProblemFindings.Detect(problem)
            select one with
            {
                Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
@@ -76,7 +76,7 @@ internal static class HaltFindings
     public static RichText SayHalts(FindingText text)
     {
         string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct()];
-        return text.Of(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
+        return text.For(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
         {
             Evidence = same.First().Evidence with
             {
@@ -143,7 +143,7 @@ internal static class HaltFindings
         let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text).Count() > 1
         let longest = FormattedValue.Largest(layer.Select(one => one.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
-        select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.Of(layer.Select(one =>
+        select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.For(layer.Select(one =>
             isSeveral ? one with { Detail = one.Size!.Plainly } : one)).ListPlaces()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
@@ -152,13 +152,13 @@ internal static class HaltFindings
         ILookup<bool, RunHalt> isLate = halts.ToLookup(halt => !halt.IsInWindow);
         // The mean outage is that of both parts together.
         ArmRecovery? ofPart = isLate.Count == 1 ? recovery : null;
-        return Of(result, place, halts, recovery, isLate[true].Count()) with
+        return Detect(result, place, halts, recovery, isLate[true].Count()) with
         {
-            Parts = [.. isLate.Select(some => Of(result, place with { IsLate = some.Key }, [.. some], ofPart))],
+            Parts = [.. isLate.Select(some => Detect(result, place with { IsLate = some.Key }, [.. some], ofPart))],
         };
     }
 
-    private static Occurrence Of(
+    private static Occurrence Detect(
         ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery, int late = 0)
     {
         HaltKind kind = halts[0].Kind;
@@ -177,7 +177,7 @@ internal static class HaltFindings
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
             Status = result.Problems.Where(one => one.IsInDivergence && one.IsHalt
-                && ProblemFindings.Of(one).Scope == place.Scope).Select(one => one.Status).DefaultIfEmpty().Max(),
+                && ProblemFindings.Detect(one).Scope == place.Scope).Select(one => one.Status).DefaultIfEmpty().Max(),
             Detail = FindingText.Details(
                 kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"

@@ -69,7 +69,7 @@ internal static class HarmFindings
     /// <remarks>Near a set's limit only some runs drift, and short runs give no estimate.</remarks>
     public static IEnumerable<Occurrence> OffSchedule(ScenarioResult result) =>
         from found in SymptomFindings.In(result, SymptomKind.OffSchedule)
-        let drift = ScheduleDrift.Of(found.Sample.Runs)
+        let drift = ScheduleDrift.Compute(found.Sample.Runs)
         where drift is not null || !found.Symptom.IsConsequence
         let mean = drift ?? found.Symptom.Worst.Size!.Value.Value
         let side = mean < 0 ? "early" : "late"
@@ -78,7 +78,7 @@ internal static class HarmFindings
         let reason = found.Symptom.Runs.All(run => run.Health is { HasWrongClocks: true })
             ? "as wrong clocks misled cruise control" : "and has not recovered"
         let isKnown = drift is null || KeyMetricText.IsTypical(mean, found.Sample.Runs)
-        let one = SymptomFindings.Of(found.Sample, found.Symptom)
+        let one = SymptomFindings.Detect(found.Sample, found.Symptom)
         select one with
         {
             Evidence = one.Evidence with

@@ -26,11 +26,11 @@ internal static class LateFindings
     private static string? MetricOf(ScenarioResult result, FindingRule rule)
     {
         // The finding on divergence counts only the window already.
-        if (rule is not { Tally.Metric: var metric, Rank: not OutcomeRank.Divergence }) return null;
+        if (rule is not { Rate.Metric: var metric, Rank: not OutcomeRank.Divergence }) return null;
         if (result.KeyMetrics.Contains(metric)) return metric;
         // The table on new consensus rules has the halts of whole runs.
         if (rule.Rank is not OutcomeRank.Halt || result.Subject is AnswerSubject.Rules) return null;
-        return result.Subject.IsOfUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;
+        return result.Subject.IsUpgrade() || result is not { Arms: [], RareCause: null } ? metric : null;
     }
 
     private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)

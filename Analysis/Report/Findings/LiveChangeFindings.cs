@@ -5,11 +5,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The finding on live changes that some nodes did not get or did not keep.</summary>
 internal static class LiveChangeFindings
 {
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         from problem in result.Problems
         let label = LabelOf(problem.Kind)
         where label is not null
-        let one = ProblemFindings.Of(problem)
+        let one = ProblemFindings.Detect(problem)
         select one with
         {
             Label = label,
@@ -17,7 +17,7 @@ internal static class LiveChangeFindings
         };
 
     public static RichText Say(FindingText text) => RichText.Join(" ",
-        text.All.GroupBy(one => one.Label!).Select(same => text.Of(same).InRuns(same.Key)));
+        text.All.GroupBy(one => one.Label!).Select(same => text.For(same).InRuns(same.Key)));
 
     private static string? LabelOf(ProblemKind kind) => kind switch
     {

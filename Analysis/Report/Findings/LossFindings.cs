@@ -18,7 +18,7 @@ internal static class LossFindings
     /// fate is still open.</summary>
     public static bool WouldShow(Measurement run) => run is { Health.Fates.Submitted: > 0, Clock: null }
         && !RunStalls.Outages(run).Any(stall => stall.IsOpen)
-        && run.Find(LossMetrics.Lost.Name) is not { Bound: CensoringKind.AtLeast };
+        && run.Find(LossMetrics.Lost.Name) is not { Censoring: CensoringKind.AtLeast };
 
     /// <summary>Whether the count of losses says all about unsealed transactions.</summary>
     public static bool HasNoLateSeals(Occurrence one) => one.Runs.All(run =>

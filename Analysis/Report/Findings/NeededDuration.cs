@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 internal static class NeededDuration
 {
     /// <summary>The key and its value, in quotes; null if the runs are long enough.</summary>
-    public static string? Of(ScenarioResult result) =>
+    public static string? Find(ScenarioResult result) =>
         Seconds(result) is { } seconds ? PeriodText.DurationKey(seconds) : null;
 
     /// <summary>In the time of the scenario file, which is real in a study and simulated in a script.</summary>
@@ -14,7 +14,7 @@ internal static class NeededDuration
     {
         double? planned = WindowEnd(result);
         // A run can only guess how long its rollout would have taken, whereas the plan knows.
-        double? periods = ShortRuns.Of(result).Concat(Unfinished(result))
+        double? periods = ShortRuns.FindAll(result).Concat(Unfinished(result))
             .Where(one => planned is null || !one.HasUnfinishedRollout).Select(one => one.NeededSeconds)
             .Append(ShortTailText.NeededSeconds(result)).Max();
         double?[] needs =
@@ -28,11 +28,11 @@ internal static class NeededDuration
 
     /// <summary>Whether the results need longer runs before they need more seeds.</summary>
     public static bool PrecedesSeeds(ScenarioResult result) => WindowEnd(result) is not null
-        || ShortRuns.Of(result).Concat(Unfinished(result)).Any()
+        || ShortRuns.FindAll(result).Concat(Unfinished(result)).Any()
         || new UnjudgedLevels(result).NeededSeconds() is not null;
 
     public static bool CutsPlanShort(ScenarioResult result) =>
-        WindowEnd(result) is not null || ShortRuns.Of(result).Any(one => one.HasUnfinishedRollout);
+        WindowEnd(result) is not null || ShortRuns.FindAll(result).Any(one => one.HasUnfinishedRollout);
 
     /// <summary>The end of the divergence window, if runs ended before it.</summary>
     private static double? WindowEnd(ScenarioResult result)
@@ -52,6 +52,6 @@ internal static class NeededDuration
         if (ShortTailText.All(result) is []) return null;
         if (ShortTailText.NeededSeconds(result) is null)
             return "some runs stalled, so longer runs will show longer waits";
-        return $"write {Of(result)} in the scenario";
+        return $"write {Find(result)} in the scenario";
     }
 }

@@ -53,7 +53,7 @@ internal static class NoEffectFindings
         if (one is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
         var differing = result.LevelsOf(one.Name).Zip(result.LevelsOf(reference))
             .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
-        if (differing is not [({ Shown.Nodes: { } nodes }, var other)] || nodes != other.Shown.Nodes) return null;
+        if (differing is not [({ ForDisplay.Nodes: { } nodes }, var other)] || nodes != other.ForDisplay.Nodes) return null;
         return $"the shares round down to the same {nodes.Text()}";
     }
 

@@ -37,7 +37,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>
     public bool IsByGate { get; init; }
 
-    /// <inheritdoc cref="NeededDuration.Of"/>
+    /// <inheritdoc cref="NeededDuration.Find"/>
     public string? Duration { get; init; }
 
     /// <summary>Whether the evidence's value is a lower bound.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class OverloadFindings
 {
-    public static IEnumerable<Occurrence> Of(ScenarioResult result)
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result)
     {
         List<Occurrence> trends = [.. ProblemFindings.Overloads(result).Select(one => one with { IsTrendOnly = true })];
         foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings.In(result, SymptomKind.Overload))
@@ -34,12 +34,12 @@ internal static class OverloadFindings
         [
             .. from stage in text.All.Where(one => !one.IsTrendOnly)
                    .GroupBy(one => OverloadText.Clause([one.Overload!]))
-               select text.Of(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
+               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null),
         ];
         Occurrence[] trends = [.. text.All.Where(one => one.IsTrendOnly)];
-        if (trends.Length > 0) sentences.Insert(0, text.Of(trends).Each());
+        if (trends.Length > 0) sentences.Insert(0, text.For(trends).Each());
         return RichText.Join(" ", sentences);
     }
 

@@ -12,10 +12,10 @@ internal static class ProblemFindings
     /// <summary>
     /// The detector for a kind of problem whose detail needs no rewording. Each problem becomes one occurrence.
     /// </summary>
-    public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(ProblemKind kind) =>
-        result => Where(result, kind).Select(Of);
+    public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(ProblemKind kind) =>
+        result => Where(result, kind).Select(Detect);
 
-    public static Occurrence Of(ResultProblem problem) => new(
+    public static Occurrence Detect(ResultProblem problem) => new(
         new FindingScope(problem.Set, problem.Condition) { Stratum = problem.Stratum, LostNodes = problem.LostNodes },
         (problem.OfRuns == 0 ? new FindingEvidence() : new FindingEvidence(problem.Runs, problem.OfRuns)) with
         {
@@ -37,7 +37,7 @@ internal static class ProblemFindings
     /// searched.
     /// </summary>
     public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
-        ? Where(result, ProblemKind.Fork).Select(Of)
+        ? Where(result, ProblemKind.Fork).Select(Detect)
         : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>
             one with { Evidence = one.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
@@ -45,8 +45,8 @@ internal static class ProblemFindings
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
     {
         ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
-        Occurrence[] found = [.. SymptomFindings.Of(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
-        if (found is []) return failing.Select(Of);
+        Occurrence[] found = [.. SymptomFindings.Detect(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
+        if (found is []) return failing.Select(Detect);
         return found.Select(seal =>
             Fails(result.AsSampled(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
 
@@ -58,7 +58,7 @@ internal static class ProblemFindings
         from problem in Where(result, ProblemKind.ExpectationMissed)
         let label = $"The expectation {BoundOf(problem)} "
             + (problem.Bound?.Verdict is BoundVerdict.Unknown ? "could not be judged" : "was missed")
-        let one = Of(problem)
+        let one = Detect(problem)
         select one with
         {
             Label = label,
@@ -71,7 +71,7 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.VerdictReversed)
-        let one = Of(problem with { Detail = Reversal(result, problem)?.Text })
+        let one = Detect(problem with { Detail = Reversal(result, problem)?.Text })
         select one with
         {
             Detail = $"The verdict is not robust{(one.Scope.Set is { } set ? $": {set}" : " in")} {one.Detail}.",
@@ -87,7 +87,7 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.Overload)
-        let one = Of(problem)
+        let one = Detect(problem)
         let hasDiverged = result.Divergence?.Arms.Any(arm =>
             arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true
         select one with
@@ -96,7 +96,7 @@ internal static class ProblemFindings
             Detail = problem.Metric is null
                 ? Say($"{MetricFormatter.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")
-                : $"The {MetricCatalogue.Named(problem.Metric).Called} exceeds capacity {FindingText.Runs(result, one)}"
+                : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity {FindingText.Runs(result, one)}"
                     + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")
                     + "length of the run and are lower bounds.",
         };

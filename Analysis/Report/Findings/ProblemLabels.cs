@@ -20,7 +20,7 @@ internal static class ProblemLabels
         finding.Rule.Clause is null || finding.Rule.Rank is OutcomeRank.Halt ? Describe(finding, some).Text
             : MetricFormatter.Capitalized(finding.Rule.Name?.Invoke(some) ?? finding.Rule.Label!);
 
-    public static bool IsOfOneRun(ScenarioResult result) =>
+    public static bool IsAboutOneRun(ScenarioResult result) =>
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
 
     /// <summary>When a problem began in the only run, to follow its label; empty if that is not known.</summary>

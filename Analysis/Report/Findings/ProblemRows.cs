@@ -30,7 +30,7 @@ internal static class ProblemRows
             one.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
-    public static IEnumerable<ProblemRow> Of(ScenarioResult result, FindingGroup finding)
+    public static IEnumerable<ProblemRow> List(ScenarioResult result, FindingGroup finding)
     {
         ProblemRow whole = Row([.. finding.Occurrences]);
         IGrouping<string?, Occurrence>[] kinds = [.. finding.Occurrences.GroupBy(finding.Rule.KindOf)];
@@ -57,7 +57,7 @@ internal static class ProblemRows
     private static RunCount Count(Occurrence[] same)
     {
         int most = same.Max(one => one.Evidence.Runs!.Value), total = same.Max(one => one.Evidence.OfRuns!.Value);
-        RunKey? example = same.SelectMany(one => one.Runs).MaxBy(Symptoms.Gravity)?.Key ?? same[0].Unmeasured;
+        RunKey? example = same.SelectMany(one => one.Runs).MaxBy(Symptoms.Severity)?.Key ?? same[0].Unmeasured;
         if (same.Length == 1 || most == total) return new RunCount(most, total, example);
         if (same.Any(one => one.Affected.Length != one.Evidence.Runs))
             return new(most, total, example, IsLowerBound: true);

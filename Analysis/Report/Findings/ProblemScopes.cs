@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Gives findings the sets by which an answer counts them.</summary>
 internal static class ProblemScopes
 {
-    public static (ScenarioResult, FindingGroup[]) Of(ScenarioResult result, IEnumerable<FindingGroup> findings)
+    public static (ScenarioResult, FindingGroup[]) Group(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
         FindingGroup[] all = [.. findings.SelectMany(one => LateFindings.Split(result, BySet(result, one)))];
 

@@ -9,11 +9,11 @@ internal static class RuleFindings
 {
     public static IEnumerable<Occurrence> Clamped(ScenarioResult result) =>
     [
-        .. Of(result, "controller", "view duration", clamps => clamps.Controller),
-        .. Of(result, "timeout", "timeout", clamps => clamps.Timeouts),
+        .. Detect(result, "controller", "view duration", clamps => clamps.Controller),
+        .. Detect(result, "timeout", "timeout", clamps => clamps.Timeouts),
     ];
 
-    private static IEnumerable<Occurrence> Of(
+    private static IEnumerable<Occurrence> Detect(
         ScenarioResult result, string rule, string limit, Func<RuleClamps, ClampCount> of)
     {
         foreach (ScopedRuns sample in result.Samples)

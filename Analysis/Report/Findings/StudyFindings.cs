@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 internal static class StudyFindings
 {
     /// <summary>The fewest seeds with a random outage that count as sufficient evidence.</summary>
-    private const int FewestOutages = 5;
+    private const int MinOutages = 5;
 
     /// <summary>
     /// Warns of each limit that a set in <c>Concerned</c> breaks in some runs, under its worst condition. For a
@@ -21,21 +21,21 @@ internal static class StudyFindings
     /// because the median meets it or the scenario asks about something else.
     /// </summary>
     public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
-        Concerned(result).SelectMany(set => LimitText.Of(result, set))
+        Concerned(result).SelectMany(set => LimitText.Select(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
             .OrderByDescending(limit => (limit.State, (double)limit.Runs / Math.Max(1, limit.OfRuns)))
             .DistinctBy(limit => (limit.Set, limit.Limit))
-            .Select(limit => Of(result, limit));
+            .Select(limit => Detect(result, limit));
 
     /// <summary>The runs that break a limit, in all sets and under all conditions.</summary>
     public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
-        result.Limits.Where(limit => limit.Runs > 0).Select(limit => Of(result, limit));
+        result.Limits.Where(limit => limit.Runs > 0).Select(limit => Detect(result, limit));
 
     /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
     public static IEnumerable<string> OnlyBreach(FindingGroup finding) =>
         finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 ? [finding.Text] : [];
 
-    private static Occurrence Of(ScenarioResult result, LimitResult limit) => new(
+    private static Occurrence Detect(ScenarioResult result, LimitResult limit) => new(
         new FindingScope(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition),
         (limit.Runs > 0 ? new FindingEvidence(limit.Runs, limit.OfRuns) : new FindingEvidence()) with
         {
@@ -80,7 +80,7 @@ internal static class StudyFindings
         });
 
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
-        result is { SeedsWithOutage: < FewestOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
+        result is { SeedsWithOutage: < MinOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
             ? [Whole(new FindingEvidence(seeds, result.Seeds),
                 Invariant($"A random node outage occurred with {seeds} of {Count(result.Seeds, "seed")}, which is too ")
                 + "few to show its impact; add seeds, or make 'outages' more frequent.")]
@@ -118,7 +118,7 @@ internal static class StudyFindings
         { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
         { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
-        _ => result.Sets.Where(set => LimitText.Of(result, set).All(limit => limit.State is not LimitState.Broken)),
+        _ => result.Sets.Where(set => LimitText.Select(result, set).All(limit => limit.State is not LimitState.Broken)),
     };
 
     private static RichText Text(ScenarioResult result, LimitResult limit)

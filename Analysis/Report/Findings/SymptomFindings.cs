@@ -11,13 +11,13 @@ internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
     /// <param name="ofArms">Finds it in the arms of an upgrade, where it can also name strata and the window.</param>
-    public static Func<ScenarioResult, IEnumerable<Occurrence>> Of(
+    public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
         Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
         HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(one.Scope))];
         return arms.Concat(In(result, kind).Where(one => !told.Contains(one.Sample.Scope))
-            .Select(one => Of(one.Sample, one.Symptom)));
+            .Select(one => Detect(one.Sample, one.Symptom)));
     };
 
     public static RichText SayUnsealed(FindingText text) =>
@@ -31,7 +31,7 @@ internal static class SymptomFindings
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static RichText SayShare(FindingText text, string predicate) =>
-        text.Of(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
+        text.For(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
             ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
             + Say($"{MetricFormatter.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
             + $"{predicate}"));
@@ -39,7 +39,7 @@ internal static class SymptomFindings
     public static string EndOfFallback(Occurrence[] some)
     {
         Measurement[] runs = [.. some.SelectMany(one => one.Runs)];
-        int ended = runs.Count(run => run.Health?.Fallback is { Bound: Statistics.CensoringKind.None });
+        int ended = runs.Count(run => run.Health?.Fallback is { Censoring: Statistics.CensoringKind.None });
         if (runs.Any(run => run.Health?.Fallback is null)) return "";
         if (ended == 0) return ", and did not end";
         return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
@@ -50,7 +50,7 @@ internal static class SymptomFindings
     public static string? BlameFailedDkg(Occurrence[] occurrences) => occurrences.All(found =>
         found.Runs is [_, ..] runs && runs.All(run => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
             && run.ForkedSince is null && !CensoredValues.EndsHalted(run)
-            && Symptoms.Of(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback)))
+            && Symptoms.Detect(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback)))
         ? ", because the DKG failed"
         : null;
 
@@ -63,7 +63,7 @@ internal static class SymptomFindings
         where symptom.Kind == kind
         select (sample, symptom);
 
-    public static Occurrence Of(ScopedRuns sample, SharedSymptom symptom)
+    public static Occurrence Detect(ScopedRuns sample, SharedSymptom symptom)
     {
         ILookup<RunKey, Blocker?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
         bool hasCause = !symptom.IsConsequence && symptom.Each.Any(one => one.Cause is not null);

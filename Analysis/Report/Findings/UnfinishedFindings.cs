@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The finding on what the runs ended too early for.</summary>
 internal static class UnfinishedFindings
 {
-    public static IEnumerable<Occurrence> Of(ScenarioResult result) =>
-        Of(result, new Lazy<string?>(() => NeededDuration.Of(result)));
+    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
+        Detect(result, new Lazy<string?>(() => NeededDuration.Find(result)));
 
-    private static IEnumerable<Occurrence> Of(ScenarioResult result, Lazy<string?> duration) =>
+    private static IEnumerable<Occurrence> Detect(ScenarioResult result, Lazy<string?> duration) =>
         from problem in result.Problems
         where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
             or ProblemKind.ActionTooLate
-        let one = ProblemFindings.Of(problem)
+        let one = ProblemFindings.Detect(problem)
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select one with
         {
@@ -30,7 +30,7 @@ internal static class UnfinishedFindings
         };
 
     public static RichText Say(FindingText text) => RichText.Join(" ", text.All.GroupBy(LeadOf)
-        .Select(same => text.Of(same).InRuns(same.Key, Advice([.. same]))));
+        .Select(same => text.For(same).InRuns(same.Key, Advice([.. same]))));
 
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
     public static bool Censors(ScenarioResult result) => result.Problems.Any(problem => problem.Censors);

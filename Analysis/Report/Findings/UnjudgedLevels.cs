@@ -13,7 +13,7 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
 
     private HashSet<string?> Troubled => field ??=
     [
-        .. FindingCatalogue.Of(result, isShort: true).Where(finding => finding.CountsRuns)
+        .. FindingCatalogue.DetectAll(result, isShort: true).Where(finding => finding.CountsRuns)
             .SelectMany(finding => ProblemScopes.BySet(result, finding).Occurrences, (_, one) => one.Scope.Set),
         .. result.Limits.Where(one => one.State is LimitState.Broken).Select(one => one.Set),
     ];
@@ -34,7 +34,7 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
     /// <summary>Null if all levels before the first problem could be judged.</summary>
     public string? Text()
     {
-        string[] levels = [.. Unjudged.Select(one => one.Level.Shown.Text).Distinct()];
+        string[] levels = [.. Unjudged.Select(one => one.Level.ForDisplay.Text).Distinct()];
         if (levels is []) return null;
         return (Troubled.Count > 0 ? "Problems may begin earlier" : "It is unknown whether a level has a problem")
             + $": the runs are too short to judge the epoch schedule at {Capped(levels, "and")}.";

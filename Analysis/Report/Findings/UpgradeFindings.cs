@@ -36,13 +36,13 @@ internal static class UpgradeFindings
 
     public static IEnumerable<Occurrence> Divergences(ScenarioResult result) =>
     [
-        .. ProblemFindings.Where(result, ProblemKind.Divergence).Select(problem => ProblemFindings.Of(problem) with
+        .. ProblemFindings.Where(result, ProblemKind.Divergence).Select(problem => ProblemFindings.Detect(problem) with
         {
             Detail = "they reported chunk faults, or a state that differs from the seals",
         }),
         .. OfNodes(result, arm => arm.Cases.Where(one => one.DivergedInWindow)).Select(one => one with
         {
-            IsInAnswer = result.Subject.IsOfUpgrade() || result.RareCause is not null,
+            IsInAnswer = result.Subject.IsUpgrade() || result.RareCause is not null,
         }),
     ];
 
@@ -92,7 +92,7 @@ internal static class UpgradeFindings
     /// <summary>The sentences on plan deviations. A gate that stops a rollout has done its job.</summary>
     public static RichText PlanDeviationText(FindingText text) => RichText.Join(" ", text.All.Select(Deviation)
         .GroupBy(one => one.What, one => one.Where)
-        .Select(same => text.Of(same).InRuns(same.Key)));
+        .Select(same => text.For(same).InRuns(same.Key)));
 
     public static IEnumerable<Occurrence> CompressionBias(ScenarioResult result) =>
         (result.TimeCompression ?? result.Divergence?.Compression) is { ExceedsRule: true, Factor: var factor }

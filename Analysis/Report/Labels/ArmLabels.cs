@@ -45,128 +45,128 @@ internal sealed class ArmLabels
 
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
-        Sets = Of(result.Sets),
-        Levels = [.. result.Levels.Select(one => (Of(one.Set), one.Level))],
-        SetsWithRules = Of(result.SetsWithRules),
-        SetsWithLeaderOnlyFinality = Of(result.SetsWithLeaderOnlyFinality),
-        RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
-        Arms = [.. result.Arms.Select(arm => arm with { Set = Of(arm.Set), Series = Mark(arm.Set, arm.Series) })],
+        Sets = Relabel(result.Sets),
+        Levels = [.. result.Levels.Select(one => (Relabel(one.Set), one.Level))],
+        SetsWithRules = Relabel(result.SetsWithRules),
+        SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
+        RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Relabel(one.Set) }).ToArray(),
+        Arms = [.. result.Arms.Select(arm => arm with { Set = Relabel(arm.Set), Series = Mark(arm.Set, arm.Series) })],
         Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],
         Problems = [.. result.Problems.Select(one => one with
         {
             Set = OfAny(one.Set),
-            Challenged = one.Challenged is { } answer ? Of(answer) : null,
-            Bound = one.Bound?.Labelled(Of),
+            Challenged = one.Challenged is { } answer ? Relabel(answer) : null,
+            Bound = one.Bound?.Labelled(Relabel),
         })],
-        Bounds = [.. result.Bounds.Select(one => one.Labelled(Of))],
+        Bounds = [.. result.Bounds.Select(one => one.Labelled(Relabel))],
         Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
-        OverriddenConditions = [.. result.OverriddenConditions.Select(one => one with { Set = Of(one.Set) })],
+        OverriddenConditions = [.. result.OverriddenConditions.Select(one => one with { Set = Relabel(one.Set) })],
         Unchanged = result.Unchanged with
         {
             Inputs = [.. result.Unchanged.Inputs.Select(one => one.Kind is not VariedKind.Set ? one
-                : one with { Name = Of(one.Name), Reference = OfAny(one.Reference) })],
+                : one with { Name = Relabel(one.Name), Reference = OfAny(one.Reference) })],
         },
-        Decision = Of(result.Decision),
-        BestInFlowGo = Of(result.BestInFlowGo),
+        Decision = Relabel(result.Decision),
+        BestInFlowGo = Relabel(result.BestInFlowGo),
         Downtime = result.Downtime is not { } terms ? null : terms with
         {
-            Arms = [.. terms.Arms.Select(arm => arm with { Set = Of(arm.Set) })],
-            BreakEvens = [.. terms.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })],
+            Arms = [.. terms.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })],
+            BreakEvens = [.. terms.BreakEvens.Select(one => one with { Below = Relabel(one.Below), Above = Relabel(one.Above) })],
         },
         HaltRisk = result.HaltRisk is not { } risk ? null : new HaltRiskResult(
-            [.. risk.Arms.Select(arm => arm with { Set = Of(arm.Set), SaferThan = Of(arm.SaferThan) })],
-            [.. risk.BreakEvens.Select(one => one with { Below = Of(one.Below), Above = Of(one.Above) })]),
-        Contrasts = Of(result.Contrasts),
-        DivergedRuns = result.DivergedRuns.Labelled(Of, label => SetOf(label)!),
-        Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Of(one.Contrast) })],
-        Limits = [.. result.Limits.Select(Of)],
-        Estimates = Of(result.Estimates),
-        ClientFinality = Of(result.ClientFinality),
-        Causes = Of(result.Causes),
-        ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Of(one.Set) }).ToArray(),
-        Divergence = result.Divergence is { } rates ? Of(rates) : null,
+            [.. risk.Arms.Select(arm => arm with { Set = Relabel(arm.Set), SaferThan = Relabel(arm.SaferThan) })],
+            [.. risk.BreakEvens.Select(one => one with { Below = Relabel(one.Below), Above = Relabel(one.Above) })]),
+        Contrasts = Relabel(result.Contrasts),
+        DivergedRuns = result.DivergedRuns.Labelled(Relabel, label => SetOf(label)!),
+        Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Relabel(one.Contrast) })],
+        Limits = [.. result.Limits.Select(Relabel)],
+        Estimates = Relabel(result.Estimates),
+        ClientFinality = Relabel(result.ClientFinality),
+        Causes = Relabel(result.Causes),
+        ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Relabel(one.Set) }).ToArray(),
+        Divergence = result.Divergence is { } rates ? Relabel(rates) : null,
         RareCause = result.RareCause is not { } cause ? null : cause with
         {
-            Samples = [.. cause.Samples.Select(sample => sample with { Result = Of(sample.Result) })],
+            Samples = [.. cause.Samples.Select(sample => sample with { Result = Relabel(sample.Result) })],
         },
         Sensitivity = result.Sensitivity is not { } varied ? null : varied with
         {
-            Answers = [.. varied.Answers.Select(Of)],
+            Answers = [.. varied.Answers.Select(Relabel)],
             Inputs = varied.Inputs is not { } inputs ? null : inputs with
             {
                 Reversals = [.. inputs.Reversals.Select(one =>
-                    one with { Set = Of(one.Set), Reference = Of(one.Reference) })],
+                    one with { Set = Relabel(one.Set), Reference = Relabel(one.Reference) })],
             },
-            Decisions = [.. varied.Decisions.Select(one => one with { Winners = Of(one.Winners) })],
+            Decisions = [.. varied.Decisions.Select(one => one with { Winners = Relabel(one.Winners) })],
         },
         Robustness = result.Robustness is not { } tested ? null : tested with
         {
-            Tested = Of(tested.Tested),
-            Cases = [.. tested.Cases.Select(Of)],
-            WorstCases = [.. tested.WorstCases.Select(one => one with { Set = Of(one.Set) })],
+            Tested = Relabel(tested.Tested),
+            Cases = [.. tested.Cases.Select(Relabel)],
+            WorstCases = [.. tested.WorstCases.Select(one => one with { Set = Relabel(one.Set) })],
         },
     };
 
     private string Mark(string set, string name) => marks && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
 
-    private string Of(string set) => labels.GetValueOrDefault(set, set);
+    private string Relabel(string set) => labels.GetValueOrDefault(set, set);
 
-    private string? OfAny(string? set) => set is null ? null : Of(set);
+    private string? OfAny(string? set) => set is null ? null : Relabel(set);
 
-    private string[] Of(IEnumerable<string> sets) => [.. sets.Select(Of)];
+    private string[] Relabel(IEnumerable<string> sets) => [.. sets.Select(Relabel)];
 
-    private SensitivityAnswer Of(SensitivityAnswer answer) =>
-        answer with { Set = Of(answer.Set), Reference = OfAny(answer.Reference) };
+    private SensitivityAnswer Relabel(SensitivityAnswer answer) =>
+        answer with { Set = Relabel(answer.Set), Reference = OfAny(answer.Reference) };
 
-    private LimitResult Of(LimitResult limit)
+    private LimitResult Relabel(LimitResult limit)
     {
         SetLimit? source = limit.Source is { } written ? written with { Than = OfAny(written.Than) } : null;
-        return limit with { Set = Of(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
+        return limit with { Set = Relabel(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
     }
 
-    private DivergenceResult Of(DivergenceResult rates) =>
-        rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Of(arm.Set) })] };
+    private DivergenceResult Relabel(DivergenceResult rates) =>
+        rates with { Arms = [.. rates.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })] };
 
-    public Contrast Of(Contrast contrast) =>
-        contrast with { Set = Of(contrast.Set), Reference = Of(contrast.Reference) };
+    public Contrast Relabel(Contrast contrast) =>
+        contrast with { Set = Relabel(contrast.Set), Reference = Relabel(contrast.Reference) };
 
-    private Contrast[] Of(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(Of)];
+    private Contrast[] Relabel(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(Relabel)];
 
-    private MetricEstimate[] Of(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(one =>
-        one with { Set = Of(one.Set), VersusBaseline = one.VersusBaseline is { } versus ? Of(versus) : null })];
+    private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(one =>
+        one with { Set = Relabel(one.Set), VersusBaseline = one.VersusBaseline is { } versus ? Relabel(versus) : null })];
 
-    private Decision? Of(Decision? decision) => decision is null ? null : decision with
+    private Decision? Relabel(Decision? decision) => decision is null ? null : decision with
     {
-        Ranking = [.. decision.Ranking.Select(one => one with { Set = Of(one.Set), Beats = Of(one.Beats) })],
-        Contenders = Of(decision.Contenders),
-        FailsMore = [.. decision.FailsMore.Select(one => (Of(one.Set), one.Harm))],
-        Best = Of(decision.Best),
-        NotRuledOut = Of(decision.NotRuledOut),
+        Ranking = [.. decision.Ranking.Select(one => one with { Set = Relabel(one.Set), Beats = Relabel(one.Beats) })],
+        Contenders = Relabel(decision.Contenders),
+        FailsMore = [.. decision.FailsMore.Select(one => (Relabel(one.Set), one.Harm))],
+        Best = Relabel(decision.Best),
+        NotRuledOut = Relabel(decision.NotRuledOut),
         Leader = OfAny(decision.Leader),
         Reference = OfAny(decision.Reference),
-        Gains = Of(decision.Gains),
-        Costs = Of(decision.Costs),
-        FalseGains = Of(decision.FalseGains),
-        Open = Of(decision.Open),
-        Forecast = new([.. decision.Forecast.Rivals.Select(open => Of(open))]),
-        Standing = new(Of(decision.Standing.Baseline))
+        Gains = Relabel(decision.Gains),
+        Costs = Relabel(decision.Costs),
+        FalseGains = Relabel(decision.FalseGains),
+        Open = Relabel(decision.Open),
+        Forecast = new([.. decision.Forecast.Rivals.Select(open => Relabel(open))]),
+        Standing = new(Relabel(decision.Standing.Baseline))
         {
-            Improvers = Of(decision.Standing.Improvers),
-            Ahead = Of(decision.Standing.Ahead),
-            Contrasts = Of(decision.Standing.Contrasts),
-            Equivalent = Of(decision.Standing.Equivalent),
-            Trailing = Of(decision.Standing.Trailing),
+            Improvers = Relabel(decision.Standing.Improvers),
+            Ahead = Relabel(decision.Standing.Ahead),
+            Contrasts = Relabel(decision.Standing.Contrasts),
+            Equivalent = Relabel(decision.Standing.Equivalent),
+            Trailing = Relabel(decision.Standing.Trailing),
         },
         Leads = new(() => [.. decision.Leads.Value.Select(one =>
-            one with { Set = Of(one.Set), Rivals = Of(one.Rivals), RuledOut = Of(one.RuledOut) })]),
+            one with { Set = Relabel(one.Set), Rivals = Relabel(one.Rivals), RuledOut = Relabel(one.RuledOut) })]),
     };
 
-    private RobustnessCase Of(RobustnessCase tested) => tested with
+    private RobustnessCase Relabel(RobustnessCase tested) => tested with
     {
-        Winners = Of(tested.Winners),
+        Winners = Relabel(tested.Winners),
         Losses = [.. tested.Losses.Select(one =>
-            one with { Set = Of(one.Set), BeatenBy = one.BeatenBy is { } gain ? Of(gain) : null })],
-        Estimates = Of(tested.Estimates),
+            one with { Set = Relabel(one.Set), BeatenBy = one.BeatenBy is { } gain ? Relabel(gain) : null })],
+        Estimates = Relabel(tested.Estimates),
     };
 
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);

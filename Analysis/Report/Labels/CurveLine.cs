@@ -14,7 +14,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
 
     /// <summary>The lines by which an Answer tells its sets. Sets that can be chosen have lines only along one number,
     /// as they are otherwise compared cell by cell.</summary>
-    public static CurveLine[] Told(ScenarioResult result)
+    public static CurveLine[] SelectReported(ScenarioResult result)
     {
         if (!LatencySubject.DescribesSets(result)) return [];
         if (result is not { Curve: null, Committees: null }) return All(result);
@@ -97,7 +97,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     /// <summary>A word such as <c>none</c> or <c>unlimited</c> comes before the numbers.</summary>
     private static double? Harshness(FactorLevel level)
     {
-        if (level.Shown.Value is not { } value) return null;
+        if (level.ForDisplay.Value is not { } value) return null;
         return level.IsHigherMilder ? -Math.Abs(value) : Math.Abs(value);
     }
 }

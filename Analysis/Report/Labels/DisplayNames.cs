@@ -46,8 +46,8 @@ internal sealed class DisplayNames(ScenarioResult result, bool isMarked = true)
 
     public string Metric(string metric)
     {
-        MetricFormatter names = new(result.Labelled(ExposureValues.Shown(result, metric)), []);
-        return (metric == ScheduleDrift.Drift.Name ? "" : names.Absolute) + names.Called;
+        MetricFormatter names = new(result.Labelled(ExposureValues.ForDisplay(result, metric)), []);
+        return (metric == ScheduleDrift.Drift.Name ? "" : names.Absolute) + names.DisplayName;
     }
 
     private string Name(string set)

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says where along a sweep something happened, by the levels' values.</summary>
 internal sealed class LevelNames(ScenarioResult result)
 {
-    private readonly CurveLine[] lines = CurveLine.Told(result);
+    private readonly CurveLine[] lines = CurveLine.SelectReported(result);
 
     /// <summary>A parameter's key, or what the axis of another sweep is called.</summary>
     public string Key => result.Sweep?.Key ?? SweepLabels.Axis(lines[0].Points[0].Level);
@@ -33,7 +33,7 @@ internal sealed class LevelNames(ScenarioResult result)
         IGrouping<string, CurveLine>[] alike = [.. lines
             .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
             .GroupBy(line => SweepLabels.Ranges(Marked(line)))];
-        if (alike.Length > Strings.MostNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
+        if (alike.Length > Strings.MaxNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
         const string All = " at every level";
         return string.Join(", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
 
@@ -59,7 +59,7 @@ internal sealed class LevelNames(ScenarioResult result)
     /// step, and its owner if that is a single word such as <c>count</c>.</summary>
     public static string NameFactor(FactorLevel level)
     {
-        string[] steps = [.. level.Shown.Label.Split(['.', ':'], StringSplitOptions.TrimEntries)
+        string[] steps = [.. level.ForDisplay.Label.Split(['.', ':'], StringSplitOptions.TrimEntries)
             .Where(step => step is not "of" && !step.All(char.IsAsciiDigit))];
         if (steps is [var only] && only.Contains(' ')) return SweepLabels.Axis(level);
         string last = steps[^1].Replace('-', ' ');
@@ -83,10 +83,10 @@ internal sealed class LevelNames(ScenarioResult result)
     }
 
     /// <summary>A number of nodes stands before its noun.</summary>
-    private static string InWords(FactorLevel level) => level.Shown switch
+    private static string InWords(FactorLevel level) => level.ForDisplay switch
     {
         { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text().Replace(" node", " offline node"),
         { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
-        _ => SweepLabels.InWords(level.Shown with { Label = NameFactor(level) }),
+        _ => SweepLabels.InWords(level.ForDisplay with { Label = NameFactor(level) }),
     };
 }

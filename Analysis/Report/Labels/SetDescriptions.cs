@@ -10,10 +10,10 @@ internal sealed class SetDescriptions(ScenarioResult result)
     private const string Release = "needs a flow-go release";
 
     /// <summary>A legend has room for this many letters of a description.</summary>
-    private const int MostInLegend = 40;
+    private const int MaxInLegend = 40;
 
     /// <summary>More sets than this are the rows of a table.</summary>
-    private const int MostColumns = 4;
+    private const int MaxColumns = 4;
 
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
         .SelectMany(one => result.Arms.Where(arm => arm.Set == one.Key)
@@ -53,7 +53,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
         if (all is null) yield break;
         string[] sets = [.. names.Where(all.ContainsKey)], keys = [.. all.Values.First().Keys];
         if (sets.Length == 0) yield break;
-        yield return sets.Length > MostColumns && sets.Length > keys.Length
+        yield return sets.Length > MaxColumns && sets.Length > keys.Length
             ? Table(sets, keys, (set, key) => all[set][key])
             : Table(keys, sets, (key, set) => all[set][key]);
 
@@ -62,11 +62,11 @@ internal sealed class SetDescriptions(ScenarioResult result)
     }
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
-    public string? Of(string label) => ByName.GetValueOrDefault(NameIn(label));
+    public string? Find(string label) => ByName.GetValueOrDefault(NameIn(label));
 
     /// <summary>A label with a short description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
     /// <remarks>A swept set is named by its factors instead.</remarks>
-    public string InLegend(string label) => Of(label) is { Length: <= MostInLegend } text && Swept(label) is null
+    public string InLegend(string label) => Find(label) is { Length: <= MaxInLegend } text && Swept(label) is null
         ? label.Insert(NameIn(label).Length, $": {text}")
         : ByFactors(label);
 
@@ -74,7 +74,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     public string ByFactors(string label) =>
         Swept(label) is { } own ? own.Whole + label[NameIn(label).Length..] : label;
 
-    private SweepLabel? Swept(string label) => SweepLabels.Of(result, NameIn(label));
+    private SweepLabel? Swept(string label) => SweepLabels.Find(result, NameIn(label));
 
     /// <summary>The descriptions, or else the values, of the sets that a plot's labels name but do not describe. A
     /// series stands for all its arms.</summary>

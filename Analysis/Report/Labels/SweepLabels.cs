@@ -13,9 +13,9 @@ internal sealed record SweepLabel(string Whole, string Values, string Factors);
 internal static class SweepLabels
 {
     /// <summary>A set's label; null if it is not part of a sweep.</summary>
-    public static SweepLabel? Of(ScenarioResult result, string set)
+    public static SweepLabel? Find(ScenarioResult result, string set)
     {
-        if (result.LevelsOf(set).Select(level => level.Shown).ToArray() is not [_, ..] levels) return null;
+        if (result.LevelsOf(set).Select(level => level.ForDisplay).ToArray() is not [_, ..] levels) return null;
         string[] series = [.. result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series)];
         return new SweepLabel(
             string.Join(", ", [.. series, .. levels.Select(level => level.Kind is FactorKind.Series ? level.Text
@@ -46,7 +46,7 @@ internal static class SweepLabels
            let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
            select new StudyArm(set, Named(others.Take(1).Select(level => Across(result, level))), "")
            {
-               Factors = [axis.Shown, .. others.Skip(1).Select(level => Across(result, level))],
+               Factors = [axis.ForDisplay, .. others.Skip(1).Select(level => Across(result, level))],
                IsInFlowGo = result.IsInFlowGo(set),
            },
     ];
@@ -56,7 +56,7 @@ internal static class SweepLabels
         levels.Select(level => level.Kind is FactorKind.Series ? level.Text : $"{level.Label} {level.Text}"));
 
     /// <summary>A level inside a sentence, such as <c>backup age 2m</c>.</summary>
-    public static string InWords(FactorLevel level) => level.Shown switch
+    public static string InWords(FactorLevel level) => level.ForDisplay switch
     {
         { Kind: FactorKind.Series } => level.Text,
         { Kind: FactorKind.Size } => $"{level.Text} {Axis(level)}",
@@ -65,21 +65,21 @@ internal static class SweepLabels
     };
 
     /// <summary>A level whose factor is known.</summary>
-    public static string Brief(FactorLevel level) => level.Shown.Nodes?.Text() ?? level.Shown.Text;
+    public static string Brief(FactorLevel level) => level.ForDisplay.Nodes?.Text() ?? level.ForDisplay.Text;
 
     /// <summary>A level's factor inside a sentence.</summary>
-    public static string Axis(FactorLevel level) => MetricFormatter.InLowerCase(level.Shown.Label).Replace(":", "");
+    public static string Axis(FactorLevel level) => MetricFormatter.InLowerCase(level.ForDisplay.Label).Replace(":", "");
 
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
     public static string Listed(FactorLevel[] levels) =>
-        WithFactor(levels[0], Strings.Capped(levels.Select(level => level.Shown.Text).Distinct(), "and"));
+        WithFactor(levels[0], Strings.Capped(levels.Select(level => level.ForDisplay.Text).Distinct(), "and"));
 
     /// <summary>For instance <c>from 7 to 16 consensus nodes</c>.</summary>
     public static string Span(FactorLevel start, FactorLevel end)
     {
-        if (end.Shown is { Nodes: not null, Label: FactorLevel.OfflineShare })
-            return FormattableString.Invariant($"from {start.Shown.Nodes?.Count ?? 0} to {InWords(end)}");
-        return $"from {WithFactor(start, $"{start.Shown.Text} to {Brief(end)}")}";
+        if (end.ForDisplay is { Nodes: not null, Label: FactorLevel.OfflineShare })
+            return FormattableString.Invariant($"from {start.ForDisplay.Nodes?.Count ?? 0} to {InWords(end)}");
+        return $"from {WithFactor(start, $"{start.ForDisplay.Text} to {Brief(end)}")}";
     }
 
     /// <summary>Some levels of a line, with neighbouring numbers as a range: <c>from 1 up to 3 and at 5</c>.</summary>
@@ -108,7 +108,7 @@ internal static class SweepLabels
     /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.
     /// </summary>
     public static string Common(IEnumerable<FactorLevel> same) =>
-        same.Select(level => level.Shown.Text).Distinct().ToArray() is [var only] ? only : $"up to {same.First().Text}";
+        same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only] ? only : $"up to {same.First().Text}";
 
     /// <summary>A level as it names a line or panel. It keeps the written text if another level simulated the same.
     /// </summary>
@@ -118,18 +118,18 @@ internal static class SweepLabels
         ILookup<bool, FactorLevel> isSame = result.Levels.Select(one => one.Level)
             .Where(one => one.Factor == level.Factor).ToLookup(one => one.Text == level.Text);
         string text = Common(isSame[true]);
-        if (isSame[false].Any(other => other.Shown.Text == text)) text += $" (written {level.Text})";
+        if (isSame[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
         return shown with { Text = text, Nodes = null };
     }
 
     private static string WithFactor(FactorLevel level, string text) =>
-        InWords(level.Shown with { Text = text, Nodes = null });
+        InWords(level.ForDisplay with { Text = text, Nodes = null });
 
     /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
     {
         if (result.Levels.Count == 0) return null;
-        var all = result.Levels.Select(one => one.Set).Distinct().ToDictionary(set => set, set => Of(result, set)!);
+        var all = result.Levels.Select(one => one.Set).Distinct().ToDictionary(set => set, set => Find(result, set)!);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
         {
             if (!all.TryGetValue(arm.OwnName, out SweepLabel? own)) continue;

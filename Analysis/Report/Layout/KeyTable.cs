@@ -7,16 +7,16 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 {
     /// <summary>A narrow cell with a figure and its interval.</summary>
     public KeyCell(FormattedValue figure)
-        : this(figure.Compact) => Figure = figure;
+        : this(figure.Compact) => Value = figure;
 
     /// <summary>The estimate that the text gives; null for a label or a count.</summary>
-    public FormattedValue? Figure { get; init; }
+    public FormattedValue? Value { get; init; }
 
     /// <summary>The value as a sentence gives it, without its interval.</summary>
-    public RichText Words { get => field ?? Figure?.Words ?? Content; init; }
+    public RichText Words { get => field ?? Value?.Words ?? Content; init; }
 
     /// <summary>The value as a block gives it: with the mark of a bound, but without its interval.</summary>
-    public RichText Amount { get => field ?? Figure?.Narrow ?? Content; init; }
+    public RichText Amount { get => field ?? Value?.Narrow ?? Content; init; }
 
     public string Text => Content.Text;
 

@@ -9,7 +9,7 @@ internal static class PlainTable
     public const string GroupMark = ": ";
 
     private const int Gap = 3;
-    private const int LeastLabel = 16;
+    private const int MinLabel = 16;
 
     /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
     public static void Write(TextWriter text, SummaryTable table, int width)
@@ -20,7 +20,7 @@ internal static class PlainTable
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
         int room = width - widths.Skip(1).Sum(one => one + Gap - 1);
-        int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], LeastLabel) ? Gap : Gap - 1;
+        int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], MinLabel) ? Gap : Gap - 1;
         if (gap < Gap && room < widths[0])
         {
             lines = [.. lines.SelectMany(

@@ -127,7 +127,7 @@ internal sealed record SummaryTable(
 
     /// <summary>Whether a metric gets a row. Scenario-specific metrics get one only if a set measured them.</summary>
     public static bool IsListed(MetricComparison comparison) =>
-        !comparison.Metric.IsOccasional || comparison.Sets.Any(figure => figure.Estimate is not null);
+        !comparison.Metric.IsHiddenIfUnmeasured || comparison.Sets.Any(figure => figure.Estimate is not null);
 
     private static List<string> RowOf(MetricComparison comparison)
     {
@@ -150,7 +150,7 @@ internal sealed record SummaryTable(
         string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
         if (estimate.N != figure.Runs) text += FormattableString.Invariant($" of {figure.Runs} runs");
         return FarOff(figure, metric) is { } worst
-            ? $"{text}, worst {CensoredValue.Sign(worst.Bound)}"
+            ? $"{text}, worst {CensoredValue.Sign(worst.Censoring)}"
                 + worst.Value.ToString("F" + metric.Decimals.ToString(CultureInfo.InvariantCulture),
                     CultureInfo.InvariantCulture)
             : text;
@@ -177,7 +177,7 @@ internal sealed record SummaryTable(
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
             + "\"-\" is not measured";
         if (study.Metrics.Any(metric => metric.Sets.Any(figure => figure.Any is not null))) yield return CountText.Note;
-        if (study.Metrics.Where(metric => metric.Metric.IsOfWindow).Select(metric => metric.Metric.Name).ToArray()
+        if (study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name).ToArray()
             is [_, ..] means)
             yield return $"means with 95% CIs, whose verdicts are about means at any n: {string.Join(", ", means)}";
         foreach (string note in AlikeNotes(study)) yield return note;

@@ -5,9 +5,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Wraps and colours lines for a terminal.</summary>
 internal static class TerminalLines
 {
-    private const int MostColumns = 100;
+    private const int MaxColumns = 100;
 
-    public static int WidthFor(int? columns) => Math.Min(columns ?? MostColumns, MostColumns);
+    public static int WidthFor(int? columns) => Math.Min(columns ?? MaxColumns, MaxColumns);
 
     /// <summary>Writes a wrapped line, unless it is empty.</summary>
     public static void WriteLine(TextWriter text, string line, Tone tone, int width, string indent)

@@ -33,7 +33,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
         if (DenyDivergence(scope, gravest) is { } denial) return denial;
         if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
-        return gravest.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsSpared(sample, [rule])
+        return gravest.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
             ? absence
             : "only what all have";
     }
@@ -47,13 +47,13 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
             .SelectMany(finding => finding.Occurrences).Any(found => result.AsSampled(found.Scope) == scope);
         if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
-        if (rule.Tally == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
-        return DenyDivergence(scope, gravest) ?? (outcomes.IsSpared(sample, [rule]) ? rule.Absence : null);
+        if (rule.Rate == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
+        return DenyDivergence(scope, gravest) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.Absence : null);
     }
 
     private string? DenyDivergence(FindingScope scope, Fact gravest)
     {
-        if (gravest.Finding?.Rule.Tally != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+        if (gravest.Finding?.Rule.Rate != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
             return null;
         return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }
@@ -75,7 +75,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
         && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));
 
-    private bool HasNoLoss(ScopedRuns sample) => outcomes.IsSpared(sample,
+    private bool HasNoLoss(ScopedRuns sample) => outcomes.IsUnaffected(sample,
         [.. FindingCatalogue.All.Where(rule =>
             rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions })]);
 

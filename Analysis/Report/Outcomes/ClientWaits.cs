@@ -25,7 +25,7 @@ internal sealed class ClientWaits(ScenarioResult result)
     public MetricDefinition? Finality => kind is null || kind == Kinds[^1] ? null : ArrivalObserver.FinalP50;
 
     /// <summary>A median over whole runs. A halt leaves none, as it would cover only the healthy time before.</summary>
-    public static TypicalTime? ReadUsual(ScopedRuns sample, MetricDefinition? latency) =>
+    public static TypicalTime? ReadTypical(ScopedRuns sample, MetricDefinition? latency) =>
         latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
 
     /// <summary>Whether the runs have the longest time to seal. Without clients, and in the records of earlier
@@ -34,7 +34,7 @@ internal sealed class ClientWaits(ScenarioResult result)
         result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
 
     /// <summary>What <see cref="ReadTail"/> gives.</summary>
-    public string TailName => HasLongest ? "time to seal" : Tail!.Called;
+    public string TailName => HasLongest ? "time to seal" : Tail!.DisplayName;
 
     /// <summary>The longest wait of the worst run.</summary>
     public FormattedValue? ReadTail(ScopedRuns sample)
@@ -50,14 +50,14 @@ internal sealed class ClientWaits(ScenarioResult result)
     {
         Measurement? worst = sample.Runs.MaxBy(run => RunDelays.ReadLongest(run)?.Value);
         return worst?.Disruptions?.FirstOrDefault(disruption =>
-            disruption.Of is StalledStage.Clients or StalledStage.Collection
+            disruption.Stage is StalledStage.Clients or StalledStage.Collection
             && 2 * disruption.Held.TotalSeconds >= RunDelays.ReadLongest(worst)?.Value)?.Obstacle;
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
     public static FormattedValue? ReadSlow(ScopedRuns sample) =>
         sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
-            ? new FormattedValue(most.Value, Notation.Count, most.Bound)
+            ? new FormattedValue(most.Value, Notation.Count, most.Censoring)
             : null;
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>

@@ -41,16 +41,16 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
                 (DropSlight(effects), DropSlight(shared), DropSlight(fates), [], []);
 
         bool failsAnyway = shared.Any(fact => fact.IsFatal);
-        if (failsAnyway) yield return TellShared(shared);
-        else if (effects is [] && !changes.Intersect(values).Any()) yield return TellNoEffect();
-        foreach (Fact effect in effects) yield return Tell(effect, FindCounterpart(effect, ControlHarms));
-        foreach (Fact change in changes) yield return Tell(change, FindCounterpart(change, [.. values, .. steps]));
-        foreach (Fact fate in fates) yield return Tell(fate, null);
-        foreach (Fact step in kept) yield return Tell(step, null);
+        if (failsAnyway) yield return DescribeShared(shared);
+        else if (effects is [] && !changes.Intersect(values).Any()) yield return DescribeNoEffect();
+        foreach (Fact effect in effects) yield return Describe(effect, FindCounterpart(effect, ControlHarms));
+        foreach (Fact change in changes) yield return Describe(change, FindCounterpart(change, [.. values, .. steps]));
+        foreach (Fact fate in fates) yield return Describe(fate, null);
+        foreach (Fact step in kept) yield return Describe(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
             && !effects.Concat(shared).Any(own => own.Topic == fact.Topic)))
-            yield return $"Only without {NameMishaps()}, {lines.Tell([avoided])}.";
-        if (!failsAnyway) yield return TellShared(shared);
+            yield return $"Only without {NameMishaps()}, {lines.DescribeFacts([avoided])}.";
+        if (!failsAnyway) yield return DescribeShared(shared);
     }
 
     private static Fact[] DropSlight(Fact[] facts) => Array.FindAll(facts, fact => !OutcomeComparison.IsSlight(fact));
@@ -82,7 +82,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         && FindCounterpart(measure, all)?.Likeness != measure.Likeness;
 
     /// <param name="other">The control's counterpart; null for none.</param>
-    private RichText Tell(Fact fact, Fact? other)
+    private RichText Describe(Fact fact, Fact? other)
     {
         RichText? value = other switch
         {
@@ -92,25 +92,25 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             { Size: { } size } => size.Alone().Words,
             _ => null,
         };
-        if (value is null) return Capitalized(lines.Tell([fact])) + ".";
+        if (value is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
 
         // The fact may have its own parenthesis.
         string own = fact.Sequel is [' ', '(', .. var aside, ')'] ? $"{aside}; " : "";
         if (own is not "") fact = fact with { Sequel = "" };
-        return Capitalized(lines.Tell([fact], RichText.Say($" ({own}{value} {Without})"))) + ".";
+        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({own}{value} {Without})"))) + ".";
     }
 
-    private RichText TellNoEffect()
+    private RichText DescribeNoEffect()
     {
         RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        return (ClientWaits.ReadUsual(set, latency), ClientWaits.ReadUsual(control, latency)) is ({ } own, { } other)
-            ? verdict + RichText.Say($": {latency!.Called} was {own.Median} ({other.Median} without).")
+        return (ClientWaits.ReadTypical(set, latency), ClientWaits.ReadTypical(control, latency)) is ({ } own, { } other)
+            ? verdict + RichText.Say($": {latency!.DisplayName} was {own.Median} ({other.Median} without).")
             : verdict + ".";
     }
 
     /// <summary>Only a fatal harm keeps its details, as the others are not what was asked about.</summary>
-    private RichText? TellShared(Fact[] shared)
+    private RichText? DescribeShared(Fact[] shared)
     {
         if (shared is []) return null;
         IEnumerable<RichText> clauses =
@@ -118,7 +118,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             let other = FindCounterpart(fact, ControlHarms)!
             let runs = fact.Count!.Share < 1 && fact.Runs == other.Runs ? fact.Runs : ""
             let brief = fact with { Cause = "", Runs = runs, Sequel = fact.Sequel is [' ', ..] ? "" : fact.Sequel }
-            select lines.Tell([fact.IsFatal ? fact : brief, other]);
+            select lines.DescribeFacts([fact.IsFatal ? fact : brief, other]);
         return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {RichText.Join("; ", clauses)}.";
     }
 

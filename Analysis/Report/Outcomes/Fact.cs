@@ -46,13 +46,13 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     public bool IsMinor { get; init; }
 
     /// <summary>Whether it is about nodes that the file singles out, and so is told even beside a fatal harm.</summary>
-    public bool IsAsked { get; init; }
+    public bool IsRequested { get; init; }
 
     /// <summary>Whether it only says that nodes came back as the file has it, and caught up within a minute.</summary>
     public bool IsQuickReturn { get; init; }
 
     /// <summary>Whether it is a healthy value, which follows anything that happened.</summary>
-    public bool IsUsual { get; init; }
+    public bool IsTypical { get; init; }
 
     /// <summary>Whether it holds throughout the runs, so that no stall stands for it.</summary>
     public bool IsSteady { get; init; }
@@ -68,7 +68,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
 
     /// <summary>Whether it is a value that the table has too, and neither a harm, a step nor a fate that was asked for.
     /// </summary>
-    public bool IsMeasure => Rank is null && !IsStep && !IsAsked;
+    public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
 
     /// <summary>Equal for the facts that one clause can tell.</summary>
     public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel);
@@ -77,7 +77,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>
     public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0) => Outcomes
         .Grouped(facts.OrderByDescending(fact => fact.Size?.Value), (top, fact) =>
-            top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Bound != fact.Size?.Bound)
+            top.Size?.Value > factor * fact.Size?.Value + slack || top.Size?.Censoring != fact.Size?.Censoring)
         .SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
 
     /// <summary>The size of the worst run among alike facts.</summary>
@@ -91,7 +91,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     public static RichText Typical(Fact[] alike)
     {
         FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!, high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
-        if (low.Words.Equals(high.Words) || low.Bound is not Statistics.CensoringKind.None) return low.Words;
+        if (low.Words.Equals(high.Words) || low.Censoring is not Statistics.CensoringKind.None) return low.Words;
         return (low.Notation.Unit == high.Notation.Unit ? low.Number : low.Words) + " to " + high.Words;
     }
 }

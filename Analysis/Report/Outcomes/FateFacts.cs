@@ -14,7 +14,7 @@ internal static class FateFacts
 
     /// <summary>With more endings of one kind of event, chance decides among them. Only the gravest is then told.
     /// </summary>
-    private const int MostEndings = 2;
+    private const int MaxEndings = 2;
 
     /// <summary>The gravest first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
@@ -23,8 +23,8 @@ internal static class FateFacts
         from nodes in all
         where IsNews(nodes, all) && !Flatters(nodes, all)
         let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsNews(other, all))
-        where ofKind.Length <= MostEndings || nodes == ofKind[0]
-        group (sample, nodes: ofKind.Length <= MostEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
+        where ofKind.Length <= MaxEndings || nodes == ofKind[0]
+        group (sample, nodes: ofKind.Length <= MaxEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
         orderby same.Key descending
         let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
         from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)
@@ -64,11 +64,11 @@ internal static class FateFacts
 
             // Shorter times do not differ in any way that matters.
             Size = own.LongestCatchUp is { } seconds
-                ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestTold.TotalSeconds / Factor))
+                ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / Factor))
                 : null,
             Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
-            IsAsked = !own.Key.IsRandom,
+            IsRequested = !own.Key.IsRandom,
             IsQuickReturn = hasCaughtUp && own.Key.Kind is FateKind.Offline or FateKind.CutOff
                 && own.LongestCatchUp < RunStall.Minute && own.Runs == sample.Runs.Count,
         };

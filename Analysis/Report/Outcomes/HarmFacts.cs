@@ -25,7 +25,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
         rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor;
 
     /// <summary>The gravest first.</summary>
-    public IEnumerable<Fact> List() => outcomes.Told.SelectMany(ListFacts).Concat(ListUnsealed())
+    public IEnumerable<Fact> List() => outcomes.Reported.SelectMany(ListFacts).Concat(ListUnsealed())
         .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
 
@@ -33,7 +33,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<Fact> ListUnsealed() => Fact.Graded(
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
-        where runs is not [] && !result.AsksVerdict && !outcomes.Told.Any(finding =>
+        where runs is not [] && !result.AsksVerdict && !outcomes.Reported.Any(finding =>
             finding.Rule.Symptom is SymptomKind.UnsealedTransactions
             && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == sample.Scope))
         let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
@@ -73,9 +73,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
                 && finding.Code is not LossFindings.Code)),
             Cause = rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own) ?? "",
             Sequel = (hasDetail ? $" ({own[0].Detail})" : "") + rule.Ending?.Invoke(own),
-            Metric = result.Divergence is null ? null : rule.Tally?.Metric,
+            Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
-        return rule.Tally == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
+        return rule.Rate == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
 
         string MarkIfLate(string what) => InLowerCase(finding.IsLate ? LateFindings.Label(what) : what);
 
@@ -84,7 +84,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Occurrence[] all = [.. finding.Occurrences
                 .Where(found => alike.Any(other => other.Scope == result.AsSampled(found.Scope)))];
             RichText what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
-            return ProblemLabels.IsOfOneRun(result) ? what + ProblemLabels.Onset(rule, all) : what;
+            return ProblemLabels.IsAboutOneRun(result) ? what + ProblemLabels.Onset(rule, all) : what;
         }
     }
 

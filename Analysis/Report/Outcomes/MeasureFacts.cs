@@ -13,7 +13,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private const double CountFactor = 1.5;
 
     /// <summary>Small healthy networks time out in about such a share of their views.</summary>
-    private const double UsualTimeouts = 0.2;
+    private const double TypicalTimeouts = 0.2;
 
     /// <summary>The seconds that one unlucky view adds to a run's longest wait.</summary>
     private const double OneTimeout = 2;
@@ -55,7 +55,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     /// <summary>If no run returned, the time only says how soon the runs ended, and so sets no two apart.</summary>
     private Fact MarkIfUnfinished(Fact recovery) => result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
-        .All(run => run.Find(Recovery.Time.Name) is { Bound: Statistics.CensoringKind.AtLeast })
+        .All(run => run.Find(Recovery.Time.Name) is { Censoring: Statistics.CensoringKind.AtLeast })
             ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
             : recovery with { Grade = recovery.Grade + 1 };
 
@@ -63,7 +63,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// something that the other, or a stall, does not.</summary>
     private IEnumerable<Fact> ListWaits()
     {
-        if (waits.Median is not { Called: var called } median) return [];
+        if (waits.Median is not { DisplayName: var called } median) return [];
         Fact[] usual = ListMedians(median), tails = ListTails(), changes = [.. ListLastingChanges(called)];
         Fact[] finality = HasStalls ? [] : ListMedians(waits.Finality);
         if (!Differ(finality)) finality = [];
@@ -78,7 +78,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
         // A temporary mishap moves the median only as much as the run is short.
         if (result.Control is not null && Differ(tails)) return tails;
-        if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. tails.Where(tail => !tail.IsUsual)];
+        if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. tails.Where(tail => !tail.IsTypical)];
         if (!isTailShared) return [.. tails is [] && !HasStalls ? usual : tails, .. finality];
         if (Differ(usual) || usual is []) return tails;
         return [.. finality, .. ListSlow(), .. tails.Select(tail =>
@@ -93,15 +93,15 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private static bool Differ(Fact[] facts) => facts.Any(fact => fact.Grade > 0);
 
     private Fact[] ListMedians(MetricDefinition? latency) => TypicalTime.ToFacts(
-        result.Samples.Select(sample => ClientWaits.ReadUsual(sample, latency)).OfType<TypicalTime>(),
-        latency?.Called ?? "", " was longest", time => Say($"{latency!.Called} was {time}"));
+        result.Samples.Select(sample => ClientWaits.ReadTypical(sample, latency)).OfType<TypicalTime>(),
+        latency?.DisplayName ?? "", " was longest", time => Say($"{latency!.DisplayName} was {time}"));
 
     private Fact[] ListTails() => [.. Fact.Graded(
         from sample in result.Samples
         let size = waits.ReadTail(sample)
         where size is not null
         let topic = waits.TailName
-        let isUsual = IsUsual(sample, size)
+        let isUsual = IsTypical(sample, size)
         select new Fact(sample.Scope, topic, alike => isUsual
             ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.Alone()}")
             : Say($"{topic} reached {Fact.Peak(alike)}"))
@@ -109,16 +109,16 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             Most = " was longest",
             Size = size,
             Metric = NameMetric(size),
-            IsUsual = isUsual,
+            IsTypical = isUsual,
             Cause = isUsual || HasStall(sample.Scope) || !waits.HasLongest ? ""
                 : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "",
         },
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
-    private bool IsUsual(ScopedRuns sample, FormattedValue tail) =>
-        tail.Bound is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
-        && tail.Value < RunDelays.UsualTail * ClientWaits.ReadUsual(sample, waits.Median)?.Median.Value;
+    private bool IsTypical(ScopedRuns sample, FormattedValue tail) =>
+        tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
+        && tail.Value < RunDelays.TypicalTail * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
 
     private string NameMetric(FormattedValue tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
         ? TransactionHarm.Slow.Name
@@ -150,7 +150,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private IEnumerable<Fact> ListLostViews() => Fact.Graded(
         from sample in result.Samples
         let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
-        where share?.Value >= RunDelays.LeastLostViews
+        where share?.Value >= RunDelays.MinLostViews
         select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.Typical(alike)} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
@@ -165,7 +165,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             select new Fact(sample.Scope, "nodes timed out",
                 alike => Say($"nodes timed out in {Fact.Typical(alike)} of views"))
             { Size = share, Metric = Timeouts, IsMinor = true },
-            factor: 2, slack: UsualTimeouts)];
+            factor: 2, slack: TypicalTimeouts)];
         return Differ(timeouts) ? timeouts : [];
     }
 
@@ -174,7 +174,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
         !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasStopped(run))
         && TypicalTime.Read(sample, metric) is { Median: var perThousand }
-            ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Bound)
+            ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
             : null;
 
     private IEnumerable<Fact> ListSwitchovers()

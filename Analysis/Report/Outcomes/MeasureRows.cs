@@ -24,7 +24,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     /// <summary>Beside Results, and in a table of many sets, a row in which nothing happened is left out.</summary>
     public IEnumerable<OutcomeRow> List()
     {
-        bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MostColumns;
+        bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MaxColumns;
         OutcomeRow[] harms = [.. ListStalls(), .. ListTransactions()];
         if (result.AsksVerdict) return harms.Where(row => row.Cells.Count > 0);
         return harms.Where(row => keepsEmpty || row.Cells.Count > 0)
@@ -136,11 +136,11 @@ internal sealed class MeasureRows(ScenarioResult result)
     private static FormattedValue? ReadLag(ScopedRuns sample) =>
         sample.Runs.Select(run => run.Clock is null ? run.Find(PipelineMetrics.SealingLagMax.Name) : null)
             .MaxBy(lag => lag?.Value) is { } worst
-            ? new FormattedValue(worst.Value, Notation.Count, worst.Bound)
+            ? new FormattedValue(worst.Value, Notation.Count, worst.Censoring)
             : null;
 
     private OutcomeRow MakeRow(MetricDefinition latency) =>
-        MakeRow(Capitalized(latency.Called), sample => ClientWaits.ReadUsual(sample, latency)?.Median);
+        MakeRow(Capitalized(latency.DisplayName), sample => ClientWaits.ReadTypical(sample, latency)?.Median);
 
     private OutcomeRow MakeRow(string label, IEnumerable<TypicalTime> times) =>
         MakeRow(label, sample => times.FirstOrDefault(time => time.Sample == sample)?.Median);

@@ -27,7 +27,7 @@ internal sealed class OutcomeComparison
         // A harm that differs is the answer. The table has the values of what all sets share.
         Fact? harm = outcomes.Result.AsksVerdict || differing is not [{ Rank: not null }, ..] ? null : differing[0];
         QuickReturns = differing is [{ IsQuickReturn: false }, ..]
-            && facts.Where(fact => fact.IsAsked || fact.Rank is OutcomeRank.LostNodes).All(fate => fate.IsQuickReturn)
+            && facts.Where(fact => fact.IsRequested || fact.Rank is OutcomeRank.LostNodes).All(fate => fate.IsQuickReturn)
                 ? Array.FindAll(facts, fact => fact.IsQuickReturn)
                 : [];
         Common =
@@ -35,8 +35,8 @@ internal sealed class OutcomeComparison
             .. from alike in isCommon[true]
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
                where !((areAllGrave || harm is { IsFatal: true }) && IsSlight(alike))
-               where harm is null || alike[0] is not { Rank: null, IsAsked: false, Size: not null }
-               orderby alike[0].IsUsual
+               where harm is null || alike[0] is not { Rank: null, IsRequested: false, Size: not null }
+               orderby alike[0].IsTypical
                select harm is null || !IsSlight(alike) ? alike : [.. alike.Select(fact => fact with { Cause = "" })],
         ];
         Differing =
@@ -64,7 +64,7 @@ internal sealed class OutcomeComparison
         .Select(fact => fact.Metric).FirstOrDefault(metric => metric is not null);
 
     /// <summary>Whether alike facts would only distract from a fatal one.</summary>
-    public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsAsked: false }
+    public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
         || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
 
     private static Fact[] ListFacts(Outcomes outcomes)

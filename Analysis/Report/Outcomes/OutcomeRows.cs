@@ -7,8 +7,8 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>A cell of "What happened".</summary>
-/// <param name="Gravity">It orders the cells of one row.</param>
-internal sealed record OutcomeCell(KeyCell Cell, double Gravity, bool IsLowerBound)
+/// <param name="Severity">It orders the cells of one row.</param>
+internal sealed record OutcomeCell(KeyCell Cell, double Severity, bool IsLowerBound)
 {
     /// <param name="run">The run that has this size; null for a typical value.</param>
     /// <param name="opens">Its <see cref="KeyCell.Event"/>.</param>
@@ -16,7 +16,7 @@ internal sealed record OutcomeCell(KeyCell Cell, double Gravity, bool IsLowerBou
     {
         if (size.Never is not null) return new(new KeyCell("never"), double.MaxValue, IsLowerBound: false);
         KeyCell cell = new(size.Narrow + remark) { Run = run, Event = opens };
-        return new(cell, size.Value, size.Bound is CensoringKind.AtLeast);
+        return new(cell, size.Value, size.Censoring is CensoringKind.AtLeast);
     }
 }
 
@@ -52,12 +52,12 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private IEnumerable<OutcomeRow> OfOutcome(FindingGroup outcome)
     {
-        IEnumerable<OutcomeRow> counts = ProblemRows.Of(result, outcome).Select(row =>
+        IEnumerable<OutcomeRow> counts = ProblemRows.List(result, outcome).Select(row =>
             new OutcomeRow(row.Label, row.Counts.ToDictionary(one => one.Key, one => CellOf(row, one.Value)),
                 scope => CanShow(outcome, scope) ? Invariant($"0 of {Judged(outcome, scope)}") : Unknown)
             { IsPart = row.IsPart });
 
-        if (outcome.Rule.Tally == CountedRate.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
+        if (outcome.Rule.Rate == CountedRate.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
 
         // The fixed rows count the refused and the lost transactions.
         if (outcome.Rule.Size is not { } size || outcome.Code is LossFindings.Code) return counts;
@@ -89,7 +89,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     {
         bool isGrave = !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
         string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs} of {count.OfRuns}");
-        if (ProblemLabels.IsOfOneRun(result) && Totals.All(runs => runs.Max() == 1)) text = "yes";
+        if (ProblemLabels.IsAboutOneRun(result) && Totals.All(runs => runs.Max() == 1)) text = "yes";
         KeyCell cell = new(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example, Event = row.Event };
         return new OutcomeCell(cell, count.Share, count.IsLowerBound);
     }

@@ -12,20 +12,20 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     /// <summary>With more columns, those without an outcome are left out. If that is not enough, each set shows its
     /// worst condition, or else rows and columns swap.</summary>
-    public const int MostColumns = 8;
+    public const int MaxColumns = 8;
 
     private readonly ScenarioResult result = outcomes.Result;
     private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).All();
     private readonly BlockSets levels = new(outcomes.Result);
 
-    private FindingScope[] Scopes => field ??= ShownScopes();
+    private FindingScope[] Scopes => field ??= ReportedScopes();
 
     private IGrouping<string?, FindingScope>[] Sets => field ??= [.. Scopes.GroupBy(scope => scope.Set)];
 
     private bool AreStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
 
     private bool ShowsWorstConditions =>
-        Scopes.Length > MostColumns && Sets.Length is > 2 and <= MostColumns && result.RareCause is null;
+        Scopes.Length > MaxColumns && Sets.Length is > 2 and <= MaxColumns && result.RareCause is null;
 
     /// <summary>Null if there are neither findings nor runs.</summary>
     public KeyTable? Table()
@@ -41,11 +41,11 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         return isHealthy ? table with { Caption = none } : table;
     }
 
-    private FindingScope[] ShownScopes()
+    private FindingScope[] ReportedScopes()
     {
         FindingScope[] affected = [.. rows.SelectMany(row => row.Cells.Keys).Distinct()];
         FindingScope[] all = [.. outcomes.Scopes.Union(affected)];
-        return all.Length <= MostColumns ? all : [.. all.Intersect(affected)];
+        return all.Length <= MaxColumns ? all : [.. all.Intersect(affected)];
     }
 
     private KeyTable Cells()
@@ -71,7 +71,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
             : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
         KeyTable table = new(caption, labels, columns, []);
-        return columns.Length > MostColumns ? Swapped(table, scopes) : table;
+        return columns.Length > MaxColumns ? Swapped(table, scopes) : table;
     }
 
     private KeyTable Swapped(KeyTable table, FindingScope[] scopes) => table with
@@ -95,7 +95,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         FindingScope worst = scopes[0];
         foreach (OutcomeRow row in rows)
         {
-            if (!row.IsPart) worst = scopes.MaxBy(scope => row.Cells.GetValueOrDefault(scope)?.Gravity ?? 0)!;
+            if (!row.IsPart) worst = scopes.MaxBy(scope => row.Cells.GetValueOrDefault(scope)?.Severity ?? 0)!;
             cells.Add(row.Cells.GetValueOrDefault(worst)?.Cell ?? new KeyCell(row.Otherwise(worst)));
         }
 
@@ -157,7 +157,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];
-        if (names.Count > Strings.MostNamedSets) names = [$"The other {Count(names.Count, "set")}"];
+        if (names.Count > Strings.MaxNamedSets) names = [$"The other {Count(names.Count, "set")}"];
         if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
         string among = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
         return $"{Joined(names, "and")} showed none of these{among}.";

@@ -12,7 +12,7 @@ internal sealed class Outcomes
     public Outcomes(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
         IEnumerable<FindingGroup> all = findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, false));
-        (Result, FindingGroup[] scoped) = ProblemScopes.Of(result, all);
+        (Result, FindingGroup[] scoped) = ProblemScopes.Group(result, all);
         All = Sort(scoped);
     }
 
@@ -49,7 +49,7 @@ internal sealed class Outcomes
     public IReadOnlyList<FindingGroup> All { get; }
 
     /// <summary>The outcomes that no other one explains, each with only those occurrences.</summary>
-    public IReadOnlyList<FindingGroup> Told => field ??=
+    public IReadOnlyList<FindingGroup> Reported => field ??=
     [
         .. from outcome in All
            where outcome is { CountsRuns: true, Rule.Rank: not null }
@@ -81,7 +81,7 @@ internal sealed class Outcomes
     }
 
     /// <summary>Whether a set and condition is known to have none of some outcomes.</summary>
-    public bool IsSpared(ScopedRuns sample, IReadOnlyCollection<FindingRule> rules)
+    public bool IsUnaffected(ScopedRuns sample, IReadOnlyCollection<FindingRule> rules)
     {
         // A halt or an error ends the observation, and so hides whatever might have followed.
         bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
@@ -107,7 +107,7 @@ internal sealed class Outcomes
         || (rule.Code is "fork" && Result.HasByzantineNodes);
 
     private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
-        (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Tally is null))];
+        (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Rate is null))];
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>

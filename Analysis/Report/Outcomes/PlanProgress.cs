@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanProgress(ScenarioResult result)
 {
     /// <summary>A shorter recovery does not differ from none.</summary>
-    private static readonly double LeastRecovery = Recovery.Time.Criterion.Margin.Width;
+    private static readonly double MinRecovery = Recovery.Time.Criterion.Margin.Width;
 
     /// <summary>When the upgrade activated, where it did in all runs.</summary>
     public TypicalTime[] Activations => Read(Activates, "", run =>
@@ -28,7 +28,7 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
     public TypicalTime[] ScheduleRecoveries => Read((_, run) => KeepsItsClock(run), Recovery.Time.Name) is var times
-        && times.Any(time => time.Median.Bound is CensoringKind.None && time.Median.Value > LeastRecovery) ? times : [];
+        && times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery) ? times : [];
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     public TypicalTime[] BurstRecoveries => Read((_, run) => KeepsItsClock(run), LoadObserver.RecoveryTime.Name);
@@ -52,7 +52,7 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>A run that lasts whole epochs has no switchover after its last.</summary>
     private static bool EndsEpoch(Measurement run) =>
-        run[EpochMetrics.Switchovers.Name] > 0 || run.Find(Metrics.EpochEnds.Error.Name) is { Bound: CensoringKind.None };
+        run[EpochMetrics.Switchovers.Name] > 0 || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
 
     private static bool KeepsItsClock(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
 

@@ -11,7 +11,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private const string And = ", and ";
 
     /// <summary>The lesser harms and the measures that a line has room for.</summary>
-    private const int MostDetails = 2;
+    private const int MaxDetails = 2;
 
     /// <summary>The cause that each label had last. It is not said again.</summary>
     private readonly Dictionary<string, string> causes = [];
@@ -30,21 +30,21 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private bool isOpenedForAll;
 
     /// <summary>Of more lines, it keeps the gravest.</summary>
-    public int MostLines { get; init; } = 8;
+    public int MaxLines { get; init; } = 8;
 
     /// <summary>The sets that keep their lines even then.</summary>
-    public IReadOnlyList<string> Favoured { get; init; } = [];
+    public IReadOnlyList<string> Recommended { get; init; } = [];
 
-    public bool HasToldStall { get; private set; }
+    public bool HasReportedStall { get; private set; }
 
     /// <summary>Some alike facts as one clause.</summary>
     /// <param name="where">Their sets and conditions, after a space.</param>
-    public RichText Tell(Fact[] alike, RichText? where = null)
+    public RichText DescribeFacts(Fact[] alike, RichText? where = null)
     {
         Fact fact = alike[0];
         bool isAside = fact.Sequel is [' ', ..];
         RichText what = fact.Say(alike);
-        HasToldStall |= fact.Rank is OutcomeRank.Stall;
+        HasReportedStall |= fact.Rank is OutcomeRank.Stall;
         if (isOpenedForAll && fact.Rank is OutcomeRank.Stall && fact.Label == opened)
             what = RichText.Say($"for {Fact.Largest(alike)}");
         bool isSaid = what.Text == opened && fact.Runs is not "";
@@ -64,7 +64,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         // If all sets that have it are alike, the opening says all about it.
         bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
-        RichText opening = isComplete ? Tell(leading, Locate(leading)) : Open(leading);
+        RichText opening = isComplete ? DescribeFacts(leading, Locate(leading)) : Open(leading);
         Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
             .GroupBy(fact => fact.Scope).SelectMany(KeepMain)];
         ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
@@ -94,7 +94,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
         // A stall in every run implies the waits and the lost views.
         bool areImplied = facts.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 });
-        int room = areImplied ? 0 : MostDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
+        int room = areImplied ? 0 : MaxDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
         Fact[] measures = [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < room || fact.IsSteady)];
         Fact? explained = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
         return facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed))
@@ -109,7 +109,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     private static bool MattersBesideFatal(Fact fact) => fact.Rank switch
     {
-        null => fact.IsAsked,
+        null => fact.IsRequested,
         OutcomeRank.Stall => false,
         OutcomeRank.Losses => true,
         _ => fact.IsFatal || !fact.AccompaniesHalt,
@@ -132,7 +132,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
         // Any lower bound may be the largest.
         Fact[] largest = Array.FindAll(each, fact =>
-            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Bound is Statistics.CensoringKind.AtLeast);
+            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Censoring is Statistics.CensoringKind.AtLeast);
         bool isEverywhere = each.Length == comparison.Scopes.Length;
         isOpenedForAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
@@ -175,7 +175,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
-        if (lines.Length <= MostLines + 1) return lines;
+        if (lines.Length <= MaxLines + 1) return lines;
         List<FindingScope>[] byGravity = [.. lines.OrderBy(line => facts[line[0]].FirstOrDefault() is { } first
             ? (first.Rank is null, first.Rank, -first.Count?.Share, first.Grade)
             : (true, null, 0, int.MaxValue))];
@@ -185,16 +185,16 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             where fact.Rank <= OutcomeRank.Halt
             group line by fact.Topic into same
             select same.First();
-        IEnumerable<List<FindingScope>> ofFavoured = Favoured.Take(Strings.MostNamedSets)
+        IEnumerable<List<FindingScope>> ofFavoured = Recommended.Take(Strings.MaxNamedSets)
             .SelectMany(set => byGravity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
-        return [.. byGravity.Take(MostLines), .. ofEachHarm, .. ofFavoured];
+        return [.. byGravity.Take(MaxLines), .. ofEachHarm, .. ofFavoured];
     }
 
     private RichText WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
     {
         string name = places.Name(scopes) + places.MarkIfNotInFlowGo(scopes);
         IEnumerable<RichText?> clauses = facts[scopes[0]].Select(fact =>
-            Tell([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
+            DescribeFacts([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
         return $"{name}: {RichText.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<RichText>())}";
     }
 

@@ -20,7 +20,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     public RunCount Count => new(Each.Length, Sample.Runs.Count, Longest.Run.Key);
 
     /// <summary>Whether the longest is neither a halt, nor the effect of another stage's stall.</summary>
-    public bool HasOwnCause => RunStalls.Told(Longest.Run, IsPlanned).Contains(Longest);
+    public bool HasOwnCause => RunStalls.SelectReported(Longest.Run, IsPlanned).Contains(Longest);
 
     /// <summary>Whether some run ended during one of them, which need not be its longest.</summary>
     public bool IsOpen => Each.SelectMany(longest => List(longest.Run))
@@ -43,7 +43,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
 
     /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
-    public static IEnumerable<RunStall> List(Measurement run) => RunStalls.Of(run).Where(stall =>
-        Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > Stall.ShortestTold.TotalSeconds
-        && (stall.Stage is not StalledStage.Collection || RunStalls.Told(run, stall.IsPlanned).Contains(stall)));
+    public static IEnumerable<RunStall> List(Measurement run) => RunStalls.FindAll(run).Where(stall =>
+        Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
+        && (stall.Stage is not StalledStage.Collection || RunStalls.SelectReported(run, stall.IsPlanned).Contains(stall)));
 }

@@ -10,10 +10,10 @@ namespace FlowSim.Analysis.Report;
 internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedValue Median, Dictionary<ulong, double> BySeed)
 {
     /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
-    private const double LeastChange = 0.1;
+    private const double MinChange = 0.1;
 
     /// <summary>About the equivalence margin of a latency, as a share.</summary>
-    private const double LeastPairedChange = 0.02;
+    private const double MinPairedChange = 0.02;
 
     /// <summary>Null unless at least half of the runs have a value.</summary>
     public static TypicalTime? Read(ScopedRuns sample, string metric, Func<Measurement, CensoredValue?>? valueOf = null)
@@ -22,10 +22,10 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
         Dictionary<ulong, CensoredValue> values = sample.Runs.Where(run => valueOf(run) is not null)
             .DistinctBy(run => run.Key.Seed).ToDictionary(run => run.Key.Seed, run => valueOf(run)!.Value);
         if (2 * values.Count < sample.Runs.DistinctBy(run => run.Key.Seed).Count()) return null;
-        Estimate median = EndlessQuantiles.Marked(Statistics.Median.Of([.. values.Values], "s"), sample.Runs, metric)!;
+        Estimate median = EndlessQuantiles.Marked(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
         double size = Math.Abs(median.Value);
         Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
-        return new(sample, metric, new FormattedValue(median.Value, notation, median.Bound) { Never = median.Never },
+        return new(sample, metric, new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
             values.ToDictionary(one => one.Key, one => one.Value.Value));
     }
 
@@ -35,12 +35,12 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
     {
         if (Median.Value <= other.Median.Value || Median.Words.Equals(other.Median.Words)) return false;
         double size = Math.Abs(other.Median.Value);
-        bool isFar = Median.Value - other.Median.Value > LeastChange * size;
+        bool isFar = Median.Value - other.Median.Value > MinChange * size;
         if (isFar && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
         double[] changes =
             [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
-        return Statistics.Median.Of(changes, "s") is { HasInterval: true, Low: var least }
-            && least > LeastPairedChange * size;
+        return Statistics.Median.Compute(changes, "s") is { HasInterval: true, Low: var least }
+            && least > MinPairedChange * size;
     }
 
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.
@@ -49,7 +49,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
     public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic, string most, Func<RichText, RichText> say) =>
     [
         .. Outcomes.Grouped(times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value),
-                (top, time) => top.Exceeds(time) || top.Median.Bound != time.Median.Bound
+                (top, time) => top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring
                     || top.Median.Value > HarmFindings.SizeFactor * Math.Abs(time.Median.Value) + 1)
             .SelectMany((same, grade) => same.Select(time =>
                 new Fact(time.Sample.Scope, topic, alike => say(Fact.Typical(alike)))

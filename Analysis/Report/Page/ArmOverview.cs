@@ -24,16 +24,16 @@ internal sealed class ArmOverview(ScenarioResult result)
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmLabels.ArmOf(result, set))];
 
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
-    private bool IsOfDivergence => metric == WindowMetrics.Diverged.Name;
+    private bool IsAboutDivergence => metric == WindowMetrics.Diverged.Name;
 
     public static bool Applies(ScenarioResult result) =>
         result is { Arms.Count: > 0 } and not { Decision: null, Curve: null };
 
-    public Overview Of(FigureCharts figures)
+    public Overview Build(FigureCharts figures)
     {
         if (BugTable.Applies(result))
             return Overview.From(figures.Values, new BugOverview(result).Chart, Differences());
-        if (figures.Rates!.IsZeroByConstruction && IsOfDivergence) return OfPrice(figures);
+        if (figures.Rates!.IsZeroByConstruction && IsAboutDivergence) return OfPrice(figures);
         if (figures.Sweep.Length > 0) return Overview.From(figures.Sweep);
         return Overview.From(figures.Values ?? figures.Rates.Headline, Differences());
     }
@@ -60,7 +60,7 @@ internal sealed class ArmOverview(ScenarioResult result)
             Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
             IEnumerable<ChartRow> rows =
                 own.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
-            return new Intervals(values.Called, $"{MetricFormatter.Capitalized(values.Called)}: {values.Summary}",
+            return new Intervals(values.Label, $"{MetricFormatter.Capitalized(values.Label)}: {values.Summary}",
                 [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
                 [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
         }
@@ -102,12 +102,12 @@ internal sealed class ArmOverview(ScenarioResult result)
     private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
     {
         string? zero = shown == WindowMetrics.Diverged.Name
-            && PrintedRates.ArmOf(result, arm.Set, null)?.Of(result.Divergence!.MainRole)?.ByConstruction is not null
+            && PrintedRates.ArmOf(result, arm.Set, null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null
                 ? DivergenceRows.ByConstruction
                 : null;
-        shown = ExposureValues.Shown(result, shown);
-        if (change is not null) change = ExposureValues.Shown(result, change);
-        string called = result.Labelled(shown).Called;
+        shown = ExposureValues.ForDisplay(result, shown);
+        if (change is not null) change = ExposureValues.ForDisplay(result, change);
+        string called = result.Labelled(shown).DisplayName;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
@@ -128,8 +128,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals? Differences() => DifferenceChart.Of(result, "Differences", result.Decides.Union(Prices));
+    private Intervals? Differences() => DifferenceChart.Build(result, "Differences", result.Decides.Union(Prices));
 
-    private Intervals? Price() => DifferenceChart.Of(result, "Price",
+    private Intervals? Price() => DifferenceChart.Build(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. Prices, .. LatencySubject.BlockFinality] : Prices);
 }

@@ -10,7 +10,7 @@ internal static class ChangeChart
 
     /// <summary>Null if no run is disturbed or has a switchover.</summary>
     /// <param name="only">The latency to draw; null for those that the answer is about.</param>
-    public static TimeCharts? Of(ScenarioResult result, string? only = null)
+    public static TimeCharts? Build(ScenarioResult result, string? only = null)
     {
         if (!LatencySubject.DescribesSets(result) && result.Subject is not AnswerSubject.Tune) return null;
         TimeChart[] charts =
@@ -28,8 +28,8 @@ internal static class ChangeChart
     /// <summary>Adds the chart to an overview: first if the answer is about latency, and otherwise in a tab.</summary>
     public static Overview AddedTo(Overview overview, ScenarioResult result)
     {
-        if (Of(result) is not { } chart) return overview;
-        bool leads = LatencySubject.IsOf(result) && result.Samples.Any(sample => sample.Scope.Condition is null
+        if (Build(result) is not { } chart) return overview;
+        bool leads = LatencySubject.IsAboutLatency(result) && result.Samples.Any(sample => sample.Scope.Condition is null
             && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
         // Whoever names a period of undisturbed runs asks about their switchovers.
         if (!leads && PeriodTopic.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };

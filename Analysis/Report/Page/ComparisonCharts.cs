@@ -41,7 +41,7 @@ internal sealed record Map(string Outcome, string Measured, string XName, string
 
     internal Map With(ScenarioResult result) => this with
     {
-        Cells = [.. Cells.Select(cell => cell with { Symptoms = SymptomLabel.Of(result.SymptomsOf(cell.Set)) })],
+        Cells = [.. Cells.Select(cell => cell with { Symptoms = SymptomLabel.Format(result.SymptomsOf(cell.Set)) })],
     };
 }
 
@@ -80,7 +80,7 @@ internal sealed record MapPlace(string Set, double? Share, string Met, string Ra
 internal sealed record EffectSizeChart(
     string Baseline, IReadOnlyList<string> Sets, IReadOnlyList<MarginRow> Rows, int Shown) : Chart
 {
-    private const int MostShown = 7;
+    private const int MaxShown = 7;
 
     /// <summary>A study's metrics, in the terminal table's order.</summary>
     /// <param name="named">Metrics that the scenario names besides the primary ones.</param>
@@ -92,7 +92,7 @@ internal sealed record EffectSizeChart(
         IEnumerable<ComparedMetric> others = judged.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(main);
         IReadOnlyList<string> sets = judged.Study.Sets;
         return new EffectSizeChart(sets[0], sets.Count == 1 ? sets : [.. sets.Skip(1)],
-            [.. main.Concat(others).Select(MarginRow.Of)], Math.Min(MostShown, main.Length));
+            [.. main.Concat(others).Select(MarginRow.Of)], Math.Min(MaxShown, main.Length));
     }
 }
 
@@ -110,7 +110,7 @@ internal sealed record MarginRow(
     {
         MetricDefinition of = metric.Metric;
         MetricFormatter format = new(of.Name,
-            [Shown(metric.Baseline)?.Value, .. metric.Others.Select(other => Shown(other.Figure)?.Value)],
+            [ForDisplay(metric.Baseline)?.Value, .. metric.Others.Select(other => ForDisplay(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
         return new MarginRow(of.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
             of.Meaning,
@@ -125,23 +125,23 @@ internal sealed record MarginRow(
                         + (NoVerdictText.Hint(Contrast.WithBaseline(metric, other)) is { } hint
                             ? $" ({hint})"
                             : ""),
-                    Claim = Strings.NameOf(other.Claim),
-                    IsOfMostRuns = other.IsOfMost,
+                    Claim = Strings.NameOf(other.Verdict),
+                    IsOfMostRuns = other.HoldsForMostRuns,
                     Value = ValueOf(other.Figure),
                 })])
         { Baseline = ValueOf(metric.Baseline) };
 
         string ValueOf(SetEstimate figure) => figure.Any is { } any
             ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
-            : format.Cell(Shown(figure)).Text;
+            : format.Cell(ForDisplay(figure)).Text;
 
-        IntervalEstimate? Shown(SetEstimate figure) =>
+        IntervalEstimate? ForDisplay(SetEstimate figure) =>
             IntervalEstimate.Of(metric.Others.Count == 0 ? figure.Estimate : figure.Compared, of);
     }
 
     /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
     private static double?[]? PlaceOf(ComparedMetric metric, PairedVerdict other) =>
-        metric.Margin is > 0 and { } margin && other.Difference is { Bound: CensoringKind.None } estimate
+        metric.Margin is > 0 and { } margin && other.Difference is { Censoring: CensoringKind.None } estimate
             && metric.Metric.Reported(estimate) is var difference
             ?
             [
@@ -207,17 +207,17 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
     internal static ConditionMetric Of(CostStudy study, Shortlist? shortlist, RobustnessStudy? robustness)
     {
         MetricDefinition metric = study.Metric;
-        double most = study.Sets.SelectMany(set => set.There).Select(there => Math.Abs(there?.Cost?.Value ?? 0))
+        double most = study.Sets.SelectMany(set => set.ByCondition).Select(there => Math.Abs(there?.Cost?.Value ?? 0))
             .DefaultIfEmpty(0).Max();
-        return new ConditionMetric(metric.Called, metric.Unit,
+        return new ConditionMetric(metric.DisplayName, metric.Unit,
         [
-            .. CostTable.InOrder(study, shortlist).Select(set => new ConditionRow(set.Calm.Set,
+            .. CostTable.InOrder(study, shortlist).Select(set => new ConditionRow(set.BaseCase.Set,
                 shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, set), isShort: true),
                 [
-                    ConditionPoint.Of(set.Calm, null, metric, most) with { Range = RangeOf(set.Calm.Set, study.Here) },
-                    .. set.There.Select((there, i) => ConditionPoint.Of(there?.Figure, there?.Cost, metric, most) with
+                    ConditionPoint.Of(set.BaseCase, null, metric, most) with { Range = RangeOf(set.BaseCase.Set, study.Here) },
+                    .. set.ByCondition.Select((there, i) => ConditionPoint.Of(there?.Figure, there?.Cost, metric, most) with
                     {
-                        Range = RangeOf(set.Calm.Set, study.Conditions[i]),
+                        Range = RangeOf(set.BaseCase.Set, study.Conditions[i]),
                     }),
                 ])),
         ]);
@@ -227,8 +227,8 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             if (robustness is null || robustness.Metric != metric) return null;
             double[] figures =
             [
-                .. robustness.Sets.Single(one => one.Set == set).There
-                    .Where(there => there.World.Condition == condition)
+                .. robustness.Sets.Single(one => one.Set == set).ByVariant
+                    .Where(there => there.Variant.Condition == condition)
                     .Select(there => there.Figure.Estimate?.Value).OfType<double>(),
             ];
             return figures.Length < 2 ? null : [figures.Min(), figures.Max()];

@@ -24,7 +24,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     {
         MetricEstimate? worst = result.Estimates
             .Where(one => (one.Metric, one.Set) == (ScheduleDrift.Drift.Name, set))
-            .Where(one => RunsOf(one).Any(ScheduleDrift.IsStored)).MaxBy(Gravity);
+            .Where(one => RunsOf(one).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
         bool isAlways =
@@ -33,11 +33,11 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
 
-    private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Gravity(MetricEstimate schedule)
+    private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Severity(MetricEstimate schedule)
     {
         Measurement[] runs = RunsOf(schedule);
         Tone tone = ToneOf(KeyMetricText.Schedule(result, set, schedule.Condition).Text);
-        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Of(runs) ?? 0), tone is Tone.Bad,
+        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Compute(runs) ?? 0), tone is Tone.Bad,
             tone is Tone.Plain);
     }
 
@@ -59,7 +59,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         if (Largest(Recovery.Time) is not { } time) return null;
         // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
         string? schedule = null;
-        if (!ReportedMetrics.Asked(result).Contains(time.Metric)
+        if (!ReportedMetrics.ForQuestion(result).Contains(time.Metric)
             && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
             (schedule, time) = ($"on schedule after {Text(time)}", whole);
         Measurement[] runs = RunsOf(time);
@@ -106,7 +106,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
 
     private string? Where(MetricEstimate one) =>
         result.Conditions.Count == 1 ? null
-        : one.Condition is VariantComparison.Calm ? "in the base case"
+        : one.Condition is VariantComparison.BaseCase ? "in the base case"
         : $"under {one.Condition}";
 
     private string? Limit(string metric) =>

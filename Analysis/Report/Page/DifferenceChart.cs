@@ -8,7 +8,7 @@ internal static class DifferenceChart
 {
     /// <summary>Null unless sets are paired.</summary>
     /// <param name="name">The tab label.</param>
-    public static Intervals? Of(ScenarioResult result, string name, IEnumerable<string> metrics)
+    public static Intervals? Build(ScenarioResult result, string name, IEnumerable<string> metrics)
     {
         if (result.Sets.Count < 2 || result.Committees is not null || result.Curve is not null) return null;
         Facet[] facets = [.. metrics.SelectMany(metric => FacetsOf(result, metric))];
@@ -21,7 +21,7 @@ internal static class DifferenceChart
     {
         Contrast[] all = [.. result.Estimates.Where(one => one.Metric == metric)
             .Select(one => one.VersusBaseline).OfType<Contrast>()
-            .Select(one => ExposureValues.Shown(result, one))];
+            .Select(one => ExposureValues.ForDisplay(result, one))];
         if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
             yield break;
         MetricFormatter names = new(result.Labelled(all[0].Metric), []);
@@ -57,7 +57,7 @@ internal static class DifferenceChart
     private static ChartRow RowOf(ScenarioResult result, ChartRow own, Contrast change, MetricFormatter names)
     {
         FormattedValue figure =
-            names.IsOfWindow ? ArmTable.FigureOf(change) : new MetricFormatter(change).Of(change.Difference!, true);
+            names.IsWindowMetric ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
         string story =
             $"{own.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "

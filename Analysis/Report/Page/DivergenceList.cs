@@ -23,7 +23,7 @@ internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? G
 internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
 {
     /// <summary>The most divergences listed per arm, role and kind; divergence-cases.csv lists all.</summary>
-    private const int MostOfKind = 200;
+    private const int MaxOfKind = 200;
 
     /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
     public bool WithholdsStalls { get; private init; }
@@ -34,9 +34,9 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
             .. from arm in result.Arms
                let kinds = arm.Cases.Where(one => one.DivergedInWindow)
                    .GroupBy(one => (one.Case.Role, one.Case.Kind)).ToArray()
-               select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MostOfKind),
+               select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MaxOfKind),
                [
-                   .. kinds.SelectMany(kind => kind.Take(MostOfKind))
+                   .. kinds.SelectMany(kind => kind.Take(MaxOfKind))
                        .OrderBy(one => (one.Run.Seed, one.Case.Divergence!.At))
                        .Select(ListedCase.Of),
                ]),

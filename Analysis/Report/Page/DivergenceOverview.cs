@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed class DivergenceOverview(ScenarioResult whole)
 {
     /// <summary>More arms are not split by cause.</summary>
-    private const int MostColumns = 4;
+    private const int MaxColumns = 4;
 
     /// <summary>The name of the chart by cause.</summary>
     private const string Causes = "Divergence";
@@ -28,10 +28,10 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
-    public Intervals Chart => field ??= result.Arms.Count > MostColumns ? BySet() : ByCause();
+    public Intervals Chart => field ??= result.Arms.Count > MaxColumns ? BySet() : ByCause();
 
     /// <summary>The chart of the figure that the Answer gives. A single arm's is split by cause.</summary>
-    public Intervals Headline => field ??= result.Arms.Count > MostColumns || (result.Arms is [_] && NamedRates is [])
+    public Intervals Headline => field ??= result.Arms.Count > MaxColumns || (result.Arms is [_] && NamedRates is [])
         ? Chart
         : BySet();
 
@@ -145,7 +145,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
-        RoleDivergence? own = arm.Of(result.MainRole);
+        RoleDivergence? own = arm.Find(result.MainRole);
         ChartRow row = WithStuck(Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
             zero: own?.ByConstruction), own?.Stuck?.Events ?? 0);
         if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureValues.CommonNodes(result) is null)
@@ -155,7 +155,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private ChartRow Cases(DivergenceArm arm, int index, RatePerCase rate) => Row(index, arm.Name,
-        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Of(rate)?.ByConstruction);
+        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Find(rate)?.ByConstruction);
 
     private Intervals? Changes()
     {
@@ -174,7 +174,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             int decimals = ImpactText.Decimals(one.Name);
             string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
             string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
-            bool isExact = one.Change.Bound is CensoringKind.None;
+            bool isExact = one.Change.Censoring is CensoringKind.None;
             return new ChartRow(ArmLabels.Qualified(arm), change,
             [
                 new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
@@ -194,11 +194,11 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// a rate per case, such a share does not fall if the window has more harmless cases.</summary>
     private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
     {
-        foreach ((Role role, CaseRow[] rows) in DivergenceRows.Of(result, result.Arms, isWhole: false))
+        foreach ((Role role, CaseRow[] rows) in DivergenceRows.List(result, result.Arms, isWhole: false))
         {
             bool isMain = role == result.MainRole;
             foreach (CaseRow row in rows.Where(row => isMain && row.Groups.Length == 0)) yield return Row(index, row);
-            RoleDivergence nodes = arm.Of(role)!;
+            RoleDivergence nodes = arm.Find(role)!;
             yield return WithStuck(
                 Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
                 nodes.Stuck?.Events ?? 0).With(isMain ? ProblemsOf(arm) : "") with
@@ -232,7 +232,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
         CaseRow? cases = null, StructuralZero? zero = null)
     {
-        if (frequency?.Shown is null) return new ChartRow(label, "", []) { Badge = "no cases" };
+        if (frequency?.ForDisplay is null) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
         bool isCount = IsInNodes && role is not null;
@@ -258,13 +258,13 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     }
 
     private static FormattedValue PerUpgrade(DivergenceArm arm, Frequency nodes) =>
-        arm.Exposure is { } own && ReferenceEquals(nodes, arm.Of(Role.Execution)?.Nodes)
+        arm.Exposure is { } own && ReferenceEquals(nodes, arm.Find(Role.Execution)?.Nodes)
             ? FormattedValue.Of(own.Diverged, Notation.MeanCount)
             : FormattedValue.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
     private RoleDivergence RoleOf(DivergenceArm arm) =>
-        arm.RunsWithDivergence.Events == 0 && arm.Of(result.MainRole) is { } main ? main
+        arm.RunsWithDivergence.Events == 0 && arm.Find(result.MainRole) is { } main ? main
             : DivergenceValues.Leading(result, arm);
 
     private string? Interval(Frequency frequency) =>

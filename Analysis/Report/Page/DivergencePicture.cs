@@ -12,7 +12,7 @@ internal sealed record DivergencePicture(
     string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Chart
 {
     /// <summary>With more seeds, a bar of the outcomes replaces the squares.</summary>
-    public const int MostSquares = 40;
+    public const int MaxSquares = 40;
 
     /// <summary>The legend: the outcomes that occur.</summary>
     public IReadOnlyList<RunOutcome> Keys => [.. Groups.SelectMany(group => group.Rows).SelectMany(row => row.Parts)
@@ -29,7 +29,7 @@ internal sealed record DivergencePicture(
         DivergenceArm[] arms = [.. result.Divergence!.Arms.Where(arm => arm.Runs > 0)];
         if (arms is []) return null;
         ulong[] seeds = [.. arms.SelectMany(arm => arm.Counted).Select(run => run.Key.Seed).Distinct().Order()];
-        ulong[] squares = seeds.Length > MostSquares ? [] : seeds;
+        ulong[] squares = seeds.Length > MaxSquares ? [] : seeds;
         var byCondition = arms.ToLookup(arm => arm.Condition ?? result.Conditions[0]);
         SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
             byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",

@@ -25,7 +25,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judge
     public TradeOff[] DecidingTradeOffs => result.Decision?.Outcome is DecisionOutcome.TradeOff ? TradeOffs : [];
 
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
-    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Of(result, judged, Swept()) : [];
+    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, judged, Swept()) : [];
 
     public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
 

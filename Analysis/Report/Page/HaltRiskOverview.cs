@@ -28,7 +28,7 @@ internal static class HaltRiskOverview
     public static Curves[] Charts(ScenarioResult result)
     {
         ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
-        return [.. HaltRiskSweep.Of(labelled).GroupBy(point => point.Metric).Select(all => Chart(labelled, [.. all]))];
+        return [.. HaltRiskSweep.List(labelled).GroupBy(point => point.Metric).Select(all => Chart(labelled, [.. all]))];
     }
 
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)

@@ -16,7 +16,7 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
 
     /// <summary>Explains the signs in the rows' values.</summary>
     public IReadOnlyList<string> Notes =>
-        [.. KeyLegend.Of(string.Join('\n', Facets.SelectMany(facet => facet.Rows).Select(row => row.Text)))];
+        [.. KeyLegend.Describe(string.Join('\n', Facets.SelectMany(facet => facet.Rows).Select(row => row.Text)))];
 
     private static Facet[] WithProblemsOnce(IReadOnlyList<Facet> facets)
     {

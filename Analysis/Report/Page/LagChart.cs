@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal static class LagChart
 {
     /// <summary>Null without load steps.</summary>
-    public static TimeCharts? Of(ScenarioResult result)
+    public static TimeCharts? Build(ScenarioResult result)
     {
         TimeChart[] charts =
         [
@@ -46,7 +46,7 @@ internal static class LagChart
         LoadTimeline load = run.Health!.Load!;
         var series = Series.OfSet(result, run.Key.Set, Series.LabelOf(result, run.Key.Set));
         string[] losses = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
-            ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Bound)} expired"]
+            ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Censoring)} expired"]
             : [];
         return new(series.Name, Pen.OfSet(series),
             [.. load.Lags.Select((lag, i) => (double[])[(i + 0.5) * load.Seconds, lag])])

@@ -13,7 +13,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     {
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         bool isTail = metric.Level > 0.5;
-        string name = metric.Latency.Called.Split(' ', 2)[1];
+        string name = metric.Latency.DisplayName.Split(' ', 2)[1];
         return new($"{(isTail ? "peak" : "mean")} {name} (s)", run =>
             WaitCurve.Of(run.Periods!.Curves, metric.Kind) is { } curve
                 ? (curve.Seconds, [.. curve.Points.Select((one, i) =>

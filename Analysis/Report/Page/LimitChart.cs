@@ -9,17 +9,17 @@ namespace FlowSim.Analysis.Report.Page;
 /// </summary>
 internal static class LimitChart
 {
-    private const int MostLimits = 2;
+    private const int MaxLimits = 2;
 
     /// <summary>Charts the limits that rule out a set, or else the first limits; null without limits.</summary>
-    public static Intervals? Of(ScenarioResult result, StudyComparison? judged, IReadOnlyList<string> sets)
+    public static Intervals? Build(ScenarioResult result, StudyComparison? judged, IReadOnlyList<string> sets)
     {
         if (judged?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
         SetLimit[] broken =
             [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
         return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
-            [.. judged.Worlds.Select(condition => Series.OfCondition(result, condition.Name))],
-            [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MostLimits).Select(FacetOf)]);
+            [.. judged.Variants.Select(condition => Series.OfCondition(result, condition.Name))],
+            [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MaxLimits).Select(FacetOf)]);
 
         Facet FacetOf(SetLimit limit)
         {
@@ -40,12 +40,12 @@ internal static class LimitChart
                     limit.Limit.Max * format.Scale),
             };
 
-            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.World, one.Estimate, format.Scale,
+            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.Variant, one.Estimate, format.Scale,
                 $"{set}{MetricFormatter.Under(one.Condition, result)}, {Named(limit, format.Label)}: "
                 + $"{SetOverview.WithInterval(format, one.Estimate, isSigned: false)}.") with
             {
                 Set = set,
-                Scenario = one.World == 0 ? null : $"{result.Scenario}@{one.Condition}",
+                Scenario = one.Variant == 0 ? null : $"{result.Scenario}@{one.Condition}",
             };
         }
     }
@@ -56,7 +56,7 @@ internal static class LimitChart
         if (judged?.Shortlist?.Limits.FirstOrDefault(one => one.AppliesTo(set)
             && one.Limit.Metric.Name == metric) is not { } limit) return null;
         Breach? breach = judged.Shortlist.Sets.Where(one => one.Set == set)
-            .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsShown);
+            .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsSignificant);
         LimitedValue? worst = ValuesOf(result, judged, limit, set).MaxBy(one => (
             one.Condition == breach?.Condition,
             limit.Limit.Excess(one.Estimate.Value)));
@@ -69,16 +69,16 @@ internal static class LimitChart
             format.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
         {
-            Change = breach is not null ? breach.IsShown ? "breaks limit" : "may break limit"
+            Change = breach is not null ? breach.IsSignificant ? "breaks limit" : "may break limit"
                 : rare is null ? "within limit"
-                : FormattableString.Invariant($"{rare.Runs}/{rare.Of} past limit"),
-            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsShown: true } ? Tone.Bad : Tone.Plain,
+                : FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"),
+            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true } ? Tone.Bad : Tone.Plain,
         };
     }
 
     private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison judged, SetLimit limit, string set) =>
     [
-        .. from condition in judged.Worlds.Index()
+        .. from condition in judged.Variants.Index()
            where !result.IsCancelled(set, condition.Item.Condition)
            where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
            let estimate = IntervalEstimate.OfLimited(
@@ -91,5 +91,5 @@ internal static class LimitChart
     private static string Named(SetLimit limit, string metric) => (limit.Limit.IsDistance ? "absolute " : "")
         + (limit.Than is null ? metric : $"difference from {limit.Than} in {metric}");
 
-    private sealed record LimitedValue(int World, string Condition, IntervalEstimate Estimate);
+    private sealed record LimitedValue(int Variant, string Condition, IntervalEstimate Estimate);
 }

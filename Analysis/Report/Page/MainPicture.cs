@@ -37,21 +37,21 @@ internal static class MainPicture
     private static Chart? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
     {
         ScenarioResult labelled = new ArmLabels(result).Labelled();
-        Outcomes outcomes = new(labelled, FindingCatalogue.Of(labelled, isShort: true));
-        if (outcomes.Told is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
+        Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
+        if (outcomes.Reported is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
             return DivergencePicture.Draw(result, runs);
 
         // A halt has no wait to draw, and the other charts mark it.
-        if (outcomes.Told is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
+        if (outcomes.Reported is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
         bool isHarmless = !new HarmFacts(outcomes).List().Any();
         if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
         if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tail) return null;
-        return ChangeChart.Of(result, tail.Name);
+        return ChangeChart.Build(result, tail.Name);
     }
 
     /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>
     private static Budget? StagesOfOneSet(ScenarioResult result) =>
-        result.Sets is [_] && StageBudget.IsAsked(result) && StageChart.All(result) is [_, ..] stages
+        result.Sets is [_] && StageBudget.IsRequested(result) && StageChart.All(result) is [_, ..] stages
             ? new Budget(stages)
             : null;
 

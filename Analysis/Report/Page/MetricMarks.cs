@@ -12,16 +12,16 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged, string asked)
 {
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
-    private const int MostDots = 200;
+    private const int MaxDots = 200;
 
-    private readonly string metric = ExposureValues.Shown(result, asked);
+    private readonly string metric = ExposureValues.ForDisplay(result, asked);
 
     private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(one => one.Metric == asked));
 
     private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
 
-    public string Called => (IsAbsolute ? Names.Absolute : "") + Names.Called;
+    public string Label => (IsAbsolute ? Names.Absolute : "") + Names.DisplayName;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
     public string Summary => StatisticName + (All.Max(one => one.Level) is { } level && result.Seeds > 1
@@ -67,8 +67,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     {
         get
         {
-            if (StallUnit is { } unit) return $"{Called} ({unit})";
-            return Nodes is { } nodes ? Invariant($"{Called} (of {nodes})")
+            if (StallUnit is { } unit) return $"{Label} ({unit})";
+            return Nodes is { } nodes ? Invariant($"{Label} (of {nodes})")
                 : (IsAbsolute ? Names.Absolute : "") + Names.Axis;
         }
     }
@@ -79,7 +79,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     {
         get
         {
-            if (Names.IsOfWindow || All is []) return [0];
+            if (Names.IsWindowMetric || All is []) return [0];
             (double least, double most) = (All.Min(one => one.Value), All.Max(one => one.Value));
             double margin = judged?.Metrics.FirstOrDefault(one => one.Metric.Name == metric)?.Margin ?? 0;
             double middle = (least + most) / 2, from = least < 0 ? middle - margin : Math.Max(0, middle - margin);
@@ -90,7 +90,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
     public static string SummaryOf(IEnumerable<MetricMarks> metrics)
     {
-        var kinds = metrics.GroupBy(one => one.Summary, one => one.Called).ToArray();
+        var kinds = metrics.GroupBy(one => one.Summary, one => one.Label).ToArray();
         return kinds is [var only] ? only.Key
             : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
     }
@@ -99,7 +99,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     public Facet FacetOf(string condition, IEnumerable<ChartRow> rows)
     {
         string title = IsWeighted ? "all conditions, by their chances" : BugTable.Heading(result, condition);
-        return new Facet(result.Conditions is [VariantComparison.Calm] ? "" : title, Axis, [.. rows])
+        return new Facet(result.Conditions is [VariantComparison.BaseCase] ? "" : title, Axis, [.. rows])
         {
             Band = Allowed(condition) ?? Expected(condition),
             Spans = Spans,
@@ -120,7 +120,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
         if (figure.Never is not null) return row with { Text = figure.Cell.Text };
         string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
         string story =
-            $"{SweepLabels.Of(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Called}: "
+            $"{SweepLabels.Find(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Label}: "
             + text + (figure.Interval() is { } interval ? $" ({interval.Text})." : ".");
         Mark mark = Mark.Of(series, estimate with { Low = figure.Low, High = figure.High }, Scale, story) with
         {
@@ -128,17 +128,17 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
             Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
             Symptoms = problems,
         };
-        bool lacksRuns = !Names.IsOfWindow && estimate.Runs != result.Seeds;
+        bool lacksRuns = !Names.IsWindowMetric && estimate.Runs != result.Seeds;
         return row with { Text = text + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
     }
 
     /// <summary>The values of the single runs behind an estimate; none for a rate, or if there are too many.</summary>
     public double[] RunsOf(string set, string condition)
     {
-        if (Names.IsOfWindow) return [];
+        if (Names.IsWindowMetric) return [];
         double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
             .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
-        return values.Length is < 2 or > MostDots ? []
+        return values.Length is < 2 or > MaxDots ? []
             : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
     }
 
@@ -163,8 +163,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsOfWindow ? MetricFormatter.FigureOf(metric, estimate)
-        : new MetricFormatter(metric, [estimate.Value], step).Of(estimate);
+    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsWindowMetric ? MetricFormatter.FigureOf(metric, estimate)
+        : new MetricFormatter(metric, [estimate.Value], step).Format(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {
@@ -175,8 +175,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
     private IntervalEstimate? LimitedCount(string set, string condition) => (
         from limit in LimitsIn(condition)
-        where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsOfWindow: false } }
-        from under in judged!.Worlds
+        where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsWindowMetric: false } }
+        from under in judged!.Variants
         where under.Name == condition
         select IntervalEstimate.OfLimited(
             limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();

@@ -22,11 +22,11 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         WindowedCase[] cases = [.. CommonestCause.BySet(rates).SelectMany(cause => cause.Cases)
             .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(one => one.DivergedInWindow))
             .Where(one => one.Case.Role is Role.Execution)];
-        WindowedCase? chosen = Array.Find(cases, one => SparedRun(rates, one) is not null) ?? cases.FirstOrDefault();
+        WindowedCase? chosen = Array.Find(cases, one => UnaffectedRun(rates, one) is not null) ?? cases.FirstOrDefault();
         if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } harmed) return [];
 
         NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
-        NodeHeights? spared = SparedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
+        NodeHeights? spared = UnaffectedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
 
         // A node that never got to the block was not spared by its set.
         if (spared?.ReachedAfter(0, divergence.Height) is null) spared = null;
@@ -40,7 +40,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>The first run of the same seed and condition in which a node never diverged and the chain went on,
     /// preferably one in which no node diverged; null for none.</summary>
-    private static RunKey? SparedRun(DivergenceResult rates, WindowedCase harmed) =>
+    private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase harmed) =>
         rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
             .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
             .Where(run => !run.Cases.Any(one => one.Case.Node == harmed.Case.Node && one.Case.Divergence is not null))

@@ -11,7 +11,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
 {
     private readonly OrderingRiskText text = new(result);
 
-    public Overview Of() => text.Strategies is not [var first, ..] ? Overview.From() : Overview.From(
+    public Overview Build() => text.Strategies is not [var first, ..] ? Overview.From() : Overview.From(
         Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
         Chart(first, RiskOutcome.IncorrectSeal));
 

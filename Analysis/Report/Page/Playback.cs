@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapters, int Opens, int Omitted,
     long Resolution, IReadOnlyList<DrawnSteps> Series, IReadOnlyList<DrawnPartition> Partitions)
 {
-    private const int MostChapters = 100;
+    private const int MaxChapters = 100;
 
     /// <summary>Where the cells of "What happened" open the run, by their <see cref="KeyCell.Event"/>.</summary>
     public IReadOnlyDictionary<string, DrawnMoment>? Moments { get; init; }
@@ -19,23 +19,23 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
     public static Playback? Of(PlayedRun run)
     {
         if (run is not { Course: { } timeline, Story: { } story }) return null;
-        StoryEvent key = story.KeyChapter;
+        StoryEvent key = story.KeyEvent;
         Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
-        HashSet<StoryEvent?> opened = [key, .. moments.Values.Select(moment => moment.Chapter)];
-        StoryEvent[] kept = [.. story.Chapters.Index()
-            .OrderBy(one => (!opened.Contains(one.Item), one.Item.Kind)).Take(MostChapters)
+        HashSet<StoryEvent?> opened = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
+        StoryEvent[] kept = [.. story.Events.Index()
+            .OrderBy(one => (!opened.Contains(one.Item), one.Item.Kind)).Take(MaxChapters)
             .OrderBy(one => one.Index).Select(one => one.Item)];
         var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index);
         return new Playback(story.Headline,
-            [.. kept.Select(one => new DrawnEvent(Short(one.ShownAt)!.Value, StoryWords.Time(one.At, run.Clock),
+            [.. kept.Select(one => new DrawnEvent(Short(one.ReportedAt)!.Value, StoryWords.Time(one.At, run.Clock),
                 one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
-            Array.IndexOf(kept, key), story.Chapters.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
+            Array.IndexOf(kept, key), story.Events.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
             [.. run.Partitions.Select(one => new DrawnPartition(Short(one.During.From)!.Value,
                 one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))])
         {
             Moments = moments.ToDictionary(named => named.Key, named => new DrawnMoment(
-                Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.Chapter), named.Value.Node)),
+                Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.StoryEvent), named.Value.Node)),
         };
     }
 }

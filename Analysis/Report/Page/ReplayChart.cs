@@ -12,7 +12,7 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     /// <summary>
     /// The most node processes drawn over all runs, which bounds the report's size. More sets get fewer seeds.
     /// </summary>
-    private const int MostProcesses = 60_000;
+    private const int MaxProcesses = 60_000;
 
     /// <summary>Whether the records have the runs' courses.</summary>
     public bool IsStored { get; init; }
@@ -26,7 +26,7 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
             runs.Where(run => run.Upgrade is not null).GroupBy(run => run.Key.Seed).OrderBy(seed => seed.Key))
         {
             processes += seed.Sum(run => run.Starts.Count);
-            if (shown.Count > 0 && processes > MostProcesses) break;
+            if (shown.Count > 0 && processes > MaxProcesses) break;
             shown.AddRange(seed);
         }
 
@@ -112,7 +112,7 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
             [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)], [.. played.Layers.Select(DrawnLayer.Of)],
             [
                 .. played.Nodes.Select(node => new NodeHistory(node.Name, node.Role.ToString().ToLowerInvariant(),
-                    [.. run.Upgrade is null ? DrawnProcess.Of(node) : processes[node.Name]])
+                    [.. run.Upgrade is null ? DrawnProcess.List(node) : processes[node.Name]])
                 {
                     States = [.. node.States.Select(one => (long[])[one.At, (long)one.Flags, one.Image])],
                 }),
@@ -191,7 +191,7 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
         ]);
 
     /// <summary>The periods in which a node was online, in a run without an upgrade.</summary>
-    internal static List<DrawnProcess> Of(NodeTrack node)
+    internal static List<DrawnProcess> List(NodeTrack node)
     {
         List<DrawnProcess> all = [];
         foreach (NodeMoment state in node.States)

@@ -10,7 +10,7 @@ internal sealed record RiskChart(
     /// <summary>The chart of a result; null without an exposed start.</summary>
     public static RiskChart? Of(ScenarioResult result)
     {
-        if (result.Divergence is not { } rates || RiskCurve.Of(rates) is not [_, ..] curves) return null;
+        if (result.Divergence is not { } rates || RiskCurve.Compute(rates) is not [_, ..] curves) return null;
         (double from, double until) = RiskCurve.Span(curves);
         return new RiskChart($"{RiskText.Title} (95% CI)", RiskText.Axis,
             [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureValues.Time(time).Text))],
@@ -24,8 +24,8 @@ internal sealed record RiskChart(
     private static RiskMark MarkOf(RiskCurve curve, RiskBin bin) => new(bin.SecondsBehind,
         new Mark(0, 100 * bin.Diverged.Rate!.Value, RiskText.Story(curve, bin))
         {
-            Low = 100 * bin.Diverged.Shown!.Low,
-            High = 100 * bin.Diverged.Shown.High,
+            Low = 100 * bin.Diverged.ForDisplay!.Low,
+            High = 100 * bin.Diverged.ForDisplay.High,
             IsCensored = bin.Censored > 0,
         });
 

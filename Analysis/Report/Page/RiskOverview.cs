@@ -17,8 +17,8 @@ internal static class RiskOverview
     /// </summary>
     public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
 
-    public static Overview Of(RareCauseResult result) => result.Screening is not null
-        ? new OrderingRiskOverview(result).Of()
+    public static Overview Build(RareCauseResult result) => result.Screening is not null
+        ? new OrderingRiskOverview(result).Build()
         : Overview.From(Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
 
     private static StratumRisk[] RisksOf(RareCauseResult result, Stratum stratum) =>

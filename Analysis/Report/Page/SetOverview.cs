@@ -12,12 +12,12 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged)
 {
     /// <summary>Further metrics are added to a chart up to this many rows.</summary>
-    private const int MostRows = 6;
+    private const int MaxRows = 6;
 
-    private const int MostCurves = 4;
+    private const int MaxCurves = 4;
 
     /// <summary>Up to this many sets all get a latency curve. Of more, only the leading ones do.</summary>
-    private const int MostSetsWithCurves = 8;
+    private const int MaxSetsWithCurves = 8;
 
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
@@ -49,13 +49,13 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     [
         .. ((string?[])
         [
-            .. LoadText.IsAsked(result) ? LoadObserver.Shown : [],
+            .. LoadText.IsRequested(result) ? LoadObserver.AlwaysReported : [],
             result.Sets.Count > 1 ? Basis.Select(one => result.RankedAs(one.Metric)).FirstOrDefault()
                 : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
             .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
             .. result.Expectations.Select(one => one.Metric),
-            .. result.KeyMetrics.Intersect(LoadObserver.Shown),
+            .. result.KeyMetrics.Intersect(LoadObserver.AlwaysReported),
             result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null,
             result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
             ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
@@ -76,7 +76,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
-        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Of(result, judged, result.Sets));
+        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Build(result, judged, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
         Chart?[] charts = result switch
         {
@@ -85,13 +85,13 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
             { Sets.Count: 1 } => [Values, limited, Stages(), latency],
             _ when result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met) =>
                 [Values, limited, Differences, latency],
-            { Sets.Count: <= MostCurves } when isAboutFinality && latency is not null =>
+            { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
                 [latency, Differences, Values, limited],
             _ => [Values, Differences, limited, latency],
         };
         if (result.Curve is not null && sweep.Length > 0)
             return Overview.From(sweep[0]) with { More = [.. charts.OfType<Chart>()] };
-        return !hasHalt && result.Sets.Count > MostCurves && sweep is [var trend, ..]
+        return !hasHalt && result.Sets.Count > MaxCurves && sweep is [var trend, ..]
             && trend.Levels.All(level => level.Value is not null)
             ? Overview.From(trend) with { More = [.. charts.OfType<Chart>()] }
             : Overview.From(charts);
@@ -99,7 +99,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
 
     /// <summary>The cards beside a slider.</summary>
     public IEnumerable<KeyNumber> Cards(string set) =>
-        result.IsOfCruiseControl ? new CruiseCards(result, set).All : Numbers(set).Take(Overview.MostNumbers);
+        result.IsAboutCruiseControl ? new CruiseCards(result, set).All : Numbers(set).Take(Overview.MaxNumbers);
 
     /// <summary>One key number per metric in the base case, compared with the baseline.</summary>
     private IEnumerable<KeyNumber> Numbers(string set)
@@ -119,7 +119,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
                 contrast is null ? new MetricFormatter(metric, [own.Estimate.Value]) : new MetricFormatter(contrast);
             string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
-            string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Of(result, set)?.Whole);
+            string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Find(result, set)?.Whole);
             yield return contrast is null
                 ? new KeyNumber(label, name, format.Cell(own.Estimate).Text, Uncertainty(own, format)) { Set = set }
                 : new KeyNumber(label, name, format.Cell(own.Compared).Text, Versus(contrast, format))
@@ -149,7 +149,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, judged).Values(Charted);
 
     /// <summary>The chart of their paired differences from the baseline.</summary>
-    public Intervals? Differences => field ??= DifferenceChart.Of(result, "Differences", Charted);
+    public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", Charted);
 
     /// <summary>The latency distributions of the leading sets.</summary>
     public Distribution? Latency => field ??= LatencyOf(null);
@@ -175,10 +175,10 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
 
         IEnumerable<string> Drawn()
         {
-            if (result.Sets.Count <= MostSetsWithCurves) return result.Sets;
+            if (result.Sets.Count <= MaxSetsWithCurves) return result.Sets;
             string[] order = [Baseline, Subject, .. Ranked];
             string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order))];
-            return needed.Union(order).Take(Math.Max(MostCurves, needed.Length));
+            return needed.Union(order).Take(Math.Max(MaxCurves, needed.Length));
         }
     }
 
@@ -226,18 +226,18 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
         get
         {
             int rows = result.Sets.Count * result.Conditions.Count;
-            int fitting = Math.Clamp(MostRows / rows - 1, 1, Overview.MostNumbers);
+            int fitting = Math.Clamp(MaxRows / rows - 1, 1, Overview.MaxNumbers);
             return result.Decides.Union(Metrics.Take(fitting));
         }
     }
 
     internal static string LevelOf(ScenarioResult result) =>
-        result.Seeds < Median.Fewest ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
+        result.Seeds < Median.Min ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
 
     private string Marked(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
-    private SetSample? RunsOf(string set, string condition) => judged?.Worlds
+    private SetSample? RunsOf(string set, string condition) => judged?.Variants
         .FirstOrDefault(under => under.Name == condition)?.Judged is { } there
         && there.IndexOf(set) is >= 0 and var at
         ? there.Groups[at]

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>A simulated time, and the chapter that tells it, if any.</summary>
 /// <param name="Node">The node whose history tells it instead; null for none.</param>
-internal sealed record StoryMoment(SimTime At, StoryEvent? Chapter = null, string? Node = null);
+internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
 
 /// <summary>Finds in a run the events that the cells of "What happened" open.</summary>
 internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
@@ -50,7 +50,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         ("outside-window", Find(Cases.Max(found => found.Divergence?.At))),
         ("wrong-rules", Find(Cases.Min(found => found.Exposure?.From))),
         ("unplanned-change", FindSeal(run.Divergence?.Heights?.UnplannedChange)),
-        ("epoch-fallback", FindLongest(disruption => disruption.Of is StalledStage.Epochs)
+        ("epoch-fallback", FindLongest(disruption => disruption.Stage is StalledStage.Epochs)
             ?? Find(run.Divergence?.FallbackAt)),
         ("overload", FindOverload()),
         .. (run.Health?.Overloads ?? []).Select(overload => ($"overload:{overload.Stage}", Find(overload.During.From))),
@@ -75,7 +75,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     ];
 
     private StoryMoment? Find(SimTime? time) => time is not { } at ? null
-        : Show(story.Chapters.Where(chapter => chapter.At == at).MinBy(chapter => !chapter.IsTrouble)) ?? new(at);
+        : Show(story.Events.Where(chapter => chapter.At == at).MinBy(chapter => !chapter.IsTrouble)) ?? new(at);
 
     /// <summary>A stall that only follows from another stage's has no chapter of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
@@ -84,19 +84,19 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         StoryMoment? cause = FindLongest(told => ReferenceEquals(told.Obstacle, stall.Disruption?.Obstacle));
         if (stall.OwnDisruption is not null && cause is not null) return cause;
         StoryMoment start = Find(from)!;
-        return start.Chapter is null && cause?.At >= from ? cause : start;
+        return start.StoryEvent is null && cause?.At >= from ? cause : start;
     }
 
     private StoryMoment? Find(LossWindow? worst) => worst is not { } window ? null
-        : FindLongest(disruption => disruption.Of is not StalledStage.Epochs && window.Overlaps(disruption.During))
+        : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
             ?? FindOverload() ?? Find(window.During?.From);
 
     /// <summary>Of a disruption's chapters, the one that tells its cause.</summary>
     private StoryMoment? FindLongest(Predicate<Disruption> matches) => Show((
-        from chapter in story.Chapters
+        from chapter in story.Events
         let disruption = chapter.Episode as Disruption
         where disruption is not null && matches(disruption)
-        orderby disruption.Held descending, chapter.ShownAt != disruption.SeenAt
+        orderby disruption.Held descending, chapter.ReportedAt != disruption.SeenAt
         select chapter).FirstOrDefault());
 
     private StoryMoment? FindOverload() =>
@@ -126,5 +126,5 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
-    private static StoryMoment? Show(StoryEvent? chapter) => chapter is null ? null : new(chapter.ShownAt, chapter);
+    private static StoryMoment? Show(StoryEvent? chapter) => chapter is null ? null : new(chapter.ReportedAt, chapter);
 }

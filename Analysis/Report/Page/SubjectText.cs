@@ -19,15 +19,15 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
         Contrast[] own = [.. shown.Where(one => (one.Set, one.Reference) == (first.Set, first.Reference))
-            .Select(labels.Of)];
+            .Select(labels.Relabel)];
         string name = own[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
             + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
-        Drawback[] drawbacks = [.. Drawback.Of(judged.Worlds, first.Set, first.Reference)
-            .Where(one => DrawbackText.IsTold(one)
+        Drawback[] drawbacks = [.. Drawback.FindAll(judged.Variants, first.Set, first.Reference)
+            .Where(one => DrawbackText.IsReported(one)
                 && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
-            .Select(one => one with { Contrast = labels.Of(one.Contrast) })];
+            .Select(one => one with { Contrast = labels.Relabel(one.Contrast) })];
         RichText? against = new DrawbackSummary(labelled).Lists(drawbacks);
-        return new SubjectText(HeadlineOf(labelled, name, own), against is null ? [] : AnswerLines.Of(against.Text));
+        return new SubjectText(HeadlineOf(labelled, name, own), against is null ? [] : AnswerLines.Split(against.Text));
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>
@@ -43,7 +43,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         }
 
         Contrast first = shown[0];
-        string metric = result.Labelled(first.Metric).Called + MetricFormatter.Under(first, result);
+        string metric = result.Labelled(first.Metric).DisplayName + MetricFormatter.Under(first, result);
         return first switch
         {
             { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",

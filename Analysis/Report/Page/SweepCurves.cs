@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
     /// <summary>Of more panels under one condition, a chart has the first ones and that of the lowest cell.</summary>
-    private const int MostPanels = 24;
+    private const int MaxPanels = 24;
 
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
 
@@ -17,17 +17,17 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
-    public static Curves[] Of(ScenarioResult result, StudyComparison? judged, IEnumerable<string> metrics) =>
+    public static Curves[] Build(ScenarioResult result, StudyComparison? judged, IEnumerable<string> metrics) =>
         Along(result) is not { } sweep ? [] :
         [
             .. metrics.Select(metric => new MetricMarks(result, judged, metric))
-                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Of),
+                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Build),
         ];
 
     /// <summary>A chart of what is no metric, such as an outcome; null without a sweep.</summary>
     /// <param name="markOf">Gives a sample's value, with that value in words as its story; null if it is unknown.
     /// </param>
-    public static Curves? Of(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
+    public static Curves? Build(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
     {
         return Along(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
             new Facet(result.Conditions is [_] ? "" : BugTable.Heading(result, condition), axis, [.. rows]));
@@ -60,12 +60,12 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         {
             if (result.Curve is not { } curve) return arm;
             FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
-            return arm with { Factors = [all[0].Shown, .. all.Skip(1).Select(one => SweepLabels.Across(result, one))] };
+            return arm with { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(one => SweepLabels.Across(result, one))] };
         }
     }
 
-    private Curves Of(MetricMarks metric) =>
-        Chart(MetricFormatter.Capitalized(metric.Called), metric.Summary, metric.Conditions, metric.RowOf,
+    private Curves Build(MetricMarks metric) =>
+        Chart(MetricFormatter.Capitalized(metric.Label), metric.Summary, metric.Conditions, metric.RowOf,
             metric.FacetOf) with
         { IsZeroByConstruction = metric.IsAlwaysZero };
 
@@ -77,7 +77,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
         var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
-            .Take(result.Arms is [] ? MostPanels : panels.Length)).ToArray();
+            .Take(result.Arms is [] ? MaxPanels : panels.Length)).ToArray();
         string part = drawn.Length < panels.Length
             ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
             : "";
@@ -129,7 +129,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     private IEnumerable<string> LimitVerdicts(string set, string condition, Facet facet) =>
         from bound in limits[(set, condition)]
         where bound.Verdict is not BoundVerdict.Met && bound.Metric != facet.Metric
-        group bound.Verdict by result.Labelled(bound.Metric).Called into verdicts
+        group bound.Verdict by result.Labelled(bound.Metric).DisplayName into verdicts
         let words = verdicts.Contains(BoundVerdict.Missed) ? BlockRows.LimitBroken : BlockRows.LimitOpen
         select $"{words} on {verdicts.Key}";
 

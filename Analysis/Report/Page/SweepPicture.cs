@@ -21,9 +21,9 @@ internal static class SweepPicture
         if (!isRanked && new LimitRange(result) is { Applies: true, Binding: var limit })
         {
             // A limit on a difference is no range of the values themselves.
-            if (limit.Than is not null && LimitChart.Of(result, judged, result.Sets) is { } differences)
+            if (limit.Than is not null && LimitChart.Build(result, judged, result.Sets) is { } differences)
                 return differences;
-            curves = [.. SweepCurves.Of(result, judged, [limit.Metric]), .. curves];
+            curves = [.. SweepCurves.Build(result, judged, [limit.Metric]), .. curves];
         }
 
         Curves? ofMetric = Array.Find(curves, chart => !chart.IsZeroByConstruction);
@@ -36,24 +36,24 @@ internal static class SweepPicture
     private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
     {
         if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;
-        OutcomeComparison comparison = new(new Outcomes(result, FindingCatalogue.Of(result, isShort: true)));
+        OutcomeComparison comparison = new(new Outcomes(result, FindingCatalogue.DetectAll(result, isShort: true)));
         Fact[]? facts = comparison.Leading is [_, ..] leading ? leading
             : Array.Find(comparison.Common, alike => alike[0] is { Rank: null, Size: not null });
         if (facts is not [var first, ..]) return null;
-        if (first.Finding?.Rule.Tally == CountedRate.DivergedRuns && ofMetric is not null) return ofMetric;
+        if (first.Finding?.Rule.Rate == CountedRate.DivergedRuns && ofMetric is not null) return ofMetric;
         if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
         bool isOfStalls = first.Rank is OutcomeRank.Stall;
         string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
         double scale = first.Size.Notation.Unit is "%" ? 100 : 1;
         string axis = isOfStalls ? "stall or pause (s)" : scale > 1 ? "%" : "s";
-        return SweepCurves.Of(result, title, axis, sample =>
+        return SweepCurves.Build(result, title, axis, sample =>
             facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size
                 ? Sized(size) with { Value = scale * size.Value }
                 : isOfStalls && IsKnown(sample, StageStalls.CanShow) ? new Mark(0, 0, SymptomText.None) : null);
     }
 
     private static Curves? DrawRuns(ScenarioResult result, Fact[] facts) =>
-        SweepCurves.Of(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
+        SweepCurves.Build(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
         {
             RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
             if (count is null && !IsKnown(sample, run => facts[0].Finding?.Rule.CanShow(run) is true)) return null;
@@ -67,7 +67,7 @@ internal static class SweepPicture
 
     private static Mark Sized(FormattedValue size) => new(0, size.Value, size.Words.Text)
     {
-        IsCensored = size.Bound is not CensoringKind.None,
-        Sign = CensoredValue.Sign(size.Bound).Trim(),
+        IsCensored = size.Censoring is not CensoringKind.None,
+        Sign = CensoredValue.Sign(size.Censoring).Trim(),
     };
 }

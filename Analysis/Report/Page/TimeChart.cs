@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Chart
 {
     /// <summary>More lines leave no room for their labels.</summary>
-    private const int MostSets = 8;
+    private const int MaxSets = 8;
 
     /// <summary>The charts of one condition. The first has the baseline and the best of the other sets.</summary>
     /// <param name="first">The sets that it must have.</param>
@@ -18,7 +18,7 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
         IEnumerable<string> ranked = result.Decision?.Ranking.Select(one => one.Set) ?? [];
         List<string?> byInterest = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
         T[] all = [.. sets];
-        T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MostSets)];
+        T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MaxSets)];
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
         return groups.Select((some, i) => draw([.. all.Intersect(some)]) with
         {

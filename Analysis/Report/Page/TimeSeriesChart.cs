@@ -11,13 +11,13 @@ namespace FlowSim.Analysis.Report.Page;
 internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, double Seconds, IReadOnlyList<Lane> Sets) : Chart
 {
     private const int ViewsInColumn = 20;
-    private const int FewestInColumn = 10;
+    private const int MinInColumn = 10;
 
     /// <summary>
     /// The most time bins at the finest zoom level, over all lanes. This bounds the report's size. More sets get fewer
     /// zoom levels.
     /// </summary>
-    private const int MostColumns = 6_000;
+    private const int MaxColumns = 6_000;
 
     /// <summary>Drawn by its mean, which the target refers to. The median is longer in a punctual network.</summary>
     internal static readonly Func<ViewRow, double> ViewTime = row => row.ViewTimeSeconds;
@@ -33,7 +33,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     public static TimeSeriesChart? Of(IReadOnlyList<Measurement> runs)
     {
         SetSample[] sets = SetSample.Group(runs);
-        SeenView[][] views = [.. sets.Select(SeenView.Of)];
+        SeenView[][] views = [.. sets.Select(SeenView.List)];
         if (views.All(set => set.Length == 0)) return null;
         Func<ViewRow, double>[] values = [.. All.Select(one => one.Value)];
         double[][] ends = [.. views.Select(EndsOf)];
@@ -46,7 +46,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         if (seconds == 0) seconds = runs.Max(run => RunStalls.HaltOf(run)?.Simulated.Length.TotalSeconds) ?? 1;
         int most = views.Max(set => set.Length);
         int coarsest = Math.Clamp(most / ViewsInColumn, 20, 160);
-        int finest = Math.Max(coarsest, Math.Min(most / FewestInColumn, MostColumns / sets.Length));
+        int finest = Math.Max(coarsest, Math.Min(most / MinInColumn, MaxColumns / sets.Length));
         int levels = (int)Math.Log2((double)finest / coarsest) + 1;
         return new TimeSeriesChart([.. All.Select(one => one.Name)], seconds,
         [
@@ -138,12 +138,12 @@ internal readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, s
     public double Length => double.IsNaN(Row.ViewTimeSeconds) ? 0 : Row.ViewTimeSeconds;
 
     /// <summary>A set's views, sorted by start time.</summary>
-    public static SeenView[] Of(SetSample set) =>
+    public static SeenView[] List(SetSample set) =>
     [
-        .. set.Runs.SelectMany(Of).OrderBy(view => view.Row.EnteredSeconds).ThenBy(view => view.Seed),
+        .. set.Runs.SelectMany(List).OrderBy(view => view.Row.EnteredSeconds).ThenBy(view => view.Seed),
     ];
 
-    internal static IEnumerable<SeenView> Of(Measurement run)
+    internal static IEnumerable<SeenView> List(Measurement run)
     {
         IReadOnlyList<ViewRow> rows = run.Views.Rows;
         int final = rows.Count - 1;

@@ -67,9 +67,9 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? judged
         return [.. axes.Skip(1).Select(up => new TradeView(own.Title, axes[0], up, points))];
 
         string Caveats(int set) => string.Join(", ",
-            from one in metrics.Zip(axes, (metric, axis) => (metric.Called, Row: axis.Rows[set]))
-            where one.Row is { Marks: [], Text: not "" } || KeyLegend.Of(one.Row.Text).Any()
-            select $"{one.Called} {one.Row.Text}");
+            from one in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
+            where one.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(one.Row.Text).Any()
+            select $"{one.Label} {one.Row.Text}");
     }
 
     private Facet AxisOf(MetricMarks metric, string condition, bool isRanked)

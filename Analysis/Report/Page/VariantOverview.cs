@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Page;
 /// <summary>The charts of <c>sensitivity</c> and <c>robustness</c>.</summary>
 internal static class VariantOverview
 {
-    public static Overview Of(ScenarioResult result, SensitivityResult sensitivity)
+    public static Overview Build(ScenarioResult result, SensitivityResult sensitivity)
     {
         if (SensitivityTopic.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
@@ -40,18 +40,18 @@ internal static class VariantOverview
         };
     }
 
-    public static Overview Of(ScenarioResult result, RobustnessResult robustness)
+    public static Overview Build(ScenarioResult result, RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
         MetricFormatter format =
-            new(first.Metric, robustness.Cases.SelectMany(Shown).Select(one => one.Estimate?.Value));
+            new(first.Metric, robustness.Cases.SelectMany(ForDisplay).Select(one => one.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Counted.OrderByDescending(one => Lost(one).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {format.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
             [new Facet("", format.Axis, rows)]));
 
-        IEnumerable<MetricEstimate> Shown(RobustnessCase one) =>
+        IEnumerable<MetricEstimate> ForDisplay(RobustnessCase one) =>
             one.Estimates.Where(estimate => estimate.Metric == first.Metric);
 
         IEnumerable<string> Lost(RobustnessCase one) =>
@@ -59,7 +59,7 @@ internal static class VariantOverview
 
         ChartRow Row(RobustnessCase one) => new(MetricFormatter.Heading(one.Name), "",
         [
-            .. from estimate in Shown(one)
+            .. from estimate in ForDisplay(one)
                where estimate.Estimate is not null
                select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, format.Scale,
                    $"{estimate.Set}, {MetricFormatter.Heading(one.Name)}: "
@@ -70,7 +70,7 @@ internal static class VariantOverview
         (string Text, Tone Tone) Standing(RobustnessCase one)
         {
             string winners = string.Join(", ", one.Winners);
-            string symptoms = SymptomLabel.Of(one.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
+            string symptoms = SymptomLabel.Format(one.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
             if (Lost(one).Any()) return ($"lost by {string.Join(", ", Lost(one))}", Tone.Plain);
             if (one.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
             return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Plain) : ($"★ {winners}", Tone.Good);

@@ -53,7 +53,7 @@ internal static class BoundText
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value || bound is { Than: not null, Censoring: CensoringKind.InPart }) return null;
         if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
-        return (bound.IsOfEveryRun ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
+        return (bound.AppliesToEachRun ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
             + Unseen(bound);
     }
 
@@ -64,7 +64,7 @@ internal static class BoundText
         if (bound.Warnings is [_, ..] warnings) return string.Join(", and ", warnings.Select(flaw => flaw.Reason));
         if (bound.Check.IsCancelled)
         {
-            string what = bound.Condition is VariantComparison.Calm ? "variant" : "condition";
+            string what = bound.Condition is VariantComparison.BaseCase ? "variant" : "condition";
             return $"not tested, as the set{(bound.Than is null ? "" : " or its reference")} overrides the {what}";
         }
 
@@ -135,7 +135,7 @@ internal static class BoundText
         UnknownCause.LostTransactions => "bound tx-lost, or a lower percentile",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
-        UnknownCause.FewSeeds => Invariant($"use at least {Median.Fewest} seeds"),
+        UnknownCause.FewSeeds => Invariant($"use at least {Median.Min} seeds"),
         UnknownCause.WideInterval => "add seeds",
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
@@ -166,7 +166,7 @@ internal static class BoundText
             .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
             .Select(one => EndlessQuantiles.InRun(one.Run!, PeriodMetrics.NameIn(bound.Metric, one.Period)))];
         EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
-        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Bound) { Never = never }.Words.Text;
+        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {
@@ -215,7 +215,7 @@ internal static class BoundText
         };
         int decimals = Math.Abs(scale * value) switch
         {
-            var size when bound.IsOfEveryRun && double.IsInteger(size) => 0,
+            var size when bound.AppliesToEachRun && double.IsInteger(size) => 0,
             >= 100 => 0,
             >= 10 => 1,
             >= 1 or 0 => 2,

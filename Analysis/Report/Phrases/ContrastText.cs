@@ -60,11 +60,11 @@ internal static class ContrastText
         _ => Tone.Plain,
     };
 
-    public static string Called(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).Called;
+    public static string LabelOf(Contrast contrast) => MetricCatalogue.Named(contrast.Metric).DisplayName;
 
     /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
     public static RichText Effect(Contrast contrast, bool hasAmount = true) =>
-        $"{(IsHigher(contrast) ? "raises" : "lowers")} {Called(contrast)}"
+        $"{(IsHigher(contrast) ? "raises" : "lowers")} {LabelOf(contrast)}"
         + (hasAmount && !contrast.IsEndless ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
 
     /// <summary>
@@ -110,7 +110,7 @@ internal static class ContrastText
         }
 
         string means = contrast is { IsOfMostRuns: true }
-            ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.FewestForMean}.")
+            ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.MinForMean}.")
             : "";
         int contrary = contrast is null ? 0 : IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contrary == 0 || contrary == contrast!.Pairs)
@@ -142,7 +142,7 @@ internal static class ContrastText
         if (censoring is CensoringKind.InPart) return $"{step} until the halts";
         if (censoring is CensoringKind.AtLeast or CensoringKind.AtMost)
             return $"{(censoring is CensoringKind.AtLeast == value > 0 ? "at least" : "at most")} {step}";
-        bool hasShare = metric is { Criterion.Good: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
+        bool hasShare = metric is { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
         return hasShare ? Say($"{step} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
             : step;

@@ -37,7 +37,7 @@ internal static class CountText
         select $"{metric.Metric.Name} in {figure.Set}: {NotDetected}{Followed(figure.FollowUp)}";
 
     /// <summary>Formats a difference in failure counts: <c>mean +0.25</c>.</summary>
-    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Bound == CensoringKind.InPart
+    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Censoring == CensoringKind.InPart
         ? "unknown"
         : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
 

@@ -43,7 +43,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
         return IsZeroByConstruction(arm) ? count with { Censored = 0 } : count;
     }
 
-    public bool IsZeroByConstruction(DivergenceArm arm) => Rate is { } rate && arm.Of(rate)?.ByConstruction is not null;
+    public bool IsZeroByConstruction(DivergenceArm arm) => Rate is { } rate && arm.Find(rate)?.ByConstruction is not null;
 
     /// <summary>Whether an arm may have had events that were not counted.</summary>
     public bool MayHideEvents(DivergenceArm arm) =>

@@ -10,13 +10,13 @@ internal static class CrashText
     /// <summary>For instance <c>nodes crashed repeatedly on a bug</c>.</summary>
     public static string Clause(IEnumerable<Measurement> runs)
     {
-        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.Of).Select(one => one.Cause).Distinct().Order();
+        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.FindAll).Select(one => one.Cause).Distinct().Order();
         return $"nodes crashed repeatedly {Joined(causes.Select(Reason), "or")}";
     }
 
     /// <summary>Why all nodes crashed, after a space; empty if they had several reasons.</summary>
     public static string OnlyReason(IEnumerable<Measurement> runs) =>
-        runs.SelectMany(CrashLoops.Of).Select(one => one.Cause).Distinct().ToArray() is [var only]
+        runs.SelectMany(CrashLoops.FindAll).Select(one => one.Cause).Distinct().ToArray() is [var only]
             ? $" {Reason(only)}" : "";
 
     /// <summary>Why most of the stuck nodes are, after a comma: their error, or else the occasion. Null if unknown.

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ExposureValues
 {
     /// <summary>A mean count per upgrade, for a narrow cell.</summary>
-    public static FormattedValue Of(Estimate mean) => FormattedValue.Of(mean, Notation.MeanCount) with { IsNarrow = true };
+    public static FormattedValue Format(Estimate mean) => FormattedValue.Of(mean, Notation.MeanCount) with { IsNarrow = true };
 
     /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
     public static RichText Time(double seconds) => Notation.ForAge(seconds).Text(seconds);
@@ -23,11 +23,11 @@ internal static class ExposureValues
 
     /// <summary>The metric in which answers give another one. The share of diverged execution nodes becomes their
     /// number, unless the arms differ in size.</summary>
-    public static string Shown(ScenarioResult result, string metric) =>
+    public static string ForDisplay(ScenarioResult result, string metric) =>
         IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
 
     /// <summary>A comparison in the metric in which answers give its own.</summary>
-    public static Contrast Shown(ScenarioResult result, Contrast contrast) =>
+    public static Contrast ForDisplay(ScenarioResult result, Contrast contrast) =>
         IsShare(contrast.Metric) && CommonNodes(result.Divergence) is { } nodes
             ? contrast.Times(nodes, ExposureMetrics.Diverged)
             : contrast;

@@ -12,7 +12,7 @@ internal static class IneffectiveKeyText
     public static IEnumerable<string> Sentences(IEnumerable<IneffectiveKey> keys) => ByCause(keys).Select(Sentence);
 
     public static IEnumerable<IneffectiveKey[]> ByCause(IEnumerable<IneffectiveKey> keys) =>
-        keys.GroupBy(key => (key.Reason, key.Remedy, key.IsOfSchedule), (_, same) => same.ToArray());
+        keys.GroupBy(key => (key.Reason, key.Remedy, key.MovesOnlySchedule), (_, same) => same.ToArray());
 
     private static string Named(IneffectiveKey key) => $"'{key.Path}'" + (key.Value is null ? "" : $" ({key.Value})")
         + (key.Where is null ? "" : $" in {key.Where}");
@@ -20,7 +20,7 @@ internal static class IneffectiveKeyText
     public static string Sentence(IneffectiveKey[] same)
     {
         string keys = Joined(same.Select(Named), "and");
-        string effect = same[0].IsOfSchedule ? "no effect beyond the schedule that all runs share" : "no effect";
+        string effect = same[0].MovesOnlySchedule ? "no effect beyond the schedule that all runs share" : "no effect";
         return $"{keys} {(same.Length > 1 ? "have" : "has")} {effect}, as {same[0].Reason}; {same[0].Remedy}.";
     }
 }

@@ -29,7 +29,7 @@ internal static class KeyMetricText
     {
         Measurement[] runs = RunsOf(result, set, condition);
         if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
-        double? pooled = ScheduleDrift.Of(runs);
+        double? pooled = ScheduleDrift.Compute(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
         string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
         RichText? drift = pooled is { } mean && IsTypical(mean, runs)

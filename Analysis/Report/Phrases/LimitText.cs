@@ -15,7 +15,7 @@ internal static class LimitText
     public static string Rule(ScenarioResult result) =>
         "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
         + (result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
-            .Any(metric => metric.CountsCases || metric.IsOfWindow)
+            .Any(metric => metric.CountsCases || metric.IsWindowMetric)
             ? " Failure counts and upgrade metrics use the mean's 95% CI."
             : "");
 
@@ -46,7 +46,7 @@ internal static class LimitText
             [(SetPlace.LimitUnconfirmed, "Not confirmed"), (SetPlace.BreaksLimit, "Ruled out")])
         {
             LimitResult[] limits = [.. sets.Where(set => set.Place == place)
-                .Select(set => Of(result, set.Set).FirstOrDefault()).OfType<LimitResult>()];
+                .Select(set => Select(result, set.Set).FirstOrDefault()).OfType<LimitResult>()];
             foreach (LimitResult limit in limits)
                 yield return $"{label}: {Sentence(result, limit)}";
         }
@@ -55,7 +55,7 @@ internal static class LimitText
     /// <summary>
     /// The limits that a set meets in the median although single runs break them, the most often broken first.
     /// </summary>
-    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Of(result, set)
+    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Select(result, set)
         .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
@@ -83,7 +83,7 @@ internal static class LimitText
             : "add seeds, or lengthen the runs";
 
     /// <summary>A set's limit results, most severe first.</summary>
-    public static IEnumerable<LimitResult> Of(ScenarioResult result, string set) =>
+    public static IEnumerable<LimitResult> Select(ScenarioResult result, string set) =>
         result.Limits.Where(limit => limit.Set == set);
 
     /// <summary>
@@ -135,10 +135,10 @@ internal static class LimitText
                 : string.Join(", ", told));
 
         static string Where(LimitResult limit) =>
-            limit.Condition is VariantComparison.Calm ? "" : $" under {limit.Condition}";
+            limit.Condition is VariantComparison.BaseCase ? "" : $" under {limit.Condition}";
     }
 
-    public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.Of(set)], isShort);
+    public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
     /// <summary>Why the last set of a decision has not met the limits: one that rules out a rival does not apply to it.
     /// Null if all of those do, or compare with it.</summary>
@@ -151,6 +151,6 @@ internal static class LimitText
             && decision.Ranking.Any(rival => rival.Set == limit.Set));
         if (escaped is null) return null;
         return own is [] ? "remains, but no limit applies to it"
-            : $"remains, but the limit on {result.Labelled(escaped.Metric).Called} does not apply to it";
+            : $"remains, but the limit on {result.Labelled(escaped.Metric).DisplayName} does not apply to it";
     }
 }

@@ -12,7 +12,7 @@ internal static class LoadText
     private static readonly Notation Counted = new("", count => FormattableString.Invariant($"{count:0.#}"));
 
     /// <summary>Whether the load is the question: the file has steps of load, and names no metric.</summary>
-    public static bool IsAsked(ScenarioResult result) =>
+    public static bool IsRequested(ScenarioResult result) =>
         result is { Subject: AnswerSubject.Metrics, PrimaryMetrics: [], Committees: null, Conditions.Count: <= 1 }
         && result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.Load is not null));
 
@@ -20,18 +20,18 @@ internal static class LoadText
     public static RichText? Outcome(Func<MetricDefinition, CensoredValue?> valueOf)
     {
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
-        List<RichText> parts = [Say($"The sealing lag reaches {new FormattedValue(lag.Value, Counted, lag.Bound)} blocks")];
+        List<RichText> parts = [Say($"The sealing lag reaches {new FormattedValue(lag.Value, Counted, lag.Censoring)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
         if (valueOf(LossMetrics.Expired) is { Value: > 0 } lost)
         {
             string verb = lost.Value == 1 ? "transaction expires" : "transactions expire";
-            parts.Add(Say($"{new FormattedValue(lost.Value, Counted, lost.Bound)} {verb}"));
+            parts.Add(Say($"{new FormattedValue(lost.Value, Counted, lost.Censoring)} {verb}"));
         }
 
         if (valueOf(LossMetrics.Dropped) is { Value: > 0 } dropped)
         {
             string noun = dropped.Value == 1 ? "transaction" : "transactions";
-            parts.Add(Say($"full pools drop {new FormattedValue(dropped.Value, Counted, dropped.Bound)} {noun}"));
+            parts.Add(Say($"full pools drop {new FormattedValue(dropped.Value, Counted, dropped.Censoring)} {noun}"));
         }
 
         return parts.Count == 1 ? parts[0] + "." : Join(", ", parts.SkipLast(1)) + ", and " + parts[^1] + ".";
@@ -39,7 +39,7 @@ internal static class LoadText
 
     public static RichText Recovery(CensoredValue seconds) => seconds switch
     {
-        { Bound: not CensoringKind.None } => Say($"the run ends before a recovery is seen"),
+        { Censoring: not CensoringKind.None } => Say($"the run ends before a recovery is seen"),
         { Value: 0 } => Say($"no backlog outlasts the burst"),
         _ => Say($"recovery from the burst takes {Notation.Seconds.Text(seconds.Value)}"),
     };

@@ -43,43 +43,43 @@ internal sealed class MetricFormatter
     }
 
     /// <summary>The metric's name in prose.</summary>
-    public string Called => metric.Called;
+    public string DisplayName => metric.DisplayName;
 
     public string Subject => SubjectOf(metric);
 
     /// <summary>The row label, with the unit unless the cells show it.</summary>
-    public string Label => CellUnit.Length > 0 || IsInName ? Called : $"{Called} [{metric.Unit}]";
+    public string Label => CellUnit.Length > 0 || IsInName ? DisplayName : $"{DisplayName} [{metric.Unit}]";
 
     /// <summary>The same for a line of text.</summary>
-    public string LabelInText => CellUnit.Length > 0 || IsInName ? Called : $"{Called}, {metric.Unit}";
+    public string LabelInText => CellUnit.Length > 0 || IsInName ? DisplayName : $"{DisplayName}, {metric.Unit}";
 
     /// <summary>The row label where sets are compared.</summary>
     public string ComparedLabel => Absolute + Label;
 
     /// <summary>The prefix <c>absolute</c> if sets are compared by absolute value; otherwise empty.</summary>
-    public string Absolute => metric.Criterion.Good is PreferredDirection.Zero ? "absolute " : "";
+    public string Absolute => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>
-    public string Axis => IsShare ? $"{Called} (%)" : IsInName ? Called : $"{Called} ({ShownUnit})";
+    public string Axis => IsShare ? $"{DisplayName} (%)" : IsInName ? DisplayName : $"{DisplayName} ({DisplayUnit})";
 
-    public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{Called} (pp)" : Axis)}";
+    public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
 
-    public bool IsOfWindow => metric.IsOfWindow;
+    public bool IsWindowMetric => metric.IsWindowMetric;
 
     /// <summary>The statistic and interval that charts show.</summary>
-    public string Summary => !IsOfWindow ? "median, 90% CI"
+    public string Summary => !IsWindowMetric ? "median, 90% CI"
         : $"{(RateMetrics.Find(metric.Name) is null ? "mean" : "rate")}, 95% CI";
 
     private bool IsShare => metric.Unit is "share";
 
-    private bool IsInName => Called.Split(' ').Contains(metric.Unit);
+    private bool IsInName => DisplayName.Split(' ').Contains(metric.Unit);
 
     /// <summary>The displayed unit. Downtime is in minutes, as operators count it.</summary>
-    private string ShownUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
+    private string DisplayUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
 
-    public double Scale => IsShare ? 100 : ShownUnit is "min" ? 1 / 60d : 1;
+    public double Scale => IsShare ? 100 : DisplayUnit is "min" ? 1 / 60d : 1;
 
-    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? $" {ShownUnit}" : "";
+    private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? $" {DisplayUnit}" : "";
 
     private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit
         : metric.Unit is "1/s" ? " per second"
@@ -92,7 +92,7 @@ internal sealed class MetricFormatter
 
     /// <summary>An estimate among medians. A censored one has no interval.</summary>
     /// <param name="isSigned">Whether it is a difference.</param>
-    public FormattedValue Of(IntervalEstimate estimate, bool isSigned = false) =>
+    public FormattedValue Format(IntervalEstimate estimate, bool isSigned = false) =>
         FormattedValue.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is CensoringKind.None) with
         {
             IsDifference = isSigned,
@@ -113,34 +113,34 @@ internal sealed class MetricFormatter
     }
 
     /// <summary>A possibly censored estimate, for a sentence.</summary>
-    public RichText Text(IntervalEstimate estimate) => Of(estimate).Words;
+    public RichText Text(IntervalEstimate estimate) => Format(estimate).Words;
 
     /// <summary>The size of a difference, for a sentence.</summary>
     public RichText Step(double difference) => OfSteps.Text(Math.Abs(difference));
 
     /// <summary>Formats an estimate as a cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
     public RichText Cell(IntervalEstimate? estimate, bool isSigned = false) =>
-        estimate is null ? "-" : Of(estimate, isSigned).Cell;
+        estimate is null ? "-" : Format(estimate, isSigned).Cell;
 
     /// <summary>An estimate with digits of its own, for the label of a chart.</summary>
     public static string Alone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
     {
         if (IntervalEstimate.Of(estimate, metric) is not { } known) return "-";
         MetricFormatter format = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
-        return (format.Of(known, isSigned) with { IsMeanPerRun = false }).Cell.Text;
+        return (format.Format(known, isSigned) with { IsMeanPerRun = false }).Cell.Text;
     }
 
     /// <summary>Formats a paired difference and its CI: <c>+0.39 s (0.31 to 0.43)</c>.</summary>
     public RichText Paired(IntervalEstimate? difference) =>
-        difference is null ? "-" : Of(difference, isSigned: true).Wide;
+        difference is null ? "-" : Format(difference, isSigned: true).Wide;
 
     /// <summary>Formats a CI, such as <c>90% CI 0.31 to 0.43</c>; null without one.</summary>
-    public RichText? Interval(IntervalEstimate estimate) => Of(estimate).Interval();
+    public RichText? Interval(IntervalEstimate estimate) => Format(estimate).Interval();
 
     /// <summary>The phrase that names a condition; empty in a study without conditions.</summary>
     public static string Under(string? condition, ScenarioResult result) =>
         condition is null || (result.Conditions is [var only] && only == condition) ? ""
-        : condition is VariantComparison.Calm ? " in the base case"
+        : condition is VariantComparison.BaseCase ? " in the base case"
         : result.Conditions.Contains(condition) ? $" under condition '{condition}'"
         : $" under {condition}";
 
@@ -150,8 +150,8 @@ internal sealed class MetricFormatter
     /// latency under a temporary fault also names its period.
     /// </summary>
     public static string Under(string? condition, ScenarioResult result, string metric) =>
-        IsWeighted(result, metric) && condition is VariantComparison.Calm ? ""
-        : result.Conditions is [not VariantComparison.Calm and var only] && Under(condition, result).Length == 0
+        IsWeighted(result, metric) && condition is VariantComparison.BaseCase ? ""
+        : result.Conditions is [not VariantComparison.BaseCase and var only] && Under(condition, result).Length == 0
             && metric == WindowMetrics.Downtime.Name ? $" under condition '{only}'"
         : PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
 
@@ -162,15 +162,15 @@ internal sealed class MetricFormatter
         result.Downtime is not null && metric == WindowMetrics.Downtime.Name;
 
     /// <summary>The metric's name, followed by "is" or "are".</summary>
-    public static string SubjectOf(MetricDefinition metric) => $"{metric.Called} {(IsPlural(metric) ? "are" : "is")}";
+    public static string SubjectOf(MetricDefinition metric) => $"{metric.DisplayName} {(IsPlural(metric) ? "are" : "is")}";
 
     /// <summary>Whether a metric's name is plural, judged by its last word before any preposition, participle or
     /// relative clause.</summary>
-    public static bool IsPlural(MetricDefinition metric) => metric.Called.Split(' ').TakeWhile((word, i) => i == 0
+    public static bool IsPlural(MetricDefinition metric) => metric.DisplayName.Split(' ').TakeWhile((word, i) => i == 0
         || !(Prepositions.Contains(word) || word is "that" || word.EndsWith("ed", StringComparison.Ordinal)))
         .Last() is [.., not 's', 's'];
 
-    public static string Heading(string condition) => condition is VariantComparison.Calm ? "base case" : condition;
+    public static string Heading(string condition) => condition is VariantComparison.BaseCase ? "base case" : condition;
 
     public static string Capitalized(string text) => text is ['p', >= '0' and <= '9', ..] or ""
         ? text
@@ -194,7 +194,7 @@ internal sealed class MetricFormatter
     private static Notation NotationFor(string metric, double value)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
-        if (!known.IsOfWindow)
+        if (!known.IsWindowMetric)
         {
             Notation usual = new MetricFormatter(metric, [value]).Notation;
             return usual with { Unit = usual.UnitInWords };

@@ -14,7 +14,7 @@ internal static class NetworkText
         + "their blocks later, and the way from and to the client is not counted.";
 
     /// <summary>If more roles vary, a heading has room only for the total.</summary>
-    private const int MostRoles = 2;
+    private const int MaxRoles = 2;
 
     /// <summary>For instance <c>22 nodes</c> or <c>20 to 36 nodes (3 to 19 verification)</c>.</summary>
     public static string Size(ScenarioResult result) => Size(result.Nodes, result.Networks);
@@ -29,8 +29,8 @@ internal static class NetworkText
 
         string total = Range(one => one.Total());
         if (networks.All(one => one.Consensus == one.Total())) return $"{total} consensus nodes";
-        if (varied.Length > MostRoles) return $"{total} nodes";
-        IEnumerable<string> roles = varied.Select(role => $"{Range(one => one.Of(role))} {NameOf(role)}");
+        if (varied.Length > MaxRoles) return $"{total} nodes";
+        IEnumerable<string> roles = varied.Select(role => $"{Range(one => one.Get(role))} {NameOf(role)}");
         return $"{total} nodes ({string.Join(", ", roles)})";
 
         string Range(Func<NetworkSize, int> count)

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The wording of overloads.</summary>
 internal static class OverloadText
 {
-    private const int MostDecimals = 3;
+    private const int MaxDecimals = 3;
 
     private static readonly Notation Hundredths = Notation.WithDecimals(2, " s");
 
@@ -29,7 +29,7 @@ internal static class OverloadText
     {
         // The capacity needs two significant digits, and the excess load one.
         double finest = Math.Min(one.Capacity / 10, one.Offered - one.Capacity);
-        var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MostDecimals), "");
+        var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MaxDecimals), "");
         (RichText capacity, RichText offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
         // A faster uplink would let the network send more.
         if (one.Stage is LoadedStage.Gossip) return $"nodes need at least {offered} Mbit/s, and have {capacity}";

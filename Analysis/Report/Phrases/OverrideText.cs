@@ -8,7 +8,7 @@ internal static class OverrideText
 {
     public const string Code = "override-cancelled";
 
-    public const int MostNamed = 4;
+    public const int MaxNamed = 4;
 
     public static RichText Say(IEnumerable<CancelledOverride> all) => string.Concat(
         from one in all
@@ -24,7 +24,7 @@ internal static class OverrideText
     public static string Named<T>(IEnumerable<T> items, Func<T, string> nameOf)
     {
         T[] all = [.. items];
-        if (all.Length <= MostNamed) return Joined(all.Select(nameOf), "and");
-        return Joined([.. all[..(MostNamed - 1)].Select(nameOf), Count(all.Length - MostNamed + 1, "other")], "and");
+        if (all.Length <= MaxNamed) return Joined(all.Select(nameOf), "and");
+        return Joined([.. all[..(MaxNamed - 1)].Select(nameOf), Count(all.Length - MaxNamed + 1, "other")], "and");
     }
 }

@@ -61,9 +61,9 @@ internal static class RecoveryText
         if (all.Length > 0) yield return ("mean downtime", one => FormattedValue.Duration(one.MeanDowntime).Words);
         if (all.Any(one => one.RepairedNodes > 0))
             yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
-        if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => Of(one.Sporks, one));
-        if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => Of(one.CalledOff, one));
+        if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => TextOf(one.Sporks, one));
+        if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => TextOf(one.CalledOff, one));
 
-        static string Of(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
+        static string TextOf(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }
 }

@@ -15,7 +15,7 @@ internal static class ShortRuns
     public static string? Obstacle(ScenarioResult result)
     {
         if (result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Leader: not null } decision) return null;
-        SamplePeriods[] samples = Of(result);
+        SamplePeriods[] samples = FindAll(result);
         return samples.Where(one => one.LacksAfter).Select(one => one.Set)
             .Intersect(decision.At(SetPlace.Unbeaten)).Any()
             ? Clause(result, samples)
@@ -23,13 +23,13 @@ internal static class ShortRuns
     }
 
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
-    public static string? Sentence(ScenarioResult result) => Of(result) is [_, ..] samples && Obstacle(result) is null
+    public static string? Sentence(ScenarioResult result) => FindAll(result) is [_, ..] samples && Obstacle(result) is null
         && samples.Any(one => !IsCutLeader(result.Decision, one.Set))
         ? $"{MetricFormatter.Capitalized(Clause(result, samples))}."
         : null;
 
     /// <summary>The samples with runs that lack a period on which the answer rests.</summary>
-    public static SamplePeriods[] Of(ScenarioResult result)
+    public static SamplePeriods[] FindAll(ScenarioResult result)
     {
         bool needsAfter = NeedsAfter(result);
         bool needsDuring = Judged(result).Any(one => PeriodMetrics.Find(one) is { Period: Period.During });

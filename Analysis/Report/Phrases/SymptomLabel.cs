@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomLabel
 {
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
-    public static string Of(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
+    public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
         .DistinctBy(one => one.Symptom.Kind).Select(one =>
             Invariant($"{NounOf(one.Symptom)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
             + (one.Scope.Condition is { } condition ? $" under {condition}" : "")));
@@ -20,15 +20,15 @@ internal static class SymptomLabel
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
     public static string Behind(ScenarioResult result, string metric, string set, string condition)
     {
-        if (condition is not VariantComparison.Calm || !MetricFormatter.IsWeighted(result, metric))
+        if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeighted(result, metric))
             return In(result, set, condition);
-        return Of(result.SymptomsOf(set)
+        return Format(result.SymptomsOf(set)
             .Where(one => result.Downtime!.Chances.Any(chance => IsIn(result, one, chance.Condition))));
     }
 
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
     public static string In(ScenarioResult result, string set, string condition) =>
-        Of(result.SymptomsOf(set).Where(one => IsIn(result, one, condition))
+        Format(result.SymptomsOf(set).Where(one => IsIn(result, one, condition))
             .Select(one => one with { Scope = one.Scope with { Condition = null } }));
 
     /// <summary>What a chart must say beside a set's values: that they are no test, or else its symptoms.</summary>

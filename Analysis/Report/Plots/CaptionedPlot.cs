@@ -13,7 +13,7 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     private const float TitleSize = 32, Leading = 1.3f;
 
     /// <summary>A higher PNG is scaled down, as viewers refuse it.</summary>
-    private const float MostPixels = 30_000;
+    private const float MaxPixels = 30_000;
 
     /// <summary>Plots have flat colours, so PNG's row filters would only cost time.</summary>
     private static readonly SKPngEncoderOptions Unfiltered = new(SKPngEncoderFilterFlags.None, zLibLevel: 6);
@@ -28,7 +28,7 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
 
     public byte[] Png()
     {
-        float zoom = Math.Min(1, MostPixels / Height);
+        float zoom = Math.Min(1, MaxPixels / Height);
         using var surface = SKSurface.Create(new SKImageInfo(
             (int)Math.Ceiling(zoom * PlotImage.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
         surface.Canvas.Scale(zoom);

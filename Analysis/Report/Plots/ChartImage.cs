@@ -15,7 +15,7 @@ internal abstract record ChartImage : PlotImage
     /// <summary>Draws from top to bottom, and returns the height.</summary>
     private protected abstract double Paint(PlotCanvas canvas);
 
-    internal override Plot Draw() => PlotCanvas.Of(canvas => (int)Paint(canvas));
+    internal override Plot Draw() => PlotCanvas.Draw(canvas => (int)Paint(canvas));
 
     private protected static string SignOf(ChartRow row) => row.Problems is "" ? "" : "⚠ ";
 

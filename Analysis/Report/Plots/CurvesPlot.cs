@@ -14,7 +14,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     private IEnumerable<Facet> Facets => Charts.SelectMany(chart => chart.Facets);
 
     internal override IEnumerable<string> Footnotes => KeysOf(Facets)
-        .Concat(KeyLegend.Of(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
+        .Concat(KeyLegend.Describe(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
 
     /// <summary>A single panel has room to label its lines directly. Several share a legend.</summary>
     private bool HasOnePanel => Facets.Count() == 1;

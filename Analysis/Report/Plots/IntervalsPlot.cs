@@ -7,8 +7,8 @@ namespace FlowSim.Analysis.Report.Plots;
 /// </summary>
 internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 {
-    private const int MostColumns = 3;
-    private const double MostLabel = 400, MostBadge = 440, MostText = 230, LeastRow = 46;
+    private const int MaxColumns = 3;
+    private const double MaxLabel = 400, MaxBadge = 440, MostText = 230, MinRow = 46;
 
     internal override IEnumerable<string> Footnotes => KeysOf(Chart.Facets).Concat(Chart.Notes);
 
@@ -18,7 +18,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         var axes = Chart.Facets.GroupBy(facet => facet.Axis).Select(axis => axis.ToArray());
         foreach (var alike in axes.GroupBy(LabelsOf))
         {
-            foreach (Facet[][] columns in alike.Chunk(alike.Count() == MostColumns ? MostColumns : 2))
+            foreach (Facet[][] columns in alike.Chunk(alike.Count() == MaxColumns ? MaxColumns : 2))
                 y = DrawBlock(canvas, columns, y) + 16;
         }
 
@@ -36,7 +36,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         Math.Min(most, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
 
     /// <summary>Values wrap sooner where they would leave their axes too little room.</summary>
-    private static double TextRoom(int columns) => columns < MostColumns ? MostText : 0.55 * MostText;
+    private static double TextRoom(int columns) => columns < MaxColumns ? MostText : 0.55 * MostText;
 
     private static double HeightOf(string text, double width) => Line * PlotCanvas.Wrap(text, width).Length;
 
@@ -44,8 +44,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
     private double DrawBlock(PlotCanvas canvas, Facet[][] columns, double top)
     {
         ChartRow[] all = [.. Chart.Facets.SelectMany(facet => facet.Rows)];
-        double labels = WidthOf(all.Select(row => Described(row.Label)), MostLabel);
-        double badges = WidthOf(all.Select(BadgeOf).Concat(all.Select(ProblemsOf)), MostBadge);
+        double labels = WidthOf(all.Select(row => Described(row.Label)), MaxLabel);
+        double badges = WidthOf(all.Select(BadgeOf).Concat(all.Select(ProblemsOf)), MaxBadge);
         // Several axes leave no room for a column of badges, so each badge goes below its label.
         bool isBeside = columns.Length == 1;
         if (!isBeside) labels = badges = Math.Max(labels, badges);
@@ -64,7 +64,7 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
                 double badge = HeightOf(BadgeOf(row), badges) + HeightOf(problems, badges);
                 double texts = Math.Max(isBeside ? Math.Max(label, badge) : label + badge,
                     columns.Max(axis => HeightOf(axis[f].Rows[r].Text, TextRoom(columns.Length))));
-                RowBox box = new(f, r, y, y += Math.Max(texts + 14, all.Length > 12 ? LeastRow : 1.5 * LeastRow));
+                RowBox box = new(f, r, y, y += Math.Max(texts + 14, all.Length > 12 ? MinRow : 1.5 * MinRow));
                 double end = canvas.Paragraph(Described(row.Label), Edge,
                     box.Middle - (isBeside ? label : label + badge) / 2, labels);
                 double x = isBeside ? right : Edge;

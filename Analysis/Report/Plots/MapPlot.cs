@@ -10,7 +10,7 @@ internal sealed record MapPlot(Map Chart) : ChartImage
     [
         $"Each cell: the runs that meet the outcome, the 95% CI of their share, the median of {Chart.Measured}, and "
             + "the runs with problems.",
-        .. KeyLegend.Of(string.Join('\n', Chart.Cells.Select(cell => cell.Median))),
+        .. KeyLegend.Describe(string.Join('\n', Chart.Cells.Select(cell => cell.Median))),
     ];
 
     private protected override double Paint(PlotCanvas canvas)

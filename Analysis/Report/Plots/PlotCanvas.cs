@@ -49,7 +49,7 @@ internal sealed class PlotCanvas(Plot plot)
 
     /// <summary>A picture's plot.</summary>
     /// <param name="draw">Draws from top to bottom, and returns the height.</param>
-    public static Plot Of(Func<PlotCanvas, int> draw)
+    public static Plot Draw(Func<PlotCanvas, int> draw)
     {
         Plot plot = PlotFrame.Empty();
         int height = draw(new PlotCanvas(plot));

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>Puts each label of a panel in the nearest free place, with a line to its point.</summary>
 internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerable<(double X, double Y)> points)
 {
-    private const double Clear = 14, MostWidth = 420, NarrowWidth = 200;
+    private const double Clear = 14, MaxWidth = 420, NarrowWidth = 200;
 
     /// <summary>The pixels between the samples of a line, and between the places that a label may take.</summary>
     private const double Step = 12;
@@ -61,7 +61,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <param name="band">The least and the greatest height of its centre; null for any.</param>
     public void Write(IEnumerable<string> rows, double across, double up, Color color, (double, double)? band = null)
     {
-        double most = Math.Min(MostWidth, 0.6 * (x.To - x.From));
+        double most = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
         string[][] layouts = [.. ((double[])[most, Math.Min(most, NarrowWidth)])
             .Select(width => rows.SelectMany(row => PlotCanvas.Wrap(row, width)).ToArray())
             .Where(layout => layout is not []).DistinctBy(layout => layout.Length)];

@@ -24,17 +24,17 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
     {
         get
         {
-            (StoryEvent key, IReadOnlyList<StoryEvent> all) = (Played.Story!.KeyChapter, Played.Story.Chapters);
+            (StoryEvent key, IReadOnlyList<StoryEvent> all) = (Played.Story!.KeyEvent, Played.Story.Events);
             SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
             return [.. new[]
             {
-                all.Where(one => one.ShownAt + apart < key.ShownAt).Reverse().MinBy(one => one.Kind), key,
-                all.LastOrDefault(one => one.ShownAt > key.ShownAt + apart),
+                all.Where(one => one.ReportedAt + apart < key.ReportedAt).Reverse().MinBy(one => one.Kind), key,
+                all.LastOrDefault(one => one.ReportedAt > key.ReportedAt + apart),
             }.OfType<StoryEvent>()];
         }
     }
 
-    internal override Plot Draw() => PlotCanvas.Of(Draw);
+    internal override Plot Draw() => PlotCanvas.Draw(Draw);
 
     private static double Paragraph(PlotCanvas canvas, string text, double x, double y, double width, float size,
         Color color)
@@ -79,7 +79,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         double width = (Width - Left - Edge + Gap) / moments.Length - Gap, size = 44;
         Role[] roles = [.. PlayedRun.Roles.Where(role => Played.Nodes.Any(node => node.Role == role))];
         PartitionPeriod?[] cuts =
-            [.. moments.Select(one => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(one.ShownAt)))];
+            [.. moments.Select(one => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(one.ReportedAt)))];
         while (size > 2 && (roles.Sum(HeightOf) > GridHeight || cuts.Any(cut => 3 * size * cut?.Names.Length > width)))
             size--;
         double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
@@ -88,8 +88,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         {
             double left = Left + i * (width + Gap), y = first;
             Badge(canvas, i, left + 14, top);
-            canvas.Write($"{StoryWords.Time(moment.ShownAt, Played.Clock)} · "
-                + Played.Epochs().Last(one => one.From <= moment.ShownAt).Text, left + 38, top, Alignment.MiddleLeft,
+            canvas.Write($"{StoryWords.Time(moment.ReportedAt, Played.Clock)} · "
+                + Played.Epochs().Last(one => one.From <= moment.ReportedAt).Text, left + 38, top, Alignment.MiddleLeft,
                 Small, Ink);
             int[] columns = Columns(cuts[i]);
             double[] lefts = [.. columns.Select((_, side) => left + (columns[..side].Sum() + side) * size)];
@@ -129,10 +129,10 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
     private void Cells(NodeGlyphs glyphs, StoryEvent moment, double size, (int Node, double X, double Y)[] cells)
     {
-        long leader = Played.Course!.Leaders.At(moment.ShownAt);
+        long leader = Played.Course!.Leaders.At(moment.ReportedAt);
         foreach ((int node, double x, double y) in cells.OrderBy(cell => cell.Node == leader))
         {
-            NodeMoment state = Played.Nodes[node].At(moment.ShownAt);
+            NodeMoment state = Played.Nodes[node].At(moment.ReportedAt);
             if (moment.Marked.Contains(Played.Nodes[node].Name)) glyphs.Mark(x, y, size);
             glyphs.Draw(state.Flags, state.Image, x, y, size);
             if (node == leader) glyphs.Leader(x, y, size);
@@ -149,7 +149,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         return heights with
         {
             Strips = [.. heights.Strips, new TimeStrip("epoch", [.. phases])],
-            Bands = [.. Moments.Select(one => one.ShownAt.TotalSeconds)
+            Bands = [.. Moments.Select(one => one.ReportedAt.TotalSeconds)
                 .Select((at, i) => new TimeBand(at, at, Invariant($"({i + 1})")))],
         };
     }

@@ -6,13 +6,13 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>The criteria that each strategy meets. A cell is shaded as met or missed, and says so in words.</summary>
 internal sealed record ScoresPlot(Heatmap Chart) : ChartImage
 {
-    private const double MostLabel = 460;
+    private const double MaxLabel = 460;
 
     private static readonly Color Met = Color.FromHex("#e2f3e8"), Missed = Color.FromHex("#f6c4c9");
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double labels = Math.Min(MostLabel, 1 + Chart.Ys.Max(PlotCanvas.WidthOf));
+        double labels = Math.Min(MaxLabel, 1 + Chart.Ys.Max(PlotCanvas.WidthOf));
         double left = Edge + labels + 16, width = (Width - Edge - left) / Chart.Xs.Count;
         double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
         y = 8 + Chart.Xs.Select((name, i) => Write(PlotCanvas.Wrap(name, width - 12), i, y)).Max();

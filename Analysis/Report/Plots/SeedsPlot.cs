@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>A square for each set and seed, above the heights that one diverged node executed.</summary>
 internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
 {
-    private const double Row = 42, PaneHeight = 460, MostLabel = 420, MostText = 480;
+    private const double Row = 42, PaneHeight = 460, MaxLabel = 420, MostText = 480;
 
     private static readonly Color Clean = Color.FromHex("#dde1e7");
 
@@ -14,7 +14,7 @@ internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
     {
         double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
         SeedRow[] rows = [.. Chart.Groups.SelectMany(group => group.Rows)];
-        double labels = Math.Min(MostLabel, 1 + rows.Max(row => PlotCanvas.WidthOf(row.Label)));
+        double labels = Math.Min(MaxLabel, 1 + rows.Max(row => PlotCanvas.WidthOf(row.Label)));
         double texts = Math.Min(MostText, 1 + rows.Max(row => PlotCanvas.WidthOf(row.Text)));
         foreach (SeedGroup group in Chart.Groups)
         {

@@ -9,17 +9,17 @@ namespace FlowSim.Analysis.Report.Plots;
 internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
 {
     /// <summary>If the sets' names have more letters in all, they would hide the points, which get numbers.</summary>
-    private const int MostLetters = 130;
+    private const int MaxLetters = 130;
 
     private TradeView[] Views => [.. ByCondition.SelectMany(views => views)];
 
     private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
         .GroupBy(view => view.Title).Select(views => views.ToArray())];
 
-    private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MostLetters;
+    private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MaxLetters;
 
     internal override IEnumerable<string> Footnotes => KeysOf(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
-        .Concat(KeyLegend.Of(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
+        .Concat(KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -65,12 +65,12 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private double WriteNotes(PlotCanvas canvas, TradeView view, double edge, double top, double width)
     {
         double end = top + 4;
-        foreach (string note in Told(point => point.Caption)) end = canvas.Paragraph(note, edge, end, width);
-        foreach (string note in Told(point => point.Problems))
+        foreach (string note in Describe(point => point.Caption)) end = canvas.Paragraph(note, edge, end, width);
+        foreach (string note in Describe(point => point.Problems))
             end = canvas.Paragraph($"⚠ {note}", edge, end, width, NodeGlyphs.Bad);
         return end + 4;
 
-        IEnumerable<string> Told(Func<ChartRow, string> remark) => view.Points.Index()
+        IEnumerable<string> Describe(Func<ChartRow, string> remark) => view.Points.Index()
             .GroupBy(one => remark(one.Item), one => NameOf(one.Item, one.Index))
             .Where(same => same.Key.Length > 0).Select(same => $"{Strings.Joined(same.ToArray(), "and")}: {same.Key}");
     }

@@ -20,13 +20,13 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     };
 
     /// <summary>The occasion, which is the same for all nodes that share a chapter.</summary>
-    public string Of(DivergenceCase one)
+    public string Describe(DivergenceCase one)
     {
         BugTrigger? bug = one.Divergence?.Trigger;
         string[] conditions = [.. ((string?[])
         [
             bug?.When is ProcessAge.Warm ? "with a warm cache" : null, bug?.IsByChance is true ? "by chance" : null,
-            bug?.IsOfNode is true ? "through a bug that only some nodes have" : null,
+            bug?.IsNodeSpecific is true ? "through a bug that only some nodes have" : null,
         ]).OfType<string>()];
         if (bug?.When is ProcessAge.Cold)
         {

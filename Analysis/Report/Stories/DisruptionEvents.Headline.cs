@@ -15,7 +15,7 @@ internal sealed partial class DisruptionEvents
         .Concat(LoadEvents.Outcome(run))
         .Concat(PlannedPause())
         .Concat(LossText.Sentences(run))
-        .Concat(TellFailedScripts()));
+        .Concat(DescribeFailedScripts()));
 
     /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
     /// only the nodes that went offline in the last minute.</summary>
@@ -24,7 +24,7 @@ internal sealed partial class DisruptionEvents
         get
         {
             if (run.Upgrade is not { End: var end }) return "The run did not halt.";
-            int open = UnobservedNode.Of(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
+            int open = UnobservedNode.FindAll(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
                 .Count(node => node.MayDiverge);
             return open == 0 ? "The run did not halt, and no node diverged."
                 : $"The run did not halt, but ended before the return of {Count(open, "node")} that could diverge.";
@@ -52,14 +52,14 @@ internal sealed partial class DisruptionEvents
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
         if (HealthIndicators.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
-        if (Main is { } longest && IsToldAsStall(longest) && !IsGrave(longest) && !IsPlanned(longest))
+        if (Main is { } longest && IsReportedAsStall(longest) && !IsSevere(longest) && !IsPlanned(longest))
             yield return Stalled(longest);
     }
 
     private string Stalled(Disruption stall)
     {
-        string where = stall.Of is StalledStage.Collection && IsOfOneCluster(stall) ? " in a cluster" : "";
-        return $"{stall.Of} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
+        string where = stall.Stage is StalledStage.Collection && AffectsOneCluster(stall) ? " in a cluster" : "";
+        return $"{stall.Stage} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
     }
 
     /// <summary>The first planned pause. If such a pause is the main disruption, the longest other stall follows.
@@ -73,16 +73,16 @@ internal sealed partial class DisruptionEvents
             ? $", and then for another {Length(sequel)}"
             : "";
         string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
-        yield return $"{first.Of} paused for {Length(first)}{why}{more}.";
+        yield return $"{first.Stage} paused for {Length(first)}{why}{more}.";
 
         if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(one => Seconds(one).Value) is { } other)
             yield return Stalled(other);
 
-        bool IsOtherStall(Disruption one) => IsToldAsStall(one) && !IsGrave(one) && one != sequel
+        bool IsOtherStall(Disruption one) => IsReportedAsStall(one) && !IsSevere(one) && one != sequel
             && !pauses.Any(pause => pause.During.Overlaps(one.During));
     }
 
-    private IEnumerable<string> TellFailedScripts()
+    private IEnumerable<string> DescribeFailedScripts()
     {
         if (!LossText.HasFailedScripts(run)) yield break;
         string scripts = LossText.SayScripts(LossText.CountFailedScripts(run)).Text;
@@ -117,7 +117,7 @@ internal sealed partial class DisruptionEvents
         return (one.Kind, Behind(one)) switch
         {
             (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
-                $"{halt.Of} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
+                $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when one.Cause is null =>
@@ -132,7 +132,7 @@ internal sealed partial class DisruptionEvents
             (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
                 $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} {(missed.Value > 0 ? "late" : "early")}, and "
                 + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
-            (SymptomKind.OffSchedule, _) when ScheduleDrift.Of([run]) is { } drift =>
+            (SymptomKind.OffSchedule, _) when ScheduleDrift.Compute([run]) is { } drift =>
                 $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
                 + $"{(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",

@@ -24,7 +24,7 @@ internal sealed partial class DisruptionEvents(
 
     /// <inheritdoc cref="RunStory.CollectionStalls"/>
     public Outage[] CollectionStalls => [.. Disruptions
-        .Where(one => one.Of is StalledStage.Collection && IsToldAsStall(one)).Select(one => one.During)];
+        .Where(one => one.Stage is StalledStage.Collection && IsReportedAsStall(one)).Select(one => one.During)];
 
     private bool IsHalted => symptoms.Any(one => one.Kind is SymptomKind.Halt);
 
@@ -37,18 +37,18 @@ internal sealed partial class DisruptionEvents(
 
     /// <summary>The disruptions, without the short downtimes of access nodes.</summary>
     private Disruption[] Disruptions => field ??= [.. Listed
-        .Where(one => one.Obstacle.Cause is not StallCause.UnavailableAccessNodes || !IsShort(one) || IsGrave(one))];
+        .Where(one => one.Obstacle.Cause is not StallCause.UnavailableAccessNodes || !IsShort(one) || IsSevere(one))];
 
     /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
     private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(one => one is not null)
-        ?? Disruptions.MaxBy(one => (IsToldAsStall(one), Seconds(one).Value));
+        ?? Disruptions.MaxBy(one => (IsReportedAsStall(one), Seconds(one).Value));
 
     /// <summary>The stalls from the execution fork that halts finalization, each followed by a few blocks.</summary>
     private Disruption[] Onset =>
-        Main is { Of: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
+        Main is { Stage: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
         && fork.Cause is StallCause.ExecutionFork
             ? Array.FindAll(Disruptions, one => one is { During.Until: not null, WasDiagnosed: false }
-                && (one.Of, one.Obstacle.Cause, one.Obstacle.Height) == (Main.Of, fork.Cause, fork.Height))
+                && (one.Stage, one.Obstacle.Cause, one.Obstacle.Height) == (Main.Stage, fork.Cause, fork.Height))
             : [];
 
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
@@ -56,13 +56,13 @@ internal sealed partial class DisruptionEvents(
         : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
         : null;
 
-    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsGrave(Main));
+    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsSevere(Main));
 
     public IEnumerable<StoryEvent> All() =>
     [
-        .. Divergences(), .. Exposures(), .. Stuck(), .. LoadEvents.Of(spec, run), .. UntoldStalls(),
-        .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsToldAsOverload(one))
-            .SelectMany(Of, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
+        .. Divergences(), .. Exposures(), .. Stuck(), .. LoadEvents.Describe(spec, run), .. UnreportedStalls(),
+        .. Disruptions.Except(Onset.Skip(1)).Where(one => !IsReportedAsOverload(one))
+            .SelectMany(Describe, (one, chapter) => chapter with { Series = SeriesOf(one), Episode = one }),
         .. Others().Append(End()).Select(one => one with { Series = EventSeries.Unique }),
     ];
 
@@ -71,21 +71,21 @@ internal sealed partial class DisruptionEvents(
         if (IsFurtherCause(one)) return null;
         if (one == Main || one.During.Until is null) return EventSeries.Unique;
         if (IsPlanned(one)) return new EventSeries("planned pauses", IsPartial: true);
-        string what = $"{(IsToldAsStall(one) ? "stalls" : "disruptions")} of {Strings.NameOf(one.Of)}";
-        return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Most: 2, IsPartial: true);
+        string what = $"{(IsReportedAsStall(one) ? "stalls" : "disruptions")} of {Strings.NameOf(one.Stage)}";
+        return new EventSeries($"{what} ({CauseText.Name(one.Obstacle.Cause)})", Max: 2, IsPartial: true);
     }
 
     /// <summary>A long obstacle to collection is a stall only if transactions waited for it, as in the symptoms.
     /// </summary>
-    private bool IsToldAsStall(Disruption one)
+    private bool IsReportedAsStall(Disruption one)
     {
-        if (one.Of is not StalledStage.Collection || IsShort(one)) return one.HasLength;
-        return RunStalls.Of(run)
-            .Any(stall => stall.IsInHealth && stall.Stage == one.Of && stall.Simulated.Overlaps(one.During));
+        if (one.Stage is not StalledStage.Collection || IsShort(one)) return one.HasLength;
+        return RunStalls.FindAll(run)
+            .Any(stall => stall.IsInHealth && stall.Stage == one.Stage && stall.Simulated.Overlaps(one.During));
     }
 
     /// <summary>The stalls that an Answer tells, and that no disruption of their stage does.</summary>
-    private IEnumerable<StoryEvent> UntoldStalls() =>
+    private IEnumerable<StoryEvent> UnreportedStalls() =>
         from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
             .Union(Answered.Except(Disruptions.Select(StallOf).OfType<RunStall>()))
         where stall is { Follows: null, Simulated.From: not null }
@@ -106,44 +106,44 @@ internal sealed partial class DisruptionEvents(
     private string? OutcomeOf(RunStall? stall) =>
         Answered.Contains(stall) && !stall!.IsSymptom ? SizedOutcome.Of(stall).Clause : null;
 
-    private bool IsToldAsOverload(Disruption one) => one.Of is StalledStage.Execution && (run.Health?.Overloads ?? [])
+    private bool IsReportedAsOverload(Disruption one) => one.Stage is StalledStage.Execution && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(one.During));
 
     private Disruption? Behind(RunSymptom symptom) =>
         Array.Find(Listed, one => ReferenceEquals(one.Obstacle, symptom.Cause));
 
     private IEnumerable<RunStall> StallsFrom(Disruption one) =>
-        RunStalls.Of(run).Where(stall => ReferenceEquals(stall.Cause, one.Obstacle));
+        RunStalls.FindAll(run).Where(stall => ReferenceEquals(stall.Cause, one.Obstacle));
 
     /// <summary>The stall of a disruption's own stage; null if that stage only fell behind.</summary>
     private RunStall? StallOf(Disruption one) =>
-        StallsFrom(one).Where(stall => one.HasLength && stall.Stage == one.Of).MaxBy(stall => stall.Simulated.Length);
+        StallsFrom(one).Where(stall => one.HasLength && stall.Stage == one.Stage).MaxBy(stall => stall.Simulated.Length);
 
     /// <summary>Whether a disruption falls into a stall that is told with another cause, and so is no second stall.
     /// </summary>
-    private bool IsFurtherCause(Disruption one) => one.HasLength && one != Main && !IsGrave(one) && StallOf(one) is null
-        && RunStalls.Of(run).Any(stall => stall.OwnDisruption?.Of == one.Of && stall.Simulated.Overlaps(one.During));
+    private bool IsFurtherCause(Disruption one) => one.HasLength && one != Main && !IsSevere(one) && StallOf(one) is null
+        && RunStalls.FindAll(run).Any(stall => stall.OwnDisruption?.Stage == one.Stage && stall.Simulated.Overlaps(one.During));
 
-    private bool IsGrave(Disruption one) =>
+    private bool IsSevere(Disruption one) =>
         symptoms.Any(symptom => Behind(symptom) == one) || StallsFrom(one).Any(stall => stall.IsSymptom);
 
-    private CensoredValue Seconds(Disruption one) => (StallOf(one)?.Length ?? RealLengths.Of(run, one)).Seconds;
+    private CensoredValue Seconds(Disruption one) => (StallOf(one)?.Length ?? RealLengths.Compute(run, one)).Seconds;
 
     private bool IsShort(Disruption one) => Seconds(one).Value < EndedOutages.Shortest.TotalSeconds;
 
     private FormattedValue Length(Disruption one) => FormattedValue.Duration(Seconds(one));
 
-    private string Occasion(DivergenceCase one) => new CaseText(spec, run).Of(one);
+    private string Occasion(DivergenceCase one) => new CaseText(spec, run).Describe(one);
 
     /// <summary>Whether a stall with another cause began before the main one, and never ended.</summary>
     private bool Precedes(Disruption one) => one is { IsStall: true, During.Until: null } && Main is { } main
         && one.Obstacle.Cause != main.Obstacle.Cause && one.During.From + EndedOutages.Shortest <= main.During.From;
 
-    private bool IsPlanned(Disruption one) => StallOf(one) is { IsPlanned: true } && !IsGrave(one);
+    private bool IsPlanned(Disruption one) => StallOf(one) is { IsPlanned: true } && !IsSevere(one);
 
     private bool IsAtBoundary(Disruption one) => StallOf(one) is { IsAtBoundary: true };
 
-    private IEnumerable<StoryEvent> Of(Disruption one)
+    private IEnumerable<StoryEvent> Describe(Disruption one)
     {
         bool isMain = one == Onset.FirstOrDefault(Main);
         if (one == Main && Onset is not [])
@@ -157,21 +157,21 @@ internal sealed partial class DisruptionEvents(
         if (IsFurtherCause(one))
         {
             yield return new StoryEvent(one.IsStall ? one.During.From : one.SeenAt, StoryEventKind.Detail,
-                $"{one.Of} is also held up{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
+                $"{one.Stage} is also held up{CauseText.Because(one.Obstacle)}.{CauseText.Nodes(one.Obstacle, words)}")
             {
                 Nodes = [.. one.Obstacle.Nodes.Select(node => node.Name)],
-                ShownAt = one.SeenAt,
+                ReportedAt = one.SeenAt,
             };
             yield break;
         }
 
-        bool isNotable = IsGrave(one) || IsPlanned(one) || Answered.Contains(StallOf(one))
-            || (!IsShort(one) && one == Disruptions.Where(other => other.Of == one.Of).MaxBy(other => other.Held));
+        bool isNotable = IsSevere(one) || IsPlanned(one) || Answered.Contains(StallOf(one))
+            || (!IsShort(one) && one == Disruptions.Where(other => other.Stage == one.Stage).MaxBy(other => other.Held));
         StoryEventKind kind = isNotable ? StoryEventKind.Trouble : StoryEventKind.Detail;
         // The pause that an Answer tells must outlast the steps of the plan in a story that is cut.
         if (IsPlanned(one) && Answered.Contains(StallOf(one))) kind = StoryEventKind.Outcome;
         if (isMain || Precedes(one)) kind = StoryEventKind.Cause;
-        bool hasEnd = one == Main || IsGrave(one) || !one.HasLength;
+        bool hasEnd = one == Main || IsSevere(one) || !one.HasLength;
         (string begins, string ends) = Effect(one, hasLength: !isMain && !hasEnd && one.During.Until is not null);
         // An obstacle that arose later did not begin the stall.
         bool isLater = one.SeenAt > one.During.From + Causes.StallTracker.Onset.Times(3, 2);
@@ -184,7 +184,7 @@ internal sealed partial class DisruptionEvents(
             { IsPlanned = beginsAsPlanned, Outcome = outcome };
         }
 
-        string text = (isLater ? $"{one.Of} stays stopped" : begins) + Reason(one);
+        string text = (isLater ? $"{one.Stage} stays stopped" : begins) + Reason(one);
         string nodes = IsPlanned(one) ? "" : CauseText.Nodes(one.Obstacle, words);
         yield return new StoryEvent(isLater ? one.SeenAt : one.During.From, kind, text + nodes)
         {
@@ -193,7 +193,7 @@ internal sealed partial class DisruptionEvents(
             Block = one.Obstacle.Height,
             Marked = Involved(one),
             IsPlanned = IsPlanned(one),
-            ShownAt = one.SeenAt,
+            ReportedAt = one.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
             Outcome = isLater ? null : outcome,
         };
@@ -219,12 +219,12 @@ internal sealed partial class DisruptionEvents(
             || one.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
 
-    private bool IsOfOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause
+    private bool AffectsOneCluster(Disruption one) => spec.Pipeline!.Clusters.Count > 1 && one.Obstacle.Cause
         is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff
         or StallCause.TimedOutViews or StallCause.LongViews;
 
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
-    private Disruption? Sequel(Disruption one) => Array.Find(Disruptions, other => other.Of == one.Of
+    private Disruption? Sequel(Disruption one) => Array.Find(Disruptions, other => other.Stage == one.Stage
         && (other.During.From - one.During.Until)?.TotalSeconds is >= 0 and < 5);
 
     /// <summary>When the last of a stall's sequels ends, as a story may omit them; empty if none does.</summary>
@@ -238,18 +238,18 @@ internal sealed partial class DisruptionEvents(
     /// <summary>How a disruption begins and ends.</summary>
     private (string Begins, string Ends) Effect(Disruption one, bool hasLength)
     {
-        string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Of} stops{length}";
+        string length = hasLength ? $" for {Length(one)}" : "", stops = $"{one.Stage} stops{length}";
         long next = timeline.Finalized.At(one.During.From) + 1;
-        string block = Invariant($"block {(one.Of is StalledStage.Finalization ? next : (long)one.Obstacle.Height)}");
-        string resumes = $"{one.Of} resumes" + (Sequel(one) is null ? "" : " for a few blocks");
-        return one.Of switch
+        string block = Invariant($"block {(one.Stage is StalledStage.Finalization ? next : (long)one.Obstacle.Height)}");
+        string resumes = $"{one.Stage} resumes" + (Sequel(one) is null ? "" : " for a few blocks");
+        return one.Stage switch
         {
             StalledStage.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
             StalledStage.Execution => ($"Execution falls behind from {block}", "Execution begins to catch up"),
             StalledStage.Clients => ("Some clients are not served", "These clients are served again"),
-            StalledStage.Collection when IsToldAsStall(one) && IsOfOneCluster(one) =>
+            StalledStage.Collection when IsReportedAsStall(one) && AffectsOneCluster(one) =>
                 ($"Collection stops in a cluster{length}", "That cluster can resume"),
-            StalledStage.Collection when IsToldAsStall(one) => (stops, "Collection can resume"),
+            StalledStage.Collection when IsReportedAsStall(one) => (stops, "Collection can resume"),
             StalledStage.Collection when one.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
                 ($"Clients cannot submit transactions{length}", "Clients can submit transactions again"),
             StalledStage.Collection => ($"A cluster is unavailable{length}", "The cluster is available again"),
@@ -276,7 +276,7 @@ internal sealed partial class DisruptionEvents(
             Series = new EventSeries($"occasions on which {NodesOf(same.Key.Role)} diverge"),
             Nodes = all,
             Marked = there,
-            ShownAt = together[^1].Divergence!.At,
+            ReportedAt = together[^1].Divergence!.At,
             IsKey = i == 0 && LeadsWithDivergence,
             Block = first.Height,
         };
@@ -284,7 +284,7 @@ internal sealed partial class DisruptionEvents(
 
     private IEnumerable<StoryEvent> Exposures()
     {
-        if (SizedOutcome.FindSpared(run) is not [var first, ..] cases) yield break;
+        if (SizedOutcome.FindUnaffected(run) is not [var first, ..] cases) yield break;
         string[] nodes = [.. cases.Select(found => found.Node)];
         string text = $"{words.Clause(nodes, "run the wrong rules")}, and only chance prevents a divergence";
         yield return new StoryEvent(first.Exposure!.Value.From, StoryEventKind.Trouble, Sentence(text))

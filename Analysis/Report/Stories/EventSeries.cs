@@ -4,9 +4,9 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>A kind of event in a run's timeline. Its repeats share a row.</summary>
 /// <param name="Plural">What its events are called when they are counted.</param>
-/// <param name="Most">Up to this many are told one by one.</param>
+/// <param name="Max">Up to this many are told one by one.</param>
 /// <param name="IsPartial">Whether a run records only the largest, so that their number is a lower bound.</param>
-internal sealed record EventSeries(string Plural, int Most = 3, bool IsPartial = false)
+internal sealed record EventSeries(string Plural, int Max = 3, bool IsPartial = false)
 {
     /// <summary>The events of which a run has few, however long it is.</summary>
     public static readonly EventSeries Unique = new("events", int.MaxValue);
@@ -20,10 +20,10 @@ internal sealed record EventSeries(string Plural, int Most = 3, bool IsPartial =
     private IEnumerable<StoryEvent> Rows(IEnumerable<StoryEvent> chapters, StoryWords words)
     {
         var events = chapters.GroupBy(one => one.Episode ?? one).OrderBy(same => same.First().Kind).ToArray();
-        if (events.Length <= Most) return chapters;
-        SimTime[] others = [.. events.Skip(Most - 1).Select(same => same.First().At).Order()];
+        if (events.Length <= Max) return chapters;
+        SimTime[] others = [.. events.Skip(Max - 1).Select(same => same.First().At).Order()];
         string text = IsPartial ? Invariant($"There are at least {others.Length} more {Plural}.")
             : Invariant($"There are {others.Length} more {Plural}, the last at {words.Time(others[^1])}.");
-        return events.Take(Most - 1).SelectMany(same => same).Append(new StoryEvent(others[0], StoryEventKind.Detail, text));
+        return events.Take(Max - 1).SelectMany(same => same).Append(new StoryEvent(others[0], StoryEventKind.Detail, text));
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>A group with more times, or with random ones, has only one chapter.</summary>
-    private const int MostTimes = 4;
+    private const int MaxTimes = 4;
 
     public IEnumerable<StoryEvent> All() =>
     [
@@ -22,7 +22,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     {
         NodeFate[][] alike = [.. fates
             .GroupBy(fate => (words.Time(TimeOf(fate)!.Value), CatchUp([fate])), (_, same) => same.ToArray())];
-        return alike.Length <= MostTimes && !alike[0][0].IsRandom ? alike.Select(Tell) : [Tell([.. fates])];
+        return alike.Length <= MaxTimes && !alike[0][0].IsRandom ? alike.Select(Describe) : [Describe([.. fates])];
     }
 
     /// <summary>Null for a fate that other chapters tell in full.</summary>
@@ -36,7 +36,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         _ => fate.BackAt,
     };
 
-    private StoryEvent Tell(NodeFate[] same)
+    private StoryEvent Describe(NodeFate[] same)
     {
         string[] nodes = [.. same.Select(fate => fate.Node).Distinct()];
         (SimTime first, SimTime last) = (TimeOf(same[0])!.Value, TimeOf(same[^1])!.Value);
@@ -55,7 +55,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         {
             Nodes = nodes,
             Outcome = same[0].CatchUp is null ? null : $"{words.Nodes(nodes, Naming.Short)} caught up{CatchUp(same)}",
-            Series = new EventSeries("fates of nodes", MostTimes),
+            Series = new EventSeries("fates of nodes", MaxTimes),
         };
     }
 

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class FateText
 {
     /// <summary>More nodes are counted.</summary>
-    private const int MostNamed = 2;
+    private const int MaxNamed = 2;
 
     private readonly (Measurement Run, NodeFate Fate)[] all;
 
@@ -35,14 +35,14 @@ internal sealed class FateText
     private RichText Predicate =>
         Joined(((RichText?[])[IsGeneral ? null : Return(), End(), Switch()]).OfType<RichText>(), "and");
 
-    private string Were => Most == 1 && !IsGeneral ? "was" : "were";
+    private string Were => Max == 1 && !IsGeneral ? "was" : "were";
 
     private NodeFate First => all[0].Fate;
 
     private string[][] NodesByRun => field ??=
         [.. all.GroupBy(own => own.Run.Key, (_, same) => same.Select(own => own.Fate.Node).Distinct().ToArray())];
 
-    private int Most => NodesByRun.Max(nodes => nodes.Length);
+    private int Max => NodesByRun.Max(nodes => nodes.Length);
 
     /// <summary>The groups in one set's runs, the gravest first; none if a run did not store its fates.</summary>
     public static FateText[] Find(IReadOnlyList<Measurement> runs)
@@ -93,15 +93,15 @@ internal sealed class FateText
     private string Subject()
     {
         string[] names = [.. all.Select(own => own.Fate.Node).Distinct()];
-        bool isFixed = NodesByRun.All(nodes => nodes.Length == Most);
+        bool isFixed = NodesByRun.All(nodes => nodes.Length == Max);
         string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
-        if (isFixed && names.Length == Most && Most <= MostNamed && !First.IsRandom && !IsGeneral)
-            return $"{kind}{(Most == 1 ? "node" : "nodes")} {Joined(names, "and")}";
+        if (isFixed && names.Length == Max && Max <= MaxNamed && !First.IsRandom && !IsGeneral)
+            return $"{kind}{(Max == 1 ? "node" : "nodes")} {Joined(names, "and")}";
         Role[] roles = [.. all.Select(node => node.Fate.Role).Distinct().Order()];
-        if (roles.Length <= MostNamed)
-            kind += $"{Joined(roles.Select(role => NameOf(role)), Most == 1 ? "or" : "and")} ";
+        if (roles.Length <= MaxNamed)
+            kind += $"{Joined(roles.Select(role => NameOf(role)), Max == 1 ? "or" : "and")} ";
         if (IsGeneral) return $"{kind}nodes";
-        return Most == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Most, $"{kind}node");
+        return Max == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Max, $"{kind}node");
     }
 
     /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return. One

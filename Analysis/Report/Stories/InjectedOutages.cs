@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class InjectedOutages
 {
     /// <summary>The stops with which they begin, in order.</summary>
-    public static TimelineEvent[] Of(RunSpec spec, RecordedTimeline timeline, NodeSet nodes, SimDuration lasting) =>
+    public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline, NodeSet nodes, SimDuration lasting) =>
     [
         .. timeline.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
             .SelectMany(own => Unexplained(own, lasting))

@@ -7,11 +7,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The chapters of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChangeEvents
 {
-    public static IEnumerable<StoryEvent> Of(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>
+    public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>
         from entry in timeline.Events
         where entry.Kind is TimelineEventKind.ConfigSet
         group entry by (Change: (int)entry.Block, RecordedTimeline.ConfigOf(entry).Outcome) into same
-        select Of(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
+        select Describe(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
 
     /// <summary>What to say of cruise control in a run that is off schedule.</summary>
     public static string StateOfCruiseControl(RunSpec spec)
@@ -20,9 +20,9 @@ internal static class LiveChangeEvents
         return spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled";
     }
 
-    private static StoryEvent Of(LiveChange change, ConfigOutcome outcome, TimelineEvent[] entries, StoryWords words)
+    private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome, TimelineEvent[] entries, StoryWords words)
     {
-        string values = LiveText.Of(
+        string values = LiveText.Format(
             change.Values.IntersectBy(entries.Select(one => RecordedTimeline.ConfigOf(one).Setting),
                 value => value.Setting));
         string[] nodes = words.Names(entries.Select(one => one.Node));

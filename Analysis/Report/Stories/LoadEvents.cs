@@ -7,8 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The chapters of a run's story on load steps and overloads.</summary>
 internal static class LoadEvents
 {
-    public static IEnumerable<StoryEvent> Of(RunSpec spec, Measurement run) => run.Health is not { } health ? []
-        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Of,
+    public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run) => run.Health is not { } health ? []
+        : [.. Steps(spec, health), .. health.Overloads.SelectMany(Describe,
             (one, chapter) => chapter with { Series = new EventSeries("overloads", IsPartial: true), Episode = one })];
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
@@ -25,7 +25,7 @@ internal static class LoadEvents
             Invariant($"The request rate changes to {period.CallsPerThousandSeconds / 1e3:0.###} per second."))
         { Series = new EventSeries("changes of the request rate") };
 
-    private static IEnumerable<StoryEvent> Of(Overload one)
+    private static IEnumerable<StoryEvent> Describe(Overload one)
     {
         string stage = OverloadText.Stage(one.Stage);
         yield return new StoryEvent(one.During.From, StoryEventKind.Cause,

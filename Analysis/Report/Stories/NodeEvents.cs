@@ -10,11 +10,11 @@ namespace FlowSim.Analysis.Report;
 internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>The full story tells a rollout with more waves by role.</summary>
-    private const int MostWaves = 3;
+    private const int MaxWaves = 3;
 
     private const string Repair = "Repair: ";
 
-    private static readonly EventSeries Waves = new("waves", Most: 6), Restarts = new("groups of restarts", Most: 4);
+    private static readonly EventSeries Waves = new("waves", Max: 6), Restarts = new("groups of restarts", Max: 4);
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
@@ -33,7 +33,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
            let kind = one.Item.At == Responses.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
            select new StoryEvent(one.Item.At, one.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
            { Series = SeriesOf(one.Item) },
-        .. Steps(byWave).GroupBy(one => one.Step with { Block = null }).Select(same => Of([.. same])),
+        .. Steps(byWave).GroupBy(one => one.Step with { Block = null }).Select(same => Describe([.. same])),
     ];
 
     /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
@@ -58,7 +58,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private static string? Decision(TimelineEvent entry) => entry.Kind switch
     {
         TimelineEventKind.IncidentNoticed => "An alert reaches the operators.",
-        TimelineEventKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Of((IncidentCause)entry.Value)}.",
+        TimelineEventKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Describe((IncidentCause)entry.Value)}.",
         TimelineEventKind.CalledOff => "Operators call off the upgrade.",
         TimelineEventKind.Sporked => Invariant($"Spork: all nodes stop. The new root is block {entry.Block}."),
         TimelineEventKind.WaveReviewed => Invariant($"The health gate stops a rollout after wave {entry.Value + 1}."),
@@ -77,7 +77,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         _ => null,
     };
 
-    private static string Of(Remedy remedy) => remedy switch
+    private static string Describe(Remedy remedy) => remedy switch
     {
         Remedy.RollBack => "are rolled back to the sealed state",
         Remedy.VerifyAgain => "are reset to verify the unsealed chunks again",
@@ -87,7 +87,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
     };
 
-    private static Step? Of(DrainStep step, ulong? boundary) => step switch
+    private static Step? Describe(DrainStep step, ulong? boundary) => step switch
     {
         DrainStep.StopSet => new Step(StoryEventKind.Plan, "get a manual stop", boundary),
         DrainStep.StopResent => new Step(StoryEventKind.Response, "are sent a new stop", boundary),
@@ -102,7 +102,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         _ => null,
     };
 
-    private StoryEvent Of((TimelineEvent Entry, Step Step)[] same)
+    private StoryEvent Describe((TimelineEvent Entry, Step Step)[] same)
     {
         (TimelineEvent first, Step step) = same[0];
         string[] nodes = words.Names(same.Select(one => one.Entry.Node));
@@ -158,7 +158,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
                     }
                     : Planned(node, value, entry.At, byWave),
                 TimelineEventKind.Mended => new Step(
-                    (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Of((Remedy)value))
+                    (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Describe((Remedy)value))
                 {
                     Lead = incident == 0 && HasProcedure ? "" : Repair,
                     Incident = incident,
@@ -168,7 +168,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
                 TimelineEventKind.Restored => new Step(StoryEventKind.Detail, "are restored from a backup"),
                 TimelineEventKind.Bootstrapped when !isSporked && run.Health?.Nodes is null =>
                     new Step(StoryEventKind.Detail, "join from a snapshot"),
-                TimelineEventKind.Draining when Of((DrainStep)value, entry.Block) is { } taken =>
+                TimelineEventKind.Draining when Describe((DrainStep)value, entry.Block) is { } taken =>
                     taken with { Lead = spec.Upgrade?.Drain is null ? "" : "Drain: " },
                 _ => Failure(entry),
             };
@@ -209,7 +209,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         TimelineEventKind.Skipped when (SkipReason)entry.Value is SkipReason.Left =>
             new Step(StoryEventKind.Trouble, "end the run without the procedure's upgrade"),
         TimelineEventKind.Skipped => new Step(StoryEventKind.Trouble,
-            $"skip a planned operator action, because {SkippedText.Of((SkipReason)entry.Value)}"),
+            $"skip a planned operator action, because {SkippedText.Describe((SkipReason)entry.Value)}"),
         // With an upgrade, the divergence cases say more.
         TimelineEventKind.Diverged when run.Divergence is null =>
             new Step(StoryEventKind.Trouble, "exit with a state that differs from the seal", entry.Block),
@@ -221,10 +221,10 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private Step Planned(int node, int image, SimTime at, bool byWave)
     {
         Step step = new(StoryEventKind.Plan, Restart(image));
-        var wave = WaveNumbers.Of(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
+        var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
         if (wave is (0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
         if (byWave && wave is (_, 1, false)) return step with { Lead = "Rollout: ", IsWave = true };
-        if (wave is (var number, > 1 and var count, var isApart) && (count <= MostWaves || (byWave && !isApart)))
+        if (wave is (var number, > 1 and var count, var isApart) && (count <= MaxWaves || (byWave && !isApart)))
         {
             string name = isApart ? $"{spec.Nodes[node].Role} wave" : "Wave";
             return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };

@@ -20,7 +20,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     private const NodeFlags Outside = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
 
     /// <summary>The tracks of all nodes. Without a course, only processes and divergences are known.</summary>
-    public static NodeTrack[] Of(Measurement run, RunSpec? spec, RecordedTimeline? timeline, string[] images)
+    public static NodeTrack[] List(Measurement run, RunSpec? spec, RecordedTimeline? timeline, string[] images)
     {
         IEnumerable<(string Name, Role Role)> nodes = timeline is null
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()

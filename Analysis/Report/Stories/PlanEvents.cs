@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>Later faults give way to other chapters.</summary>
-    private const int MainFaults = 3, MostLinks = 2;
+    private const int MainFaults = 3, MaxLinks = 2;
 
     private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
 
@@ -91,7 +91,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
     private StoryEvent? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
     {
-        if (InjectedOutages.Of(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
+        if (InjectedOutages.FindAll(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
         return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
             isRandom ? "go offline at random from now on" : "go offline until about the activation");
     }
@@ -108,8 +108,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
                select link.From.Equals(link.To) ? $"among {Side(link.From)}"
                    : $"from {Side(link.From)} to {Side(link.To, link.From)}{(reverse < 0 ? "" : " and back")}",
         ];
-        string more = links.Length > MostLinks ? Invariant($", and on {links.Length - MostLinks} more routes") : "";
-        return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MostLinks))}{more} {effect}",
+        string more = links.Length > MaxLinks ? Invariant($", and on {links.Length - MaxLinks} more routes") : "";
+        return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MaxLinks))}{more} {effect}",
             words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
 
         string Side(NodeSet nodes, NodeSet? others = null) => nodes.Members.Length > 1 && others is not null
@@ -135,7 +135,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         {
             Block = one.Block,
             Marked = [.. joined, .. left],
-            Series = new EventSeries("switchovers", Most: 2),
+            Series = new EventSeries("switchovers", Max: 2),
         };
 
         string[] Become(TimelineEventKind kind) =>

@@ -18,10 +18,10 @@ internal sealed class PlayedRun
         IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is TimelineEventKind.Runs)
             .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started)];
-        Nodes = NodeTrack.Of(run, spec, Course, Images);
+        Nodes = NodeTrack.List(run, spec, Course, Images);
         if (spec is null || Course is null) return;
         Story = RunStory.Of(spec, run, Course);
-        (HasPipeline, Partitions) = (spec.Pipeline is not null, [.. PartitionPeriod.Of(spec, End)]);
+        (HasPipeline, Partitions) = (spec.Pipeline is not null, [.. PartitionPeriod.FindAll(spec, End)]);
     }
 
     /// <summary>The order in which the roles are drawn.</summary>
@@ -105,9 +105,9 @@ internal sealed record EpochPeriod(SimTime From, ulong Epoch, EpochPhase? Phase)
 internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Names)
 {
     /// <summary>The last side takes the nodes of all further ones.</summary>
-    private const int MostSides = 5;
+    private const int MaxSides = 5;
 
-    public static IEnumerable<PartitionPeriod> Of(RunSpec spec, SimTime end)
+    public static IEnumerable<PartitionPeriod> FindAll(RunSpec spec, SimTime end)
     {
         LinkFault[] cuts = [.. spec.LinkFaults.Where(one =>
             one.LosesAll && one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)];
@@ -123,16 +123,16 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             int[] sides = new int[spec.Nodes.Count];
             foreach ((int side, int[] members) in groups.Index())
             {
-                foreach (int node in members) sides[node] = Math.Min(side, MostSides - 1);
+                foreach (int node in members) sides[node] = Math.Min(side, MaxSides - 1);
             }
 
             // Unless every side is cut from every other, a label lists the sides that are out of reach.
-            int[][] lost = [.. groups.Take(MostSides).Select(own => groups.Where(other => active.Any(cut =>
+            int[][] lost = [.. groups.Take(MaxSides).Select(own => groups.Where(other => active.Any(cut =>
                     cut.Senders.Contains(own[0]) && cut.Receivers.Contains(other[0])))
                 .Select(other => sides[other[0]]).Distinct().ToArray())];
             bool isPlain = groups.Length <= 2 || lost.All(one => one.Length >= lost.Length - 1);
-            yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MostSides).Select(
-                (same, i) => i == MostSides - 1 && groups.Length > MostSides ? $"{Letter(i)}: others"
+            yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MaxSides).Select(
+                (same, i) => i == MaxSides - 1 && groups.Length > MaxSides ? $"{Letter(i)}: others"
                     : isPlain ? Name(active, same[0], i)
                     : $"{Letter(i)}{(lost[i].Length == 0 ? "" : $" × {string.Concat(lost[i].Select(Letter))}")}")]);
         }

@@ -10,7 +10,7 @@ internal static class ProcedureEvents
     /// <summary>Later notes are the first to be left out of a short story.</summary>
     private const int MostProminent = 6;
 
-    public static IEnumerable<StoryEvent> Of(RunSpec spec, RecordedTimeline timeline)
+    public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline)
     {
         int notes = 0;
         foreach (TimelineEvent entry in timeline.Events)
@@ -27,7 +27,7 @@ internal static class ProcedureEvents
             };
             if (told is not var (kind, notice)) continue;
             string series = entry.Kind is TimelineEventKind.ProcedureNote ? "notes" : "steps";
-            yield return new StoryEvent(entry.At, kind, Sentence(ProcedureText.Of(notice, spec)))
+            yield return new StoryEvent(entry.At, kind, Sentence(ProcedureText.Describe(notice, spec)))
             {
                 Series = kind is StoryEventKind.Trouble ? EventSeries.Unique : new EventSeries($"{series} of procedures"),
             };

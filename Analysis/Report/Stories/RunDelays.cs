@@ -9,10 +9,10 @@ namespace FlowSim.Analysis.Report;
 internal static class RunDelays
 {
     /// <summary>Any restart loses a few views.</summary>
-    public const double LeastLostViews = 0.03;
+    public const double MinLostViews = 0.03;
 
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
-    public const double UsualTail = 1.5;
+    public const double TypicalTail = 1.5;
 
     /// <summary>Those that a healthy run lacks. Compression distorts them, and a halt leaves only the time before.
     /// </summary>
@@ -20,12 +20,12 @@ internal static class RunDelays
     {
         if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;
         if (ReadLongest(run) is { } wait
-            && (wait.Value >= TransactionTimes.Horizon.TotalSeconds || wait.Value >= UsualTail * run["tx-seal-p50"]))
+            && (wait.Value >= TransactionTimes.Horizon.TotalSeconds || wait.Value >= TypicalTail * run["tx-seal-p50"]))
             yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {wait}");
         if (run[TransactionHarm.Slow.Name] is > 0 and double slow)
             yield return new(TransactionHarm.Slow, slow, $"{Strings.Count((int)slow, "transaction")} took over 30 s");
         FormattedValue lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
-        if (lost.Value >= LeastLostViews)
+        if (lost.Value >= MinLostViews)
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
     }
 
@@ -34,10 +34,10 @@ internal static class RunDelays
     public static FormattedValue? ReadLongest(Measurement run)
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
-        double reported = run.Find("tx-seal-p99") is { Bound: CensoringKind.None } tail ? tail.Value : 0;
+        double reported = run.Find("tx-seal-p99") is { Censoring: CensoringKind.None } tail ? tail.Value : 0;
 
         // Transactions wait longer still behind a stall that outlasts the run.
-        bool isOpen = waits.Overdue > 0 || RunStalls.Told(run, isPlanned: false).Any(stall => stall.IsOpen);
+        bool isOpen = waits.Overdue > 0 || RunStalls.SelectReported(run, isPlanned: false).Any(stall => stall.IsOpen);
         return ToFigure(new CensoredValue(Math.Max(waits.Seconds, reported), isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 

@@ -10,9 +10,9 @@ internal enum StoryEventKind : byte { Cause, Outcome, Plan, Response, Trouble, P
 
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>
 /// <param name="Headline">The outcome and its cause, in a sentence.</param>
-/// <param name="Chapters">The events, in order.</param>
+/// <param name="Events">The events, in order.</param>
 /// <param name="View">The view in which the main problem began; null without one.</param>
-internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapters, ulong? View)
+internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Events, ulong? View)
 {
     private const int Width = 120;
 
@@ -26,15 +26,15 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
     public IReadOnlyList<Outage> CollectionStalls { get; private init; } = [];
 
     /// <summary>Whether it tells more than that the run starts and ends.</summary>
-    public bool HasEvents => Chapters.Count > 2;
+    public bool HasEvents => Events.Count > 2;
 
     /// <summary>How to read its times; null without time compression.</summary>
     public string? TimeNote => Clock is null ? null
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
-    public StoryEvent KeyChapter => Chapters.FirstOrDefault(one => one.IsKey)
-        ?? Chapters.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Chapters[0];
+    public StoryEvent KeyEvent => Events.FirstOrDefault(one => one.IsKey)
+        ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Events[0];
 
     /// <summary>Tells the story of a run.</summary>
     public static RunStory Of(RunSpec spec, Measurement run, RecordedTimeline timeline)
@@ -45,8 +45,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
         NodeEvents nodes = new(spec, run, timeline, words);
         StoryEvent[] plan =
         [
-            .. new PlanEvents(spec, run, timeline, words).All(), .. ProcedureEvents.Of(spec, timeline),
-            .. LiveChangeEvents.Of(spec, timeline, words),
+            .. new PlanEvents(spec, run, timeline, words).All(), .. ProcedureEvents.Describe(spec, timeline),
+            .. LiveChangeEvents.Describe(spec, timeline, words),
         ];
         StoryEvent[] problems = [.. new FateEvents(run, timeline, words).All(), .. troubles.All()];
         StoryEvent[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
@@ -67,14 +67,14 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
     /// </param>
     public IReadOnlyList<string> Lines(int most, int? columns = null)
     {
-        int margin = Chapters.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
-        int[] lengths = [.. Chapters.Select(chapter => Wrapped(chapter, margin, Width).Length)];
+        int margin = Events.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
+        int[] lengths = [.. Events.Select(chapter => Wrapped(chapter, margin, Width).Length)];
         int room = most - Opening(Width).Count(), reserved = 0;
         SortedSet<int> shown = Select(lengths, room);
         while (Omission(shown, margin, Width).Count() > reserved) shown = Select(lengths, room - ++reserved);
 
         int width = Math.Min(Width, columns ?? Width);
-        return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Chapters[i], margin, width)),
+        return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Events[i], margin, width)),
             .. Omission(shown, margin, width)];
     }
 
@@ -82,7 +82,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
     private SortedSet<int> Select(int[] lengths, int room)
     {
         SortedSet<int> shown = [];
-        foreach (int i in Enumerable.Range(0, lengths.Length).OrderBy(i => Chapters[i].Kind))
+        foreach (int i in Enumerable.Range(0, lengths.Length).OrderBy(i => Events[i].Kind))
         {
             if (lengths[i] <= room && shown.Add(i)) room -= lengths[i];
         }
@@ -92,7 +92,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
 
     private IEnumerable<string> Omission(SortedSet<int> shown, int margin, int width)
     {
-        StoryEvent[] omitted = [.. Chapters.Where((_, i) => !shown.Contains(i))];
+        StoryEvent[] omitted = [.. Events.Where((_, i) => !shown.Contains(i))];
         if (omitted is []) return [];
         string[] outcomes = [.. omitted.Select(chapter => chapter.Outcome).OfType<string>().Distinct()];
         string indent = new(' ', margin + 2), among = outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
@@ -104,7 +104,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Chapt
     /// </summary>
     private static StoryEvent[] InOrder(IEnumerable<StoryEvent> chapters, StoryWords words) =>
         [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At))
-            .SelectMany(same => same.OrderBy(one => one.ShownAt))];
+            .SelectMany(same => same.OrderBy(one => one.ReportedAt))];
 
     private IEnumerable<string> Opening(int width) =>
         ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
@@ -119,7 +119,7 @@ internal enum Naming : byte { Short, Examples, Regions }
 /// <summary>Formats the nodes and times of a story.</summary>
 internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 {
-    private const int MostNamed = 5, MostRegions = 2, MostTimes = 4;
+    private const int MaxNamed = 5, MaxRegions = 2, MaxTimes = 4;
 
     private readonly Dictionary<string, int> indexes =
         spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index);
@@ -153,9 +153,9 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
         string place = Strings.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
-        bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MostRegions, nodes.Length - 1)
+        bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MaxRegions, nodes.Length - 1)
             && nodes.Length < all.Length && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
-        if (nodes.Length <= MostNamed)
+        if (nodes.Length <= MaxNamed)
             return Strings.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
         if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
         return Invariant($"{nodes.Length} of {all.Length} {kind}")
@@ -173,7 +173,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         var later = all.Except(first).Select(read).GroupBy(entry => Time(entry.At), entry => entry.Node).ToArray();
         if (later is []) return (first, "");
         IEnumerable<string> each = later.Select(same => $"{Nodes(same, Naming.Short)} at {same.Key}");
-        return (first, later.Length > MostTimes ? Invariant($" ({all.Length - first.Length} more by {later[^1].Key})")
+        return (first, later.Length > MaxTimes ? Invariant($" ({all.Length - first.Length} more by {later[^1].Key})")
             : $" (then {string.Join(", ", each)})");
 
         bool IsAtOnce(SimTime from, SimTime at) => Time(from) == Time(at) || (at - from).TotalSeconds < 0.5;

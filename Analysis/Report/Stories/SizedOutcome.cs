@@ -50,7 +50,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
     }
 
     /// <summary>The nodes that ran the wrong rules in a run in which none diverged.</summary>
-    public static DivergenceCase[] FindSpared(Measurement run) => run.Divergence is { DivergedNodes: 0 } log
+    public static DivergenceCase[] FindUnaffected(Measurement run) => run.Divergence is { DivergedNodes: 0 } log
         ? [.. log.Cases.Where(found => found.Exposure is not null).OrderBy(found => found.Exposure!.Value.From)
             .DistinctBy(found => found.Node)]
         : [];
@@ -62,7 +62,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             not (>= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)))
         {
             // A halt that outlasts its run is no worse in a longer one.
-            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Bound is Statistics.CensoringKind.AtLeast
+            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Censoring is Statistics.CensoringKind.AtLeast
                 ? double.MaxValue
                 : Math.Abs(symptom.Size?.Value ?? symptom.Nodes.Count);
             SharedSymptom alone = new(symptom.Kind, [symptom], 1);
@@ -71,8 +71,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
         if (run.Divergence?.DivergedNodes is > 0 and int diverged)
             yield return new(nameof(run.Divergence), diverged, $"{Count(diverged, "node")} diverged");
-        if (FindSpared(run).Length is > 0 and int spared)
-            yield return new(nameof(FindSpared), spared, $"{Count(spared, "node")} ran the wrong rules");
+        if (FindUnaffected(run).Length is > 0 and int spared)
+            yield return new(nameof(FindUnaffected), spared, $"{Count(spared, "node")} ran the wrong rules");
         if (run.Health?.Keyless is { } keyless)
             yield return new(nameof(KeylessNodes), keyless.Share, $"{Count(keyless.Nodes, "node")} had no beacon key");
     }

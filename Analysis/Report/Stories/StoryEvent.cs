@@ -12,7 +12,7 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     public ulong? Block { get; init; }
 
     /// <summary>When the nodes' states show what it says. A stall's cause is seen after the last progress.</summary>
-    public SimTime ShownAt { get; init; } = At;
+    public SimTime ReportedAt { get; init; } = At;
 
     /// <summary>Whether it tells the cause of what the headline begins with.</summary>
     public bool IsKey { get; init; }

@@ -12,7 +12,7 @@ internal static class WaveNumbers
     /// <summary>The wave in which a node switches to an image, from 1 or 0 for canaries, how many are numbered, and
     /// whether its rollout counts them apart from the others.</summary>
     /// <returns>Null outside a rollout.</returns>
-    public static (int Number, int Of, bool IsApart)? Of(
+    public static (int Number, int Of, bool IsApart)? NumberOf(
         IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
         if (periods.LastOrDefault(one => one.From < at && !(one.Until < at) && all[one.Rollout].Restarts

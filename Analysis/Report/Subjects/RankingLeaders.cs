@@ -9,14 +9,14 @@ internal static class RankingLeaders
 {
     /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
     public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
-        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsOfDivergence));
+        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsDivergenceLead));
 
     /// <summary>Whether divergence decides an upgrade's answer, or the halts and incorrect seals that it causes.
     /// </summary>
     public static bool IsAboutDivergence(ScenarioResult result)
     {
         if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
-        return CountsRuns(result) || result.Decides.Take(1).Any(metric => IsOfDivergence(metric)
+        return CountsRuns(result) || result.Decides.Take(1).Any(metric => IsDivergenceLead(metric)
             || metric.Split('-').Contains("diverged")
             || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
     }
@@ -32,15 +32,15 @@ internal static class RankingLeaders
             ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
             : Leaders(result, decision);
 
-    public static bool IsOfDivergence(string metric) =>
+    public static bool IsDivergenceLead(string metric) =>
         CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
 
     /// <summary>Those in diverged runs, and then the decision's in the order of <c>decides</c>.</summary>
-    public static IEnumerable<MetricLead> Of(ScenarioResult result, Decision? decision)
+    public static IEnumerable<MetricLead> Select(ScenarioResult result, Decision? decision)
     {
         if (decision is null) return [];
         string[] order = ReportedMetrics.Deciding(result);
-        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsShown(result, lead)).OrderBy(lead =>
+        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsReported(result, lead)).OrderBy(lead =>
             (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
                 PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
         return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
@@ -60,7 +60,7 @@ internal static class RankingLeaders
             result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
     }
 
-    private static bool IsShown(ScenarioResult result, MetricLead lead)
+    private static bool IsReported(ScenarioResult result, MetricLead lead)
     {
         if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
         return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
@@ -97,7 +97,7 @@ internal static class RankingLeaders
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
             ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
-                .MaxBy(one => (result.IsOfCruiseControl && CruiseMetrics.Leads(one), one.Size))
+                .MaxBy(one => (result.IsAboutCruiseControl && CruiseMetrics.Leads(one), one.Size))
             : null;
 
     /// <summary>The best-ranked eligible sets that beat the baseline.</summary>

@@ -7,9 +7,9 @@ namespace FlowSim.Analysis.Report;
 internal static class ReportedMetrics
 {
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
-    private const int FewestUndecided = 2;
+    private const int MinUndecided = 2;
 
-    private static readonly string[] UsualInUpgrades =
+    private static readonly string[] DefaultInUpgrades =
         [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
 
     /// <summary>Those under <c>decides</c>, in the written order.</summary>
@@ -17,12 +17,12 @@ internal static class ReportedMetrics
         [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain).Distinct()];
 
     /// <summary>Those that answer the scenario's question.</summary>
-    public static string[] Asked(ScenarioResult result) => result.Subject switch
+    public static string[] ForQuestion(ScenarioResult result) => result.Subject switch
     {
         // Clients' waits show the cost of a restart, which a block's finality may miss.
         AnswerSubject.Price => [.. OfPrice(result).Except(LatencySubject.BlockFinality)],
         AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
-        var subject when subject.IsOfUpgrade() => OfUpgrade(result),
+        var subject when subject.IsUpgrade() => OfUpgrade(result),
         _ => OfSets(result),
     };
 
@@ -30,7 +30,7 @@ internal static class ReportedMetrics
     public static string[] Related(ScenarioResult result, string[] asked)
     {
         IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
-        if (result.Arms.Count > 0) return [.. key.Union(UsualInUpgrades)];
+        if (result.Arms.Count > 0) return [.. key.Union(DefaultInUpgrades)];
         return [.. key.Union(LatenciesBeside(asked).Intersect(Estimated(result)))];
     }
 
@@ -53,7 +53,7 @@ internal static class ReportedMetrics
         bool isExplained = HasExposure(deciding[0]) || deciding[0] == CountedRate.DivergedRuns.Metric;
         if (isExplained && ShowsExposure(result))
             metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
-        return [.. metrics.DistinctBy(metric => ExposureValues.Shown(result, metric))];
+        return [.. metrics.DistinctBy(metric => ExposureValues.ForDisplay(result, metric))];
     }
 
     /// <summary>What some set has measured of the price of an upgrade in which no node can diverge.</summary>
@@ -63,11 +63,11 @@ internal static class ReportedMetrics
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
     ];
 
-    public static bool IsOfNodes(string metric) =>
+    public static bool IsAboutNodes(string metric) =>
         metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;
 
     private static bool HasExposure(string metric) =>
-        IsOfNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
+        IsAboutNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
 
     /// <summary>Diverged runs. A comparison that counts no other starts adds its rejoins and node upgrades.</summary>
     private static IEnumerable<string> Counts(ScenarioResult result)
@@ -78,19 +78,19 @@ internal static class ReportedMetrics
         if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
         foreach (RatePerCase rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade])
         {
-            if (result.Divergence!.Arms.Any(arm => arm.Of(rate)?.Diverged.Events > 0)) yield return rate.Metric.Name;
+            if (result.Divergence!.Arms.Any(arm => arm.Find(rate)?.Diverged.Events > 0)) yield return rate.Metric.Name;
         }
     }
 
     private static string[] OfSets(ScenarioResult result)
     {
         string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
-        if (result.HasDefaultMetric || LoadText.IsAsked(result)) return [.. deciding.Union(key)];
+        if (result.HasDefaultMetric || LoadText.IsRequested(result)) return [.. deciding.Union(key)];
         if (deciding is not []) return deciding;
 
         IEnumerable<string> expected = result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric));
         List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
-        int count = Math.Max(FewestUndecided, named.Count);
+        int count = Math.Max(MinUndecided, named.Count);
         // The conclusion then names the metric that differs most.
         string[] differing = key is [] ? [.. result.DifferingMetrics().Take(1)] : [];
         named.AddRange(differing);
@@ -132,5 +132,5 @@ internal static class ReportedMetrics
     /// <summary>Whether a verdict is on a latency that a slower network lowers. Outcomes give the clients' instead.
     /// </summary>
     public static bool AreLoweredBySlowness(ScenarioResult result) => result.LoweredBySlowness is not []
-        && result.AsksVerdict && Asked(result).Intersect(result.LoweredBySlowness).Any();
+        && result.AsksVerdict && ForQuestion(result).Intersect(result.LoweredBySlowness).Any();
 }

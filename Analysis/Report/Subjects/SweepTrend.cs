@@ -27,7 +27,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
 
     /// <summary>The sets that the answer makes look good: those that it compares or calls the same, or the better end
     /// of a significant trend.</summary>
-    public static string[] Favoured(ScenarioResult result)
+    public static string[] Recommended(ScenarioResult result)
     {
         SweepTrend trend = new(result, ReportedMetrics.MainMetric(result));
         if (trend.BetweenSets() is { } gap) return [gap.Set, gap.Reference];

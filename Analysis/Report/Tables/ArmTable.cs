@@ -29,7 +29,7 @@ internal static class ArmTable
         IntervalEstimate difference = contrast.Difference!;
         Notation notation = MetricCatalogue.Named(contrast.Metric) switch
         {
-            { IsOfWindow: true, Unit: "share" } => Notation.Points,
+            { IsWindowMetric: true, Unit: "share" } => Notation.Points,
             var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
             _ => new MetricFormatter(contrast).OfSteps,
         };

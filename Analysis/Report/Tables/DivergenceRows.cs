@@ -29,7 +29,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     /// <summary>The per-kind or per-group rates that this row pools, for one arm.</summary>
     public KindRate[] PartsIn(DivergenceArm arm) =>
     [
-        .. Kinds.Select(arm.Of(Role)!.Of).OfType<KindRate>().SelectMany(rate => Groups.Length == 0 ? [rate]
+        .. Kinds.Select(arm.Find(Role)!.Find).OfType<KindRate>().SelectMany(rate => Groups.Length == 0 ? [rate]
             : rate.Groups.Where(part => Groups.Contains(part.Group!.Value))),
     ];
 
@@ -41,7 +41,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     /// </summary>
     public Frequency NodesIn(DivergenceArm arm)
     {
-        int nodes = arm.Of(Role)!.Nodes.Total / arm.Runs;
+        int nodes = arm.Find(Role)!.Nodes.Total / arm.Runs;
         Frequency own = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
         // A censored node might still have diverged, in a case of any kind.
         (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
@@ -71,11 +71,11 @@ internal static class DivergenceRows
     /// The table's rows by role, the main role first. Unless <paramref name="isWhole"/>, another role appears only if
     /// one of its nodes diverged or is stuck.
     /// </summary>
-    public static IEnumerable<(Role Role, CaseRow[] Rows)> Of(
+    public static IEnumerable<(Role Role, CaseRow[] Rows)> List(
         DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
         from role in arms[0].Roles.Select(one => one.Role).OrderBy(role => role != result.MainRole)
         where isWhole || role == result.MainRole
-            || arms.Any(arm => arm.Of(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
+            || arms.Any(arm => arm.Find(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
         let kinds = Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
             .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 })).ToArray()
         select (role, isWhole ? kinds.SelectMany(row => Split(row, arms, isWhole)).ToArray()

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Each arm's expected downtime, weighted by condition probabilities, and the outages behind it.</summary>
 internal static class DowntimeTable
 {
-    public static SummaryTable Of(ScenarioResult result)
+    public static SummaryTable Build(ScenarioResult result)
     {
         IReadOnlyList<ConditionChance> chances = result.Downtime!.Chances;
         string metric = WindowMetrics.Downtime.Name;
@@ -68,7 +68,7 @@ internal static class DowntimeTable
     }
 
     private static string Where(ConditionChance one) =>
-        one.Condition is VariantComparison.Calm ? "as planned" : $"if {one.Condition}";
+        one.Condition is VariantComparison.BaseCase ? "as planned" : $"if {one.Condition}";
 
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
     private static RichText Outages(DivergenceArm? arm) => arm is null ? "-"

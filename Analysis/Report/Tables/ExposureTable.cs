@@ -25,12 +25,12 @@ internal sealed class ExposureTable(ScenarioResult result)
 
     private readonly DivergenceResult rates = result.Divergence!;
 
-    public string StartsHeading => result.Labelled(ExposureMetrics.Starts.Name).Called;
+    public string StartsHeading => result.Labelled(ExposureMetrics.Starts.Name).DisplayName;
 
-    public static string RiskHeading => ExposureMetrics.Risk.Metric.Called;
+    public static string RiskHeading => ExposureMetrics.Risk.Metric.DisplayName;
 
     public string DivergedHeading =>
-        result.Labelled(ExposureMetrics.Diverged.Name).Called
+        result.Labelled(ExposureMetrics.Diverged.Name).DisplayName
         + (CommonNodes(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
         + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
 
@@ -38,8 +38,8 @@ internal sealed class ExposureTable(ScenarioResult result)
     public static KeyCell Cell(DivergenceResult result, Estimate? mean) => mean switch
     {
         null => new(""),
-        { High: 0 } => new(DivergenceRows.Zero) { Figure = Of(mean) },
-        _ => new(Of(mean).WithInterval(DivergenceTable.HasRates(result))),
+        { High: 0 } => new(DivergenceRows.Zero) { Value = Format(mean) },
+        _ => new(Format(mean).WithInterval(DivergenceTable.HasRates(result))),
     };
 
     /// <summary>For instance <c>≥79% (45-95)</c>, or the counts if the runs are too few; empty without cases.
@@ -49,7 +49,7 @@ internal sealed class ExposureTable(ScenarioResult result)
         if (FormattedValue.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
         FormattedValue narrow = rate with { IsNarrow = true };
         if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
-        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Figure = narrow };
+        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Value = narrow };
     }
 
     /// <summary>An arm's totals.</summary>
@@ -72,14 +72,14 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
-        FormattedValue total = Of(own.Diverged).WithInterval(false);
+        FormattedValue total = Format(own.Diverged).WithInterval(false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
         {
             FormattedValue share = FormattedValue.Of(risk)!.WithInterval(false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
                 Starts = own.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
-                Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Figure = share },
+                Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Value = share },
             };
         }
 
@@ -90,7 +90,7 @@ internal sealed class ExposureTable(ScenarioResult result)
 
     /// <summary>The execution nodes that diverged without an exposed start, over all runs.</summary>
     public static int OtherNodes(DivergenceArm arm) =>
-        arm.Of(Role.Execution)!.Nodes.Events - arm.Exposure!.Kinds.Sum(kind => kind.DivergedNodes);
+        arm.Find(Role.Execution)!.Nodes.Events - arm.Exposure!.Kinds.Sum(kind => kind.DivergedNodes);
 
     /// <summary>The table of all arms with their kinds of start.</summary>
     public SummaryTable Whole()
@@ -115,7 +115,7 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// </summary>
     public IEnumerable<SummaryTable> ByTimeBehind()
     {
-        if (RiskCurve.Of(rates) is not [_, ..] curves) yield break;
+        if (RiskCurve.Compute(rates) is not [_, ..] curves) yield break;
         IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
             ["", .. times, "simulated starts that diverged", "by the formula"],

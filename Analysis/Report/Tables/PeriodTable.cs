@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The latencies by period, for the details of an upgrade whose Results are about something else.</summary>
 internal static class PeriodTable
 {
-    public static SummaryTable[] Of(ScenarioResult result, SamplePeriods[] samples)
+    public static SummaryTable[] Build(ScenarioResult result, SamplePeriods[] samples)
     {
         if (LatencySubject.OfImpact(result) is not [_, ..] latencies) return [];
         return
@@ -22,7 +22,7 @@ internal static class PeriodTable
     public static string Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
         string name = sample.Set + (sample.Condition == result.Conditions[0] ? "" : $"@{sample.Condition}");
-        return MetricCatalogue.Named(latency).Called + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
+        return MetricCatalogue.Named(latency).DisplayName + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
     }
 
     private static RichText[] Row(ScenarioResult result, string latency, SamplePeriods sample)

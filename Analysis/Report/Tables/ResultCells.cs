@@ -26,21 +26,21 @@ internal sealed class ResultCells(ScenarioResult result)
     /// <summary>A value for a sentence.</summary>
     /// <param name="condition">Null for the base case.</param>
     public RichText Words(string metric, string set, string? condition = null) =>
-        Of(metric, set, condition ?? result.Conditions[0])?.Words ?? "not measured";
+        Format(metric, set, condition ?? result.Conditions[0])?.Words ?? "not measured";
 
     /// <summary>A value with its interval; null if no run measured it.</summary>
-    public KeyCell? Of(string metric, string set, string condition)
+    public KeyCell? Format(string metric, string set, string condition)
     {
         MetricDefinition known = MetricCatalogue.Named(metric);
         if (known == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
-        if (known.IsOfWindow && result.Divergence is not null) return OfUpgrade(known, set, condition);
+        if (known.IsWindowMetric && result.Divergence is not null) return OfUpgrade(known, set, condition);
         MetricEstimate? one = Find(metric, set, condition);
         if (one?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
         MetricEstimate told = isDeciding ? one : one with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, format, told)) { Figure = format.Of(value) };
+        return new KeyCell(ResultTables.Cell(result, format, told)) { Value = format.Format(value) };
     }
 
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>
@@ -50,11 +50,11 @@ internal sealed class ResultCells(ScenarioResult result)
     public static KeyCell? CalculatedRisk(RatePerCase rate, DivergenceArm? arm)
     {
         if (arm?.CalculatedRisk(rate) is not { Value: > 0 } risk) return null;
-        return new KeyCell(new FormattedValue(risk.Value, Notation.Computed, risk.Bound) { IsNarrow = true });
+        return new KeyCell(new FormattedValue(risk.Value, Notation.Computed, risk.Censoring) { IsNarrow = true });
     }
 
     /// <summary>For instance <c>≥15 of 16 (70-99.8%)</c>; null without cases.</summary>
-    public static KeyCell? Of(DivergenceResult rates, Frequency count, bool isZeroByConstruction = false)
+    public static KeyCell? Format(DivergenceResult rates, Frequency count, bool isZeroByConstruction = false)
     {
         if (FormattedValue.Of(count) is not { } rate) return null;
         FormattedValue share = rate.WithInterval(DivergenceTable.HasRates(rates)) with { IsNarrow = true };
@@ -62,7 +62,7 @@ internal sealed class ResultCells(ScenarioResult result)
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         return new KeyCell(isZeroByConstruction ? counts + "†" : share.Marked(counts) + interval)
         {
-            Figure = share,
+            Value = share,
             Amount = isZeroByConstruction ? counts : share.Marked(counts),
             Words = count is { Events: 0, Censored: > 0 } ? Say($"an unknown number of {count.Total}")
                 : (count.Censored > 0 ? "at least " : "") + counts,
@@ -76,13 +76,13 @@ internal sealed class ResultCells(ScenarioResult result)
         {
             if (tally.In(arm) is not { } count) return null;
             Tone tone = tally.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
-            return Of(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
+            return Format(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
         }
 
-        bool isOfNodes = ExposureValues.Shown(result, metric.Name) == ExposureMetrics.Diverged.Name;
+        bool isOfNodes = ExposureValues.ForDisplay(result, metric.Name) == ExposureMetrics.Diverged.Name;
         KeyCell? cell = isOfNodes && arm.Exposure is not null ? new ExposureTable(result).Total(arm).Diverged
             : Mean(metric, set, condition);
-        bool isUnknown = cell?.Figure is { Value: 0, Bound: CensoringKind.AtLeast };
+        bool isUnknown = cell?.Value is { Value: 0, Censoring: CensoringKind.AtLeast };
         return isUnknown ? cell! with { Words = "unknown" } : cell;
     }
 
@@ -91,7 +91,7 @@ internal sealed class ResultCells(ScenarioResult result)
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
         FormattedValue figure = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
-        return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Figure = figure } : new KeyCell(figure);
+        return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Value = figure } : new KeyCell(figure);
     }
 
     /// <summary>What the digits must resolve, so that sets with a verdict do not print alike.</summary>

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ResultTables
 {
     /// <summary>How many metrics a table has that the scenario did not ask for.</summary>
-    public const int MostRows = 9;
+    public const int MaxRows = 9;
 
     /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
     public const string Change = "paired change";
@@ -64,7 +64,7 @@ internal static class ResultTables
     public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? one)
     {
         if (one?.Estimate is not { } estimate) return "-";
-        FormattedValue figure = format.Of(estimate);
+        FormattedValue figure = format.Format(estimate);
         RichText text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
         if (one.RunsWithAny is { Share: { } share } any)
         {
@@ -76,7 +76,7 @@ internal static class ResultTables
             + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
-    public static string Interval(ScenarioResult result) => result.Seeds < Median.Fewest ? "" : " (90% CI)";
+    public static string Interval(ScenarioResult result) => result.Seeds < Median.Min ? "" : " (90% CI)";
 
     /// <summary>Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
     /// </summary>

@@ -20,7 +20,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
     public bool HasLowerBounds => Metrics(result).Any(shown =>
-        MetricCatalogue.Named(shown).IsOfWindow && Any(result, shown, one => one.Censoring is CensoringKind.AtLeast));
+        MetricCatalogue.Named(shown).IsWindowMetric && Any(result, shown, one => one.Censoring is CensoringKind.AtLeast));
 
     /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
     /// divergence, and halts if there are any.</summary>
@@ -34,7 +34,7 @@ internal sealed class SweepTable(ScenarioResult result)
     /// those have no values or are zero by construction.</summary>
     private static string[] Explained(ScenarioResult result)
     {
-        string main = ExposureValues.Shown(result, ReportedMetrics.MainMetric(result));
+        string main = ExposureValues.ForDisplay(result, ReportedMetrics.MainMetric(result));
         MetricDefinition known = MetricCatalogue.Named(main);
         if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
         IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
@@ -48,7 +48,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>A table per metric and condition, with all that the Answer tells.</summary>
     public IEnumerable<SummaryTable> All() =>
-        from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, asked).Select(Shown))
+        from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, asked).Select(ForDisplay))
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
         select Table([shown], [condition]).Ungrouped();
@@ -60,14 +60,14 @@ internal sealed class SweepTable(ScenarioResult result)
         if (asked is []) return null;
         if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ReportedMetrics.MainMetric(result)))
             return null;
-        if (result is not { Curve: null, Causes: [] } && LatencySubject.IsOf(result)) return null;
-        if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsOfWindow).Count() > 1) return null;
+        if (result is not { Curve: null, Causes: [] } && LatencySubject.IsAboutLatency(result)) return null;
+        if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsWindowMetric).Count() > 1) return null;
         IEnumerable<string> causes = ReportedMetrics.OfUpgrade(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
-        return Table([.. asked.Concat(causes).Select(Shown).Distinct()], result.Conditions);
+        return Table([.. asked.Concat(causes).Select(ForDisplay).Distinct()], result.Conditions);
     }
 
-    private string Shown(string metric) => ExposureValues.Shown(result, metric);
+    private string ForDisplay(string metric) => ExposureValues.ForDisplay(result, metric);
 
     /// <summary>A row per line, under a heading for each metric and condition.</summary>
     private SummaryTable Table(string[] metrics, IReadOnlyList<string> conditions)
@@ -109,7 +109,7 @@ internal sealed class SweepTable(ScenarioResult result)
     private static bool IsTelling(string metric, KeyCell?[] row)
     {
         bool keepsZeros = CountedRate.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
-        return row.Any(cell => cell is not null && (keepsZeros || cell.Figure?.Value > 0));
+        return row.Any(cell => cell is not null && (keepsZeros || cell.Value?.Value > 0));
     }
 
     private string Title(string metric, IReadOnlyList<string> conditions)
@@ -117,9 +117,9 @@ internal sealed class SweepTable(ScenarioResult result)
         MetricDefinition known = MetricCatalogue.Named(metric);
         string scope =
             conditions is [var only] ? MetricFormatter.Under(only, result, metric) : PeriodText.Over(result, metric);
-        return MetricFormatter.Capitalized(result.Labelled(metric).Called) + CompressionText.ClockOf(result, metric)
+        return MetricFormatter.Capitalized(result.Labelled(metric).DisplayName) + CompressionText.ClockOf(result, metric)
             + (known == WindowMetrics.Halted ? " in the window" : "")
-            + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsOfWindow ? "95" : "90")}% CI)";
+            + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsWindowMetric ? "95" : "90")}% CI)";
     }
 
     /// <summary>A metric's row, and that of its calculated risk.</summary>
@@ -130,7 +130,7 @@ internal sealed class SweepTable(ScenarioResult result)
             yield return ($"calculated risk {rate.Heading}", Row(set => cells.CalculatedRisk(rate, set, condition)));
 
         KeyCell? Estimate(string set) =>
-            cells.Of(metric, set, condition) is { } cell ? cell with { Key = new(metric, set, condition) } : null;
+            cells.Format(metric, set, condition) is { } cell ? cell with { Key = new(metric, set, condition) } : null;
 
         KeyCell?[] Row(Func<string, KeyCell?> cell) =>
         [
@@ -150,7 +150,7 @@ internal sealed class SweepTable(ScenarioResult result)
         var known when known == ExposureMetrics.Starts => "exposed starts",
         var known when known == WindowMetrics.Diverged => "diverged share of all nodes",
         var known when metric != asked.FirstOrDefault() && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
-            known.Called + PeriodText.Over(result, metric),
-        var known => known.Called + CompressionText.ClockOf(result, metric),
+            known.DisplayName + PeriodText.Over(result, metric),
+        var known => known.DisplayName + CompressionText.ClockOf(result, metric),
     };
 }

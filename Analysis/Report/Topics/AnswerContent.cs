@@ -29,7 +29,7 @@ internal sealed record AnswerContent
     public IEnumerable<RichText?> Notes { get; init; } = [];
 
     /// <summary>The sets that the verdict speaks well of.</summary>
-    public IReadOnlyList<string> Favoured { get; init; } = [];
+    public IReadOnlyList<string> Recommended { get; init; } = [];
 
     /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.
     /// </summary>
@@ -57,7 +57,7 @@ internal sealed record AnswerContent
         Details = [.. first.Details, .. second.Details],
         Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
         Notes = [.. first.Notes, .. second.Notes],
-        Favoured = first.Favoured is [] ? second.Favoured : first.Favoured,
+        Recommended = first.Recommended is [] ? second.Recommended : first.Recommended,
         Counted = [.. first.Counted, .. second.Counted],
         Tables = [.. first.Tables, .. second.Tables],
         Key = first.Key ?? second.Key,

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class BaselineLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     /// <summary>More sets are only counted, as a sweep gives them long names.</summary>
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     private readonly BaselineStanding standing = decision.Standing;
     private readonly string[] leaders = RankingLeaders.Leaders(result, decision);
@@ -72,7 +72,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     }
 
     private string Others(string[] sets) =>
-        sets.Length > MostNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
+        sets.Length > MaxNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
 
     private string IsAhead(string set) =>
         $"{names.Set(set)} is ahead of {Baseline}{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
@@ -95,8 +95,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         Contrast[] versus = standing.ContrastsOf(set);
         Contrast? gain = Array.Find(versus, one => one.IsAhead), loss = Array.Find(versus, one => one.IsBehind);
         if (gain is null || loss is null) return null;
-        return $"{names.Set(set)} is ahead in {BlockTitle.Of(result, gain.Metric, gain.Condition)}, but behind in "
-            + $"{BlockTitle.Of(result, loss.Metric, loss.Condition)}.";
+        return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
+            + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";
     }
 
     private bool IsLikelyBetter(string set) => result.MayBeBest(set) && standing.ContrastsOf(set) is var versus

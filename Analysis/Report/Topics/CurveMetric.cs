@@ -11,7 +11,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string shown = result.Arms is [] ? metric : ExposureValues.Shown(result, metric);
+    private readonly string shown = result.Arms is [] ? metric : ExposureValues.ForDisplay(result, metric);
 
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
@@ -22,7 +22,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     private CurveValues[] Curves => field ??=
     [
         .. from condition in Conditions()
-           let told = Array.FindAll(lines, line => IsTold(line, condition))
+           let told = Array.FindAll(lines, line => IsReported(line, condition))
            where told.Length > 0
            select new CurveValues(result, told, shown, condition)
            {
@@ -52,14 +52,14 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
         if (Measuring.Length > 0 && Counted is { } tally)
             return [MetricFormatter.Capitalized(tally.Event) + " in no run within the observed period."];
-        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shown).Called}.")];
+        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shown).DisplayName}.")];
         return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
 
     /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>
     private bool Measures(string set, string condition)
     {
-        if (cells.Of(shown, set, condition) is null) return false;
+        if (cells.Format(shown, set, condition) is null) return false;
         return PeriodMetrics.Find(metric)?.Period is not Period.During
             || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
     }
@@ -75,18 +75,18 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 
     /// <summary>Zeros are told only under the first condition, and for a halt or the like only if it is the question.
     /// </summary>
-    private bool IsTold(CurveLine line, string condition)
+    private bool IsReported(CurveLine line, string condition)
     {
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
         if (condition == Measuring[0] && (isFirst || Counted?.Code is null)) return true;
         return line.Points.Any(point =>
-            cells.Of(shown, point.Set, condition)?.Figure is not (null or { Value: 0, Bound: CensoringKind.None }));
+            cells.Format(shown, point.Set, condition)?.Value is not (null or { Value: 0, Censoring: CensoringKind.None }));
     }
 
     private string Verdict(CurveLine line, string condition)
     {
         // The verdict on the diverged runs covers the other measures of divergence.
-        if (!isFirst && RankingLeaders.IsOfDivergence(metric)) return "";
+        if (!isFirst && RankingLeaders.IsDivergenceLead(metric)) return "";
         // The test compares the first written level with the last, which a reader takes for the curve's ends.
         if (new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any()) return "";
         return trend?.Along(line).FirstOrDefault(one => one.Condition == condition) switch

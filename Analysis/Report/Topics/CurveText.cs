@@ -7,14 +7,14 @@ namespace FlowSim.Analysis.Report;
 /// then each line in each deciding metric.</summary>
 internal sealed class CurveText(ScenarioResult result)
 {
-    private readonly CurveLine[] lines = result.Sweep is null ? CurveLine.All(result) : CurveLine.Told(result);
+    private readonly CurveLine[] lines = result.Sweep is null ? CurveLine.All(result) : CurveLine.SelectReported(result);
 
     private readonly LimitRange limits = new(result);
 
     /// <summary>False if an earlier line of the Answer has named the factor.</summary>
     public bool NamesAxis { get; init; } = true;
 
-    private CurveMetric[] Told => field ??=
+    private CurveMetric[] Reported => field ??=
     [
         .. SweepCurve.ByPeriod(result, Metrics()).Union(Harms()).Select((metric, i) =>
             new CurveMetric(result, lines, metric, isFirst: i == 0)
@@ -22,12 +22,12 @@ internal sealed class CurveText(ScenarioResult result)
     ];
 
     /// <summary>The curve of each deciding metric.</summary>
-    public IEnumerable<RichText> Sentences => Told.SelectMany(metric => metric.Sentences());
+    public IEnumerable<RichText> Sentences => Reported.SelectMany(metric => metric.Sentences());
 
-    private string[] CountedProblems => [.. Told.Select(one => one.CountedProblem).OfType<string>()];
+    private string[] CountedProblems => [.. Reported.Select(one => one.CountedProblem).OfType<string>()];
 
     /// <summary>A sweep of the environment.</summary>
-    public AnswerContent Of(SweepCurve curve) => WithLines(new CurveVerdicts(result).Of(curve)) + new AnswerContent
+    public AnswerContent Describe(SweepCurve curve) => WithLines(new CurveVerdicts(result).Describe(curve)) + new AnswerContent
     {
         Reasons = [new UnjudgedLevels(result).Text()],
         Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
@@ -35,9 +35,9 @@ internal sealed class CurveText(ScenarioResult result)
     };
 
     /// <summary>Sets that differ in a node count.</summary>
-    public AnswerContent Of(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
+    public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
     {
-        Favoured = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
+        Recommended = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
         Assumptions = [("limits", SizeAdvice(result, committees))],
         Details = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
         Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
@@ -56,7 +56,7 @@ internal sealed class CurveText(ScenarioResult result)
                 .. result.Decides.Select(new RankingCounts(result, new(result)).CalculatedRisk),
                 .. RankingWriter.ListExcluded(result, result.Decision!, new(result)),
             ],
-            Favoured = SweepTrend.Favoured(result),
+            Recommended = SweepTrend.Recommended(result),
             Assumptions = [("seeds", NoVerdictText.OnSeeds(result, gap ?? trend.Steepest))],
             Details = LimitText.Exclusions(result, result.Decision!.Ranking),
         };
@@ -86,7 +86,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
     private IEnumerable<string> Harms()
     {
-        if (!result.Subject.IsOfUpgrade()) return [];
+        if (!result.Subject.IsUpgrade()) return [];
         return new[] { WindowMetrics.IncorrectSeal.Name, WindowMetrics.Halted.Name }
             .Where(harm => result.Divergence!.Arms.Any(arm => PrintedRates.CountOf(arm, harm)?.Events > 0));
     }
@@ -104,7 +104,7 @@ internal sealed class CurveText(ScenarioResult result)
     private string? Rounding()
     {
         string[] rounded = [.. result.Levels.Select(one => one.Level)
-            .Where(level => level.Shown.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
+            .Where(level => level.ForDisplay.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
             .Select(level => $"{level.Text} to {SweepLabels.Brief(level)}").Distinct()];
         return rounded is [] ? null : $"The shares in set names are rounded down: {Strings.Capped(rounded, "and")}.";
     }

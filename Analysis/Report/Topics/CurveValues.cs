@@ -10,10 +10,10 @@ namespace FlowSim.Analysis.Report;
 internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, string metric, string condition)
 {
     /// <summary>Of more lines, the Answer has those of each strategy that end lowest and highest.</summary>
-    private const int MostLines = 6;
+    private const int MaxLines = 6;
 
     /// <summary>Of more levels, it has a line's ends and its extremes.</summary>
-    private const int MostStops = 6;
+    private const int MaxStops = 6;
 
     private readonly ResultCells cells = new(result);
 
@@ -23,19 +23,19 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>False if an earlier line of the Answer has named the factor.</summary>
     public bool NamesAxis { get; init; } = true;
 
-    public bool HasEveryLine => Told.Length == lines.Length;
+    public bool HasEveryLine => Reported.Length == lines.Length;
 
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
-    private CurveLine[] Told => field ??= lines.Length <= MostLines ? lines
+    private CurveLine[] Reported => field ??= lines.Length <= MaxLines ? lines
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
 
     /// <summary>Whether the list's heading can name the levels of all its values.</summary>
-    private bool SharesStops => Counted is null && !Told.Any(IsFlat) && Told.DistinctBy(Levels).Count() == 1;
+    private bool SharesStops => Counted is null && !Reported.Any(IsFlat) && Reported.DistinctBy(Levels).Count() == 1;
 
     public RichText Text()
     {
-        CurveLine[][] items = [.. Told.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
+        CurveLine[][] items = [.. Reported.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
         RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
@@ -51,7 +51,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     private RichText Heading()
     {
-        string axis = SharesStops ? $"at {Levels(Told[0])}" : $"by {SweepLabels.Axis(Told[0].Points[0].Level)}";
+        string axis = SharesStops ? $"at {Levels(Reported[0])}" : $"by {SweepLabels.Axis(Reported[0].Points[0].Level)}";
         return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
@@ -93,7 +93,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     private RichText Words(string set, bool hasNoun = false)
     {
         RichText value = cells.Words(metric, set, condition);
-        if (Counted is not { } tally || cells.Of(metric, set, condition) is null) return value;
+        if (Counted is not { } tally || cells.Format(metric, set, condition) is null) return value;
         return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
     }
 
@@ -101,7 +101,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     {
         // An environment's levels are in order already, from the mildest.
         (string Set, FactorLevel Level)[] all = result.Curve is null ? line.Ascending : [.. line.Points];
-        if (all.Length <= MostStops) return all;
+        if (all.Length <= MaxStops) return all;
         var (lowest, highest) = (all.MinBy(point => ValueOf(point.Set)), all.MaxBy(point => ValueOf(point.Set)));
         return [.. all.Intersect([all[0], lowest, highest, all[^1]])];
     }
@@ -119,5 +119,5 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     }
 
     private double? ValueOf(string set) =>
-        cells.Of(metric, set, condition)?.Figure?.Value ?? result.Find(metric, set, condition)?.Compared?.Value;
+        cells.Format(metric, set, condition)?.Value?.Value ?? result.Find(metric, set, condition)?.Compared?.Value;
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class CurveVerdicts(ScenarioResult result)
 {
     /// <summary>Null if no level ranks any sets.</summary>
-    public string? Of(SweepCurve curve)
+    public string? Describe(SweepCurve curve)
     {
         if (curve.Levels is [] || AnswerSubjects.HasNoRisk(result)) return null;
         return string.Join('\n', curve.Levels.OrderBy(Length).GroupBy(Verdicts)
@@ -18,7 +18,7 @@ internal sealed class CurveVerdicts(ScenarioResult result)
 
     /// <summary>The length of a swept period. Other levels are in order already.</summary>
     private static double? Length(CurveLevel level) =>
-        level.Factors is [{ Value: null } first, ..] ? first.Shown.Value : null;
+        level.Factors is [{ Value: null } first, ..] ? first.ForDisplay.Value : null;
 
     private static string Where(CurveLevel[] levels, SweepCurve curve)
     {
@@ -48,7 +48,7 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             DecisionOutcome.Winner => Winners(),
             DecisionOutcome.TradeOff => $"there is a trade-off between {Named(decision.At(SetPlace.Unbeaten))}",
             DecisionOutcome.Equivalent => $"{Named(decision.At(SetPlace.Unbeaten))} are equivalent in "
-                + Joined(level.Result.PrimaryMetrics.Select(name => result.Labelled(name).Called), "and"),
+                + Joined(level.Result.PrimaryMetrics.Select(name => result.Labelled(name).DisplayName), "and"),
             DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
                 $"no set wins: {Worded(new(OpenReason.SlowerNetwork, gain))}",
@@ -85,11 +85,11 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
             int outside = decision.Ranking.Count(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
-            string symptoms = SymptomLabel.Of(level.Result.AvoidableSymptomsOf(only));
+            string symptoms = SymptomLabel.Format(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
                 .Where(one => one.Contrast.Set == only && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
-                .Select(one => result.Labelled(one.Contrast.Metric).Called).Distinct()];
+                .Select(one => result.Labelled(one.Contrast.Metric).DisplayName).Distinct()];
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
             string despite = symptoms is "" ? "" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)

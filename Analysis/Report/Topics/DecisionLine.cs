@@ -9,7 +9,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     public const string InFlowGo = "In today's flow-go, ";
 
     /// <summary>Of more winners, it names the first and counts the others.</summary>
-    private const int MostWinners = 3;
+    private const int MaxWinners = 3;
 
     private readonly string[] leaders = RankingLeaders.Leaders(result, decision);
 
@@ -110,7 +110,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     {
         if (leaders is [var only]) return StateWinner(only);
         string among = LimitToEligible() + Qualify();
-        if (leaders.Length <= MostWinners)
+        if (leaders.Length <= MaxWinners)
         {
             string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
             return $"{Scope}{NameLeaders()} share the lead{among}{equivalent}{NoteLosses()}.";

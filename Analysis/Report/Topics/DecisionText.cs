@@ -10,7 +10,7 @@ internal static class DecisionText
 {
     private const string Another = "name another metric under 'decides'";
 
-    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
         AnswerContent claims = new()
@@ -33,7 +33,7 @@ internal static class DecisionText
     private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        AnswerContent claims = new() { Favoured = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
+        AnswerContent claims = new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
         if (!new LimitRange(result).Applies)
         {
             return LimitText.Answer(marked, marked.Decision!) is { } verdict ? claims with { Verdict = [verdict] }
@@ -65,7 +65,7 @@ internal static class DecisionText
                 .. downtime.Failures(),
             ],
             Details = [present is null && downtime.AsksAboutToday ? downtime.BestChange() : null],
-            Favoured = hasPair ? Favoured(result, present ?? decision) : [],
+            Recommended = hasPair ? Recommended(result, present ?? decision) : [],
             Assumptions = [("seeds", hasPair ? NoVerdictText.OnSeeds(result, present ?? decision) : null)],
         };
     }
@@ -86,7 +86,7 @@ internal static class DecisionText
             : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
 
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
-    public static string[] Favoured(ScenarioResult result, Decision decision) =>
+    public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
         .. RankingLeaders.Recommended(result, decision),
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
@@ -101,7 +101,7 @@ internal static class DecisionText
         string lead = $"no run measured {metric}";
         if (CompressionText.Removes(result, metric)) return $"{lead}, as time is compressed; {CompressionText.Remedy}";
         if (ScheduleDrift.Has(metric) && LacksSchedule(result)) return $"{lead}, as {BoundText.NoSchedule}; {Another}";
-        if (RateMetrics.Find(metric) is { IsOfExposed: false })
+        if (RateMetrics.Find(metric) is { CountsOnlyExposed: false })
             return $"{lead}, as no node of its role had such a start; {Another}";
         return $"{lead}; lengthen the runs, or "
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");

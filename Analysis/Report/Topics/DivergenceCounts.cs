@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="nameOf">An arm's set, as the text names it.</param>
 internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
 {
-    private const int MostSets = 5, FewestSpared = 2;
+    private const int MaxSets = 5, MinUnaffected = 2;
 
     private static readonly (CountedRate Tally, string Predicate)[] Harms =
         [(CountedRate.Halts, "halted"), (CountedRate.IncorrectSeals, "sealed an incorrect result")];
@@ -23,7 +23,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     /// <summary>Each set under its worst condition.</summary>
     private DivergenceArm[] Sets => field ??=
-        [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, own) => own.MaxBy(Gravity)!)];
+        [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, own) => own.MaxBy(Severity)!)];
 
     private DivergenceArm[] Diverged => Array.FindAll(Sets, HasDiverged);
 
@@ -34,8 +34,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     {
         get
         {
-            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Gravity).ThenByDescending(HighestRisk)];
-            int room = MostSets - Math.Min(FewestSpared, Sets.Length - worstFirst.Length);
+            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Severity).ThenByDescending(HighestRisk)];
+            int room = MaxSets - Math.Min(MinUnaffected, Sets.Length - worstFirst.Length);
             DivergenceArm[] byInterest =
                 [worstFirst[0], worstFirst[^1], .. worstFirst.OrderBy(arm => !Preferred.Contains(arm.Set))];
             return [.. Diverged.Intersect(byInterest.Distinct().Take(room))];
@@ -43,10 +43,10 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     }
 
     /// <summary>The sets in which no node diverged under any condition.</summary>
-    public IEnumerable<string> Spared => Clean.Select(arm => arm.Set);
+    public IEnumerable<string> Unaffected => Clean.Select(arm => arm.Set);
 
     /// <summary>The codes of the problems whose counts the lines give in full.</summary>
-    public string[] ToldProblems => [.. Harms.Select(harm => harm.Tally)
+    public string[] ReportedProblems => [.. Harms.Select(harm => harm.Tally)
         .Where(tally => !rates.Arms.Except(Listed).Any(arm => Occurs(tally, arm)))
         .Where(tally => Listed.Any(arm => Occurs(tally, arm))).Select(tally => tally.Code!)];
 
@@ -110,7 +110,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     private string? WithoutDivergence()
     {
         if (Clean is []) return null;
-        int room = MostSets - Listed.Length;
+        int room = MaxSets - Listed.Length;
         IEnumerable<DivergenceArm> named = Clean.OrderBy(arm => !Preferred.Contains(arm.Set)).Take(room);
         List<string> names =
             [.. Clean.Intersect(named).Select(arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""))];
@@ -135,7 +135,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
     }
 
-    private static (double Runs, double Nodes, int Harms, bool IsOpen, bool IsLucky) Gravity(DivergenceArm arm)
+    private static (double Runs, double Nodes, int Harms, bool IsOpen, bool IsLucky) Severity(DivergenceArm arm)
     {
         double nodes = arm.Roles.Sum(role => role.Nodes.Events);
         return ((double)arm.RunsWithDivergence.Events / arm.Runs, nodes / arm.Runs,

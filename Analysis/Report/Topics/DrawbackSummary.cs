@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// blocks. The details have every drawback.</summary>
 internal sealed class DrawbackSummary(ScenarioResult result)
 {
-    private const int MostLeaders = 3, MostNamedMetrics = 2, MostQuoted = 3;
+    private const int MaxLeaders = 3, MaxNamedMetrics = 2, MaxQuoted = 3;
 
     /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
     /// control, they often move against the latency.</summary>
@@ -28,11 +28,11 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         if (result.Decision is not { } decision) return null;
         Contrast[] quoted = result.Tune is null ? new LeaderGains(result, decision).Quoted : [];
         Drawback? warned = result.Tune is { } tune ? new TuneText(result, tune).Warned : null;
-        ILookup<string, Drawback> costs = PeriodCosts.Of(result).Concat(result.Drawbacks)
-            .Where(one => one != warned && IsCost(one) && !quoted.Any(gain => Tells(gain, one)))
+        ILookup<string, Drawback> costs = PeriodCosts.FindAll(result).Concat(result.Drawbacks)
+            .Where(one => one != warned && IsCost(one) && !quoted.Any(gain => Mentions(gain, one)))
             .Where(one => !IsAtThreshold(one))
             .ToLookup(one => one.Contrast.Set);
-        IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MostLeaders);
+        IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MaxLeaders);
         return Lists(leaders.SelectMany(set => costs[set]));
     }
 
@@ -40,13 +40,13 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     /// permitted. Null without any.</summary>
     public RichText? AtThreshold(string set)
     {
-        Drawback[] all = [.. PeriodCosts.Of(result).Concat(result.Sweep!.Costs)
+        Drawback[] all = [.. PeriodCosts.FindAll(result).Concat(result.Sweep!.Costs)
             .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && one.Kind is not DrawbackKind.LargeChange)];
         Drawback[] losses = [.. Losses(all).OrderBy(one => IsMechanism(one.Contrast.Metric))];
-        IEnumerable<RichText> further = losses.Skip(MostQuoted)
+        IEnumerable<RichText> further = losses.Skip(MaxQuoted)
             .GroupBy(one => one.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(one.Contrast))
             .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
-        RichText[] items = [.. losses.Take(MostQuoted).Select(Loss), .. further, .. BesideLosses(all)];
+        RichText[] items = [.. losses.Take(MaxQuoted).Select(Loss), .. further, .. BesideLosses(all)];
         return items is [] ? null : List($"Against {names.Set(set)}", items);
     }
 
@@ -87,7 +87,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     /// </summary>
     private bool IsCost(Drawback one)
     {
-        if (one.Kind is DrawbackKind.LargeChange || !DrawbackText.IsTold(one)) return false;
+        if (one.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(one)) return false;
         if (!IsDeciding(one)) return one.Kind is not DrawbackKind.NotSignificant && !IsMechanism(one.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
         if (CountedRate.Of(one.Contrast.Metric) is not null) return false;
@@ -98,7 +98,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(one.Contrast.Metric));
 
     /// <summary>Whether the line on a gain has a drawback already, as in a trade-off.</summary>
-    private static bool Tells(Contrast gain, Drawback drawback)
+    private static bool Mentions(Contrast gain, Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
         if ((gain.Metric, gain.Condition) != (loss.Metric, loss.Condition)) return false;
@@ -134,7 +134,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private RichText Loss(Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
-        if (new ResultCells(result).Of(loss.Metric, loss.Set, loss.Condition) is not { } own)
+        if (new ResultCells(result).Format(loss.Metric, loss.Set, loss.Condition) is not { } own)
             return $"worse in {Metrics([drawback])}";
         RichText values = LeaderGains.Values(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
@@ -152,12 +152,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private string Metrics(Drawback[] some)
     {
         string[] titles = Titles(some);
-        if (titles.Length <= MostNamedMetrics) return Strings.Joined(titles, "and");
+        if (titles.Length <= MaxNamedMetrics) return Strings.Joined(titles, "and");
         return $"{titles[0]} and {Strings.Count(titles.Length - 1, "more metric")}";
     }
 
     private string[] Titles(IEnumerable<Drawback> some) => [.. some.Select(one => one.Contrast)
-        .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Of(result, loss.Metric, loss.Condition))];
+        .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Format(result, loss.Metric, loss.Condition))];
 
     private string Than(Contrast cost) =>
         cost.Reference == result.Estimates[0].Set ? "" : $" than with {names.Set(cost.Reference)}";

@@ -9,13 +9,13 @@ internal static class DrawbackText
 {
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
     public static IEnumerable<RichText> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
-        from same in drawbacks.Where(IsTold).GroupBy(one => Line(result, one, ""))
+        from same in drawbacks.Where(IsReported).GroupBy(one => Line(result, one, ""))
         let sets = same.Select(one => one.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
 
     /// <summary>Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the
     /// difference must lie above 0. More halts and more incorrect seals are reported whatever their CI.</summary>
-    public static bool IsTold(Drawback drawback) => drawback.Contrast is not { IsOfWindow: true } contrast
+    public static bool IsReported(Drawback drawback) => drawback.Contrast is not { IsWindowMetric: true } contrast
         || contrast.Difference!.Low > 0 || contrast.Metric == WindowMetrics.Halted.Name
         || contrast.Metric == WindowMetrics.IncorrectSeal.Name;
 
@@ -35,7 +35,7 @@ internal static class DrawbackText
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
-            return Say($"{start}rare runs make {names.Called} "
+            return Say($"{start}rare runs make {names.DisplayName} "
                 + $"{new MetricFormatter(contrast.Metric, [], mean).Step(mean)} "
                 + $"{(mean > 0 ? "higher" : "lower")} on average "
                 + $"than with {contrast.Reference}{where}") + (contrast.IsMixed ? "." : " (not significant).");

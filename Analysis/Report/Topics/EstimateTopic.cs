@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What an answer says of the divergence that is estimated from operator schedules.</summary>
 internal static class EstimateTopic
 {
-    public static AnswerContent Of(ScenarioResult result) =>
+    public static AnswerContent Describe(ScenarioResult result) =>
         new() { Details = Deciding(result), Notes = Notes(result) };
 
     /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
@@ -18,7 +18,7 @@ internal static class EstimateTopic
         from one in InAnswer(result)
         let rate = result.Divergence?.Arms
             .FirstOrDefault(arm => arm.Condition is null && arm.Set == one.Set)
-            ?.Of(Role.Execution)?.Nodes.Rate
+            ?.Find(Role.Execution)?.Nodes.Rate
         select EstimateText.Sentence(one, one.Set)
             + (one.Share < rate?.Low || one.Share > rate?.High
                 ? " That lies outside the simulated rate's 95% CI, by chance or because the network halted or lagged; "
@@ -72,7 +72,7 @@ internal static class EstimateTopic
     { LabelColumns = 2 };
 
     private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
-        result.ScheduleEstimates?.Where(one => result.IsOfSets && one.Inputs.Count > 0) ?? [];
+        result.ScheduleEstimates?.Where(one => result.HasOnlySets && one.Inputs.Count > 0) ?? [];
 
     private static RichText Text(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ExpectationText
 {
     /// <summary>Beside a primary metric, expectations that are met only support its verdict.</summary>
-    public static AnswerContent Of(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
+    public static AnswerContent Describe(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
         ? new() { Evidence = [Sentence(result)] }
         : new() { Verdict = [Sentence(result)] };
 

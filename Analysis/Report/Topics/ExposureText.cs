@@ -9,16 +9,16 @@ namespace FlowSim.Analysis.Report;
 internal static class ExposureText
 {
     /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
-        if (!result.Subject.IsOfUpgrade() || !ReportedMetrics.CountsExposure(result)) return null;
+        if (!result.Subject.IsUpgrade() || !ReportedMetrics.CountsExposure(result)) return null;
         DivergenceResult rates = result.Divergence!;
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
         if (arms.Length == 0) return null;
         RichText[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<RichText>()];
         RichText?[] risks = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
-        bool isAsked = IsAsked(result) && result.Runs > 1;
+        bool isAsked = IsRequested(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
         bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
         bool isInResults = ReportedMetrics.ShowsExposure(result);
@@ -37,13 +37,13 @@ internal static class ExposureText
     }
 
     /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
-    public static bool IsAsked(ScenarioResult result) =>
+    public static bool IsRequested(ScenarioResult result) =>
         result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
     private static RichText? Behind(DivergenceResult rates)
     {
-        RiskCurve[] curves = RiskCurve.Of(rates);
+        RiskCurve[] curves = RiskCurve.Compute(rates);
         if (curves.Length == 0) return null;
         double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
         RichText[] ends = [Time(times.Min()), Time(times.Max())];

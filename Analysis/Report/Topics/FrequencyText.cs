@@ -7,15 +7,15 @@ namespace FlowSim.Analysis.Report;
 internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
 {
     /// <summary>Of more conditions that differ in their counts, it gives the first, the best and the worst.</summary>
-    private const int MostConditions = 3;
+    private const int MaxConditions = 3;
 
     private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => tally.In(arm) is not null)];
 
     /// <summary>Whether the sentences give every count.</summary>
-    public bool IsComplete => arms.Length <= MostConditions;
+    public bool IsComplete => arms.Length <= MaxConditions;
 
     /// <summary>The runs in which nodes diverged, with one set or several.</summary>
-    public static RichText Of(DivergenceResult result)
+    public static RichText Describe(DivergenceResult result)
     {
         if (result.Arms.All(arm => arm.Set == result.Arms[0].Set))
             return new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
@@ -44,7 +44,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
         bool areBugs = others is [_, ..] && !first.HasBug && others.All(arm => arm.HasBug);
         string opening = Sentence(areBugs ? "Without a bug" : Under([first.Condition]), Counts(first));
         ILookup<string, string?> alike = others.ToLookup(Counts, arm => arm.Condition);
-        if (alike.Count < MostConditions)
+        if (alike.Count < MaxConditions)
             return string.Join(' ', alike.Select(same => Sentence(Under([.. same]), same.Key)).Prepend(opening));
         string range = $"{Counts(others.MinBy(Share)!)} at best, and in {Counts(others.MaxBy(Share)!)} at worst";
         return $"{opening} {Sentence("Under the other conditions", range)}";

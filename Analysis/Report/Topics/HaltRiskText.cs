@@ -11,7 +11,7 @@ internal static class HaltRiskText
     private static readonly double[] Listed = [0.0001, 0.001, 0.01, 0.1, 1];
 
     /// <summary>The estimates and their assumptions; null without any.</summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
         ArmHaltRisk? only = Only(result);
@@ -40,7 +40,7 @@ internal static class HaltRiskText
 
     /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
     public static ArmHaltRisk? Only(ScenarioResult result) =>
-        result is { Arms.Count: 1, IsOfSets: true, Downtime: null }
+        result is { Arms.Count: 1, HasOnlySets: true, Downtime: null }
             && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
 
     public static string Assumptions(ArmHaltRisk[] arms) =>

@@ -12,7 +12,7 @@ internal static class ImpactText
     private const string OnlyMeans = "rollout-impact.csv has the mean latencies before and after the rollout.";
 
     /// <summary>The rollout's performance impact; null without an upgrade.</summary>
-    public static AnswerContent? Of(ScenarioResult scenario)
+    public static AnswerContent? Describe(ScenarioResult scenario)
     {
         if (scenario.Divergence is not { } result) return null;
         DivergenceArm[] arms = ArmsOf(scenario);

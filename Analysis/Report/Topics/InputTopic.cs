@@ -10,7 +10,7 @@ internal static class InputTopic
     private const string OneAtATime = "Estimates vary one input at a time, and ignore halts.";
 
     /// <summary>The divergence that is estimated from operator schedules; null if no inputs were varied.</summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];

@@ -7,10 +7,10 @@ namespace FlowSim.Analysis.Report;
 /// gives the range of the values instead.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
-    private const int MostLines = 4;
+    private const int MaxLines = 4;
 
     private readonly ResultCells cells = new(result);
-    private readonly MetricLead[] leads = [.. RankingLeaders.Of(result, decision)];
+    private readonly MetricLead[] leads = [.. RankingLeaders.Select(result, decision)];
     private readonly string[] leaders = RankingLeaders.Named(result, decision);
 
     /// <summary>The codes of the problems whose counts open the Answer.</summary>
@@ -18,7 +18,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     /// <summary>The comparisons whose values the lines give.</summary>
     public Contrast[] Quoted => field ??=
-        [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MostLines)];
+        [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MaxLines)];
 
     public IEnumerable<RichText> Lists(DisplayNames names)
     {
@@ -34,7 +34,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         ResultCells cells = new(result);
         RichText own = cells.Words(pair.Metric, pair.Set, pair.Condition);
         RichText other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
-        string title = BlockTitle.Of(result, pair.Metric, pair.Condition);
+        string title = BlockTitle.Format(result, pair.Metric, pair.Condition);
         return $"{title}: {own}, vs {other} with {names.Set(pair.Reference)}";
     }
 
@@ -48,7 +48,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     }
 
     /// <summary>The first leader's gain in each metric. It is over the baseline if there is one anywhere.</summary>
-    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUntold).Where(IsOverRealRival)
+    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUnreported).Where(IsOverRealRival)
         .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
         .Select(same => same.MinBy(gain =>
             (Array.IndexOf(leaders, gain.Set), !gain.Prevails, !IsOverBaseline(gain)))!);
@@ -59,7 +59,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         IEnumerable<Contrast> advantages =
             from lead in leads
-            from own in GainsIn(lead).Where(IsUntold).GroupBy(gain => gain.Set)
+            from own in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
             let overRival = own.FirstOrDefault(gain => leaders.Contains(gain.Reference))
             where overRival is not null
             orderby own.Key != lead.Set
@@ -101,13 +101,13 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private bool IsOverBaseline(Contrast gain) => gain.Reference == result.Sets[0];
 
     /// <summary>The counts that open a study of divergence do not say how many of a leader's nodes diverged.</summary>
-    private bool IsUntold(Contrast gain) =>
+    private bool IsUnreported(Contrast gain) =>
         !IsCounted(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
 
     private bool IsCounted(string metric)
     {
         if (CountedRate.Of(metric)?.Code is { } code) return Counted.Contains(code);
-        return RankingLeaders.CountsRuns(result) && RankingLeaders.IsOfDivergence(metric);
+        return RankingLeaders.CountsRuns(result) && RankingLeaders.IsDivergenceLead(metric);
     }
 
     /// <summary>For each metric, the period and condition with the largest difference.</summary>
@@ -118,7 +118,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         bool hasGain = leads.SelectMany(GainsIn).Any(IsOverRealRival);
         return leads.Where(lead => !IsCounted(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
             .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
-            .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MostLines);
+            .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MaxLines);
     }
 
     /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
@@ -132,14 +132,14 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
                       where !RankingLeaders.StartsFromBaseline(result, decision) || Compared.Contains(set)
-                      let cell = cells.Of(lead.Metric, set, lead.Condition)
+                      let cell = cells.Format(lead.Metric, set, lead.Condition)
                       where cell is not null
-                      orderby cell.Figure?.Never?.Share,
-                          cell.Figure?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
+                      orderby cell.Value?.Never?.Share,
+                          cell.Value?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
                       select (Set: set, cell.Words)).ToArray();
         if (values.Length < 2) return null;
         var (low, high) = (values[0], values[^1]);
-        RichText start = $"{BlockTitle.Of(result, lead.Metric, lead.Condition)}: {low.Words} with ";
+        RichText start = $"{BlockTitle.Format(result, lead.Metric, lead.Condition)}: {low.Words} with ";
         if (values.Any(one => !one.Words.Equals(low.Words)))
             return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
         return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(one => one.Set)));

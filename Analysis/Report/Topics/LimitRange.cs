@@ -14,7 +14,7 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>The lines with the levels that a limit judges, lowest first.</summary>
     private CurveLine[] Lines => field ??=
     [
-        .. CurveLine.Told(result)
+        .. CurveLine.SelectReported(result)
             .Select(line => line with { Points = [.. line.Ascending.Where(point => limits.Contains(point.Set))] })
             .Where(line => line.Points is not []),
     ];
@@ -28,12 +28,12 @@ internal sealed class LimitRange(ScenarioResult result)
     private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(one => one.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
-    public bool Tells(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
+    public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
 
     /// <summary>Lines with the same verdicts share their sentences.</summary>
     public string Text()
     {
-        string subject = HasSeveral ? "The limits" : $"The limit on {Called(Binding)}"
+        string subject = HasSeveral ? "The limits" : $"The limit on {LabelOf(Binding)}"
             + BoundText.When(Binding);
         string key = new LevelNames(result).Key;
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
@@ -110,9 +110,9 @@ internal sealed class LimitRange(ScenarioResult result)
     {
         BoundResult broken = Worst(point);
         string under = broken.Condition == result.Conditions[0] ? "" : MetricFormatter.Under(broken.Condition, result);
-        string which = (HasSeveral ? Called(broken) : "") + under;
+        string which = (HasSeveral ? LabelOf(broken) : "") + under;
         return SweepLabels.Brief(point.Level) + (which is "" ? "" : $" ({which.TrimStart()})");
     }
 
-    private string Called(BoundResult limit) => result.Labelled(limit.Metric).Called;
+    private string LabelOf(BoundResult limit) => result.Labelled(limit.Metric).DisplayName;
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>States which limitations an upgrade mechanism has, and which repair removes them.</summary>
 internal static class LimitationsText
 {
-    public static AnswerContent Of(ScenarioResult scenario, LimitationsResult result)
+    public static AnswerContent Describe(ScenarioResult scenario, LimitationsResult result)
     {
         SummaryTable[] lists =
         [

@@ -17,13 +17,13 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
     public int Missed => Runs.Count(run => run[WindowMetrics.MissedEpoch.Name] > 0);
 
     /// <summary>The rows of a result; none unless its runs have the metrics of liveness.</summary>
-    public static IEnumerable<LivenessRow> Of(ScenarioResult result) =>
+    public static IEnumerable<LivenessRow> List(ScenarioResult result) =>
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null).ToArray()
         where runs.Length > 0
         select new LivenessRow(sample.Scope.Set!, runs);
 
-    public static CensoredValue StallOf(Measurement run) => RunStalls.Of(run)
+    public static CensoredValue StallOf(Measurement run) => RunStalls.FindAll(run)
         .Where(stall => stall is { Stage: StalledStage.Finalization, IsPermanent: true, IsOutage: true })
         .Select(stall => stall.Length.Seconds).Prepend(run.Find(WindowMetrics.FinalizationStall.Name)!.Value)
         .MaxBy(length => length.Value);

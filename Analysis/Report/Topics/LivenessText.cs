@@ -7,13 +7,13 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What a study with late operators, or in some phase of the epoch, adds to its outcomes.</summary>
 internal static class LivenessText
 {
-    public static bool IsMeasured(ScenarioResult result) => LivenessRow.Of(result).Any();
+    public static bool IsMeasured(ScenarioResult result) => LivenessRow.List(result).Any();
 
     /// <summary>How many nodes were late; null unless the runs have these metrics.</summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         if (!IsMeasured(result)) return null;
-        Measurement[] runs = [.. LivenessRow.Of(result).SelectMany(row => row.Runs)];
+        Measurement[] runs = [.. LivenessRow.List(result).SelectMany(row => row.Runs)];
         Measurement[] late = Array.FindAll(runs, run => run[WindowMetrics.LateNodes.Name] > 0);
         if (late is []) return new AnswerContent { Notes = ["No operator was late."] };
         RichText sentence = $"Late nodes per run: {Range(WindowMetrics.LateNodes, Notation.Count)}, with "

@@ -10,7 +10,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
 
-    public static AnswerContent? Of(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
+    public static AnswerContent? Describe(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
         ? new LowestCellText(result, lowest).Sentences()
         : null;
 

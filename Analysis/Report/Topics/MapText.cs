@@ -12,19 +12,19 @@ internal static class MapText
     /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>
     public const double Holds = 0.9;
 
-    private const int MostDetails = 3;
+    private const int MaxDetails = 3;
 
-    public static AnswerContent Of(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
-        MapResult map = result.Map!.Shown;
+        MapResult map = result.Map!.ForDisplay;
         SummaryTable table = Table(map);
         AnswerContent tables = new() { Tables = [table], Key = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
         return tables with
         {
-            Favoured = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
+            Recommended = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
             Verdict = Lines(map).SelectMany(line => line).All(IsHeld) ? [Answer(map)] : [Answer(map), .. Lines(map)
-                .Skip(1).Take(MostDetails + 1).Select((line, i) => i == MostDetails ? "Results has the other cases."
+                .Skip(1).Take(MaxDetails + 1).Select((line, i) => i == MaxDetails ? "Results has the other cases."
                     :  $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
         };
     }

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What the runs simulate and assume, as far as it limits any conclusion.</summary>
 internal static class ModelText
 {
-    public static AnswerContent Of(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
         ILookup<bool, JoinerShare> joiners = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
@@ -21,7 +21,7 @@ internal static class ModelText
 
         // The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
-            : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Of(result, metric))];
+            : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Select(result, metric))];
         bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
         return new AnswerContent
         {
@@ -38,9 +38,9 @@ internal static class ModelText
             ],
             Assumptions =
             [
-                .. result.Premises.Where(one => !one.IsStated).Select(one => (one.Label, (RichText?)one.Text)),
-                ("network", isOfConsensus && result.Premises is [] ? "Only consensus was simulated." : null),
-                ("release", result is { Premises: [], Divergence.Assumptions: [var rules] } ? rules : null),
+                .. result.AssumptionRows.Where(one => !one.IsStated).Select(one => (one.Label, (RichText?)one.Text)),
+                ("network", isOfConsensus && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
+                ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", !skipsDkg ? null
                     : "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."),
                 ("load", isIdle ? "No transaction was measured, so the outcomes cover only blocks." : null),
@@ -53,7 +53,7 @@ internal static class ModelText
             Notes =
             [
                 // The file states these itself.
-                .. result.Premises.Where(one => one.IsStated).Select(one => $"{one.Label}: {one.Text}"),
+                .. result.AssumptionRows.Where(one => one.IsStated).Select(one => $"{one.Label}: {one.Text}"),
                 .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
             ],
         };

@@ -48,7 +48,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
         if (result.Seeds < decision.FewestSeeds)
         {
-            string equivalence = told.IsOfWindow ? "" : Invariant($", and equivalence {SequentialTest.FewestForMean}");
+            string equivalence = told.IsWindowMetric ? "" : Invariant($", and equivalence {SequentialTest.MinForMean}");
             return Invariant($"A difference needs at least {decision.FewestSeeds} seeds{equivalence}.");
         }
 
@@ -62,7 +62,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         if (told is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete }) return "More seeds cannot rank the sets.";
         string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
         string sets = new DisplayNames(result, isMarked: false).Sets([told.Set, told.Reference]);
-        return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).Called}"
+        return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).DisplayName}"
             + $"{MetricFormatter.Under(told, result)}; {Forecast(told)}.";
     }
 
@@ -94,16 +94,16 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         NoMetric => ("no deciding metric can compare the sets", Another),
         NoCases => ($"{Named} has no start that the metric counts", $"give every set such starts, or {Another}"),
         Compressed => (CompressionText.Hidden(result, Change.Metric)!, CompressionText.Remedy),
-        CutWindow => ("some runs ended before the window did", $"write {NeededDuration.Of(result)}"),
+        CutWindow => ("some runs ended before the window did", $"write {NeededDuration.Find(result)}"),
         Halts => ("some runs halted or ended first",
-            "remove the cause of the halts" + (Change.IsOfWindow ? ", or write 'decides: [halted]'" : "")),
+            "remove the cause of the halts" + (Change.IsWindowMetric ? ", or write 'decides: [halted]'" : "")),
         Endless => (BoundText.Endless, Another),
         Unsettled => (BoundText.NeverSettles, Another),
         ShortPeriod => ("the period after the recovery is too short", Longer),
         NoPeriod => ($"{Named} has no such period", "name another period under 'decides'"),
         EndedFirst => ("some runs ended too early", Longer),
         StallsLonger => ("stalls for longer", null),
-        SuspectedLoss => ($"may be worse in {BlockTitle.Of(result, Change.Metric, Change.Condition)}", null),
+        SuspectedLoss => ($"may be worse in {BlockTitle.Format(result, Change.Metric, Change.Condition)}", null),
         FailsMore => ("its upgrade fails more often", null),
         LosesMore => ("loses more transactions than another set", null),
         AvoidableProblem => (Avoided(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
@@ -146,6 +146,6 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     private static string Forecast(Contrast change)
     {
         if (change.SeedsToDecide is { } seeds) return Invariant($"about {seeds} seeds should decide");
-        return change.IsAboutMargin ? AboutMargin : Invariant($"{SeedsNeeded.Most} seeds may not decide");
+        return change.IsAboutMargin ? AboutMargin : Invariant($"{SeedsNeeded.Max} seeds may not decide");
     }
 }

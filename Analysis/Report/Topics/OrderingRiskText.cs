@@ -20,7 +20,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         .Distinct()
         .OrderByDescending(name => name == result.Screening!.Strategy)];
 
-    public AnswerContent Of()
+    public AnswerContent Describe()
     {
         DivergenceResult first = result.Samples[0].Result;
         int[] seeds = [.. result.Samples.Select(sample => sample.Runs.DistinctBy(run => run.Seed).Count())];

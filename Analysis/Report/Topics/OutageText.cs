@@ -10,7 +10,7 @@ internal static class OutageText
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 
-    public static AnswerContent? Of(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
+    public static AnswerContent? Describe(ScenarioResult result) => result.SeedsWithOutage is not { } seeds ? null
         : new AnswerContent
         {
             Reasons = [Invariant($"{seeds} of {Strings.Count(result.Seeds, "run")}")

@@ -13,9 +13,9 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
 {
     private readonly ScenarioResult result = outcomes.Result;
 
-    public AnswerContent Write() => new() { Outcomes = result.AsksVerdict ? [.. TellProblems()] : [.. TellAll()] };
+    public AnswerContent Write() => new() { Outcomes = result.AsksVerdict ? [.. DescribeProblems()] : [.. DescribeAll()] };
 
-    private IEnumerable<RichText?> TellAll()
+    private IEnumerable<RichText?> DescribeAll()
     {
         DisplayNames names = new(result) { LacksKey = true };
         OutcomeComparison comparison = new(outcomes);
@@ -25,7 +25,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
         IEnumerable<RichText?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
-                .. TellCommon(comparison, lines, places)];
+                .. DescribeCommon(comparison, lines, places)];
         foreach (RichText? sentence in told) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
         {
@@ -35,7 +35,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
 
         foreach (string metric in result.Divergence is null ? [] : result.Decides)
             yield return new RankingCounts(result, names).CalculatedRisk(metric);
-        if (absences.List(lines.HasToldStall).ToArray() is [_, ..] absent)
+        if (absences.List(lines.HasReportedStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
 
@@ -50,12 +50,12 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         && (result.Curve is null || CurveLine.All(result).Any(line => line.Points.Select(point => point.Set)
             .SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set)));
 
-    private IEnumerable<RichText?> TellProblems()
+    private IEnumerable<RichText?> DescribeProblems()
     {
         Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem)];
 
         // A topic that is told of one set is told of all, or it would seem to be that set's own.
-        HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set).Concat(problems.Where(IsAlwaysTold))
+        HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set).Concat(problems.Where(IsAlwaysReported))
             .Select(fact => fact.Topic)];
         Fact[] told = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
         OutcomeComparison comparison = new(outcomes, told);
@@ -63,23 +63,23 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         SetLines lines = new(comparison, places, absences: null)
         {
             // A map's verdict and table already go cell by cell.
-            MostLines = result.Map is null ? Strings.MostNamedSets : 0,
-            Favoured = result.Map is null ? favoured : [],
+            MaxLines = result.Map is null ? Strings.MaxNamedSets : 0,
+            Recommended = result.Map is null ? favoured : [],
         };
-        return [lines.Write(), .. TellCommon(comparison, lines, places)];
+        return [lines.Write(), .. DescribeCommon(comparison, lines, places)];
     }
 
     /// <summary>Several sets share one sentence. A lone set gets one for each fact.</summary>
-    private static IEnumerable<RichText> TellCommon(OutcomeComparison comparison, SetLines lines, Places places)
+    private static IEnumerable<RichText> DescribeCommon(OutcomeComparison comparison, SetLines lines, Places places)
     {
         if (comparison.Common is []) return [];
         if (comparison.Scopes.Length > 1)
         {
             string everywhere = Capitalized(places.Locate(comparison.Scopes).TrimStart());
-            return [$"{everywhere}, {RichText.Join("; ", comparison.Common.Select(alike => lines.Tell(alike)))}."];
+            return [$"{everywhere}, {RichText.Join("; ", comparison.Common.Select(alike => lines.DescribeFacts(alike)))}."];
         }
 
-        return comparison.Common.Select(alike => Capitalized(lines.Tell(alike)) + ".");
+        return comparison.Common.Select(alike => Capitalized(lines.DescribeFacts(alike)) + ".");
     }
 
     /// <summary>A count of halts does not say that they ended.</summary>
@@ -95,7 +95,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         var finding => finding.Rule.Mention is not Mention.Never,
     };
 
-    private static bool IsAlwaysTold(Fact fact) =>
+    private static bool IsAlwaysReported(Fact fact) =>
         fact.Finding is { Rule.Mention: Mention.Always } or { Code: LossFindings.Code };
 
     /// <summary>Whether a set's refused and lost transactions could change how the verdict is read.</summary>

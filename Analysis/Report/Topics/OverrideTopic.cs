@@ -13,7 +13,7 @@ internal static class OverrideTopic
     }
 
     /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
-    public static AnswerContent? Of(ScenarioResult result) => !result.HasUntestedSet ? null
+    public static AnswerContent? Describe(ScenarioResult result) => !result.HasUntestedSet ? null
         : new AnswerContent
         {
             Verdict = [Answer(result)],

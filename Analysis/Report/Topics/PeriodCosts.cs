@@ -12,7 +12,7 @@ internal static class PeriodCosts
     private const int ShortestRecovery = 10;
 
     /// <summary>Those of every set, the largest first.</summary>
-    public static IEnumerable<Drawback> Of(ScenarioResult result)
+    public static IEnumerable<Drawback> FindAll(ScenarioResult result)
     {
         if (result.Subject is AnswerSubject.Impact || !ShortRuns.Matter(result)) return [];
         string[] metrics = [.. LatencySubject.Deciding(result), RunPeriods.RecoveryLength];
@@ -20,16 +20,16 @@ internal static class PeriodCosts
                where metrics.Contains(PeriodMetrics.Plain(change.Metric))
                where !result.PrimaryMetrics.Contains(change.Metric)
                from loss in (Contrast[])[change, change.Reversed]
-               where IsOfChange(result, loss) || IsOfRecovery(result, loss)
+               where IsAboutChange(result, loss) || IsAboutRecovery(result, loss)
                orderby loss.Size descending
                select new Drawback(loss.IsCost ? DrawbackKind.Worse : DrawbackKind.NotSignificant, loss);
     }
 
-    private static bool IsOfChange(ScenarioResult result, Contrast loss) =>
+    private static bool IsAboutChange(ScenarioResult result, Contrast loss) =>
         loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During or Period.Worst
         && -loss.MedianGain > loss.Margin && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasDuring: true };
 
-    private static bool IsOfRecovery(ScenarioResult result, Contrast loss)
+    private static bool IsAboutRecovery(ScenarioResult result, Contrast loss)
     {
         if (!loss.IsCost) return false;
         SamplePeriods? own = SamplePeriods.Of(result, loss.Set, loss.Condition);

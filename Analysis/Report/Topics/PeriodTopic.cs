@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>What an answer says of the periods that do not rank the sets, and of those that runs lack.</summary>
 internal static class PeriodTopic
 {
-    public static AnswerContent Of(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
         AnswerContent claims = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
         if (OfWholeRun(result) is [_, ..] asked)
@@ -24,7 +24,7 @@ internal static class PeriodTopic
 
         if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
         if (!result.AsksVerdict || !ShortRuns.Matter(result))
-            return claims with { Tables = result.Subject.IsOfUpgrade() ? PeriodTable.Of(result, samples) : [] };
+            return claims with { Tables = result.Subject.IsUpgrade() ? PeriodTable.Build(result, samples) : [] };
         return claims + new AnswerContent
         {
             Evidence = [During(result, samples)],
@@ -48,7 +48,7 @@ internal static class PeriodTopic
     {
         RichText[] values = [.. RunPeriods.Parts.Where(period => sample.In(latency, period) is not null)
             .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
-        string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).Called);
+        string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).DisplayName);
         return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
     }
 
@@ -64,9 +64,9 @@ internal static class PeriodTopic
             let metric = PeriodMetrics.In(latency, Period.During).Name
             where !result.PrimaryMetrics.Contains(metric)
             from sample in samples
-            let cell = new ResultCells(result).Of(metric, sample.Set, sample.Condition)
+            let cell = new ResultCells(result).Format(metric, sample.Set, sample.Condition)
             where cell is not null
-            orderby cell.Figure!.Value descending
+            orderby cell.Value!.Value descending
             select Say($"During the {NameOf(sample.Disturbances)}{MetricFormatter.Under(sample.Condition, result)}, "
                 + $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {cell.Words}.");
         return highestFirst.FirstOrDefault();
@@ -75,7 +75,7 @@ internal static class PeriodTopic
     /// <summary>Why the worst two minutes rank the sets; null unless their disturbances differ in length.</summary>
     private static RichText? ComparedAtWorst(ScenarioResult result, SamplePeriods[] samples)
     {
-        if (!result.RankingMetrics.Any(PeriodMetrics.IsOfWorst)) return null;
+        if (!result.RankingMetrics.Any(PeriodMetrics.IsWorstPeriod)) return null;
         return (
             from sets in samples.Where(sample => sample.DisturbedTime is not null).GroupBy(sample => sample.Condition)
             let shortest = sets.MinBy(sample => sample.DisturbedTime!.Value.Seconds)

@@ -21,7 +21,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
     /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
-    public RichText? Of(CountedRate tally)
+    public RichText? Describe(CountedRate tally)
     {
         if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
         if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
@@ -38,7 +38,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
                      from set in result.Sets
                      let cell = cells.CalculatedRisk(rate, set, condition)
                      where cell is not null
-                     orderby cell.Figure!.Value
+                     orderby cell.Value!.Value
                      select (Set: set, Condition: condition, cell.Words)).ToArray();
         if (risks is []) return null;
         string start = $"The calculated risk {rate.Heading}";

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 {
-    private readonly MetricLead[] leads = [.. RankingLeaders.Of(result, decision)];
+    private readonly MetricLead[] leads = [.. RankingLeaders.Select(result, decision)];
 
     public DisplayNames Names { get; } = new(result) { LacksKey = !new LimitRange(result).Applies };
 
@@ -36,7 +36,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         if (counts is null) lines.AddRange(result.Decides.Select(new RankingCounts(result, Names).CalculatedRisk));
         if (!IsImpliedBy(counts))
             lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
-        LeaderGains gains = new(result, decision) { Counted = counts?.ToldProblems ?? [] };
+        LeaderGains gains = new(result, decision) { Counted = counts?.ReportedProblems ?? [] };
         return new AnswerContent
         {
             Verdict = lines,
@@ -67,7 +67,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
             .MaxBy(one => one.Size);
         if (loss is null) return null;
         string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
-            : $"is worse in {result.Labelled(loss.Metric).Called}";
+            : $"is worse in {result.Labelled(loss.Metric).DisplayName}";
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 
@@ -87,11 +87,11 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (counts is null) return false;
         string[] leaders = RankingLeaders.Leaders(result, decision);
-        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfSpared();
-        return isSettled && leaders.ToHashSet().SetEquals(counts.Spared) && leaders.All(result.MayBeBest);
+        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfUnaffected();
+        return isSettled && leaders.ToHashSet().SetEquals(counts.Unaffected) && leaders.All(result.MayBeBest);
 
         // The counts also say all if the baseline is among several spared sets, and only sets that diverged are beaten.
-        bool IsTieOfSpared() =>
+        bool IsTieOfUnaffected() =>
             decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
             && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
 
@@ -114,7 +114,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         // The range of a sweep has already said which of its levels break a limit.
         string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
             from placed in decision.Ranking
-            where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Tells(placed.Set))
+            where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Mentions(placed.Set))
             group placed.Set by ExplainExclusion(result, placed) into sets
             select $"{(sets.Count() == result.Sets.Count ? "every set" : names.Sets(sets))} ({sets.Key})");
     }
@@ -123,7 +123,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
-        if (LimitText.Of(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
-        return $"limit on {result.Labelled(limit.Metric).Called}{MetricFormatter.Under(limit.Condition, result)}";
+        if (LimitText.Select(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        return $"limit on {result.Labelled(limit.Metric).DisplayName}{MetricFormatter.Under(limit.Condition, result)}";
     }
 }

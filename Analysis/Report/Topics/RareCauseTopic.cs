@@ -20,9 +20,9 @@ internal static class RareCauseTopic
     public static RichText Range(IntervalEstimate risk) =>
         FormattedValue.Of(risk, risk is { Low: < 0.01, High: < 0.1 } ? Notation.OneIn : Notation.RareRisk).Ends(UnitAt.Both)!;
 
-    public static AnswerContent Of(RareCauseResult result)
+    public static AnswerContent Describe(RareCauseResult result)
     {
-        if (result.Screening is not null) return new OrderingRiskText(result).Of();
+        if (result.Screening is not null) return new OrderingRiskText(result).Describe();
         DivergenceResult first = result.Samples[0].Result;
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
         return new AnswerContent

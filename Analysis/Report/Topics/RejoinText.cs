@@ -16,7 +16,7 @@ internal static class RejoinText
         sets.Count(set => !result.PrimaryMetrics.All(metric => IsUnranked(result, set, metric))) < 2;
 
     /// <summary>The reason, with the old blocks that the nodes missed; null without such sets.</summary>
-    public static RichText? Of(DivergenceResult result)
+    public static RichText? Describe(DivergenceResult result)
     {
         ILookup<bool, TimedRejoins> isMistimed =
             result.Arms.Select(arm => arm.Returns).OfType<TimedRejoins>().ToLookup(one => one.IsMistimed);

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
 internal static class RobustnessTopic
 {
-    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         RobustnessResult robustness = result.Robustness!;
         AnswerContent claims = new()
@@ -37,7 +37,7 @@ internal static class RobustnessTopic
         {
             Verdict = [result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
                 : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
-            Favoured = robustness.Robust,
+            Recommended = robustness.Robust,
             Assumptions = [DecisionText.DefaultMetric(result)],
             Evidence =
             [
@@ -104,7 +104,7 @@ internal static class RobustnessTopic
         from metric in robustness.WorstCases.GroupBy(worst => worst.Metric)
         let format = new MetricFormatter(metric.Key, metric.Select(worst => worst.Estimate?.Value))
         select new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: "
-                + (format.IsOfWindow ? "means" : "medians unless marked"),
+                + (format.IsWindowMetric ? "means" : "medians unless marked"),
             ["", "cases lost", "as assumed", "worst case", "where"],
             [
                 .. metric.Select(worst => (RichText[])
@@ -144,7 +144,7 @@ internal static class RobustnessTopic
         MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);
         RichText start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
-                : Say($"{format.Called} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
+                : Say($"{format.DisplayName} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
         return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal static class RollbackText
 {
     /// <summary>The Answer names the arm with the most such runs, and the details count those of each.</summary>
-    public static AnswerContent Of(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
         Tally[] all = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];

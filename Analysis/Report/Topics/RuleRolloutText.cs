@@ -14,26 +14,26 @@ internal static class RuleRolloutText
     /// The verdict on each rollout of consensus rules; null without any. It answers the scenario's question, unless
     /// that asks about a metric or has several rollouts of one kind (node by node, or by protocol version).
     /// </summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all) return null;
         RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
         AnswerContent claims =
             new() { Assumptions = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
-        if (!result.Subject.IsOfUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
-            return claims with { Reasons = [.. all.Select(Told)], Values = Disputes(all) };
+        if (!result.Subject.IsUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
+            return claims with { Reasons = [.. all.Select(DescribeRollout)], Values = Disputes(all) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
         claims = claims with
         {
             Verdict = [Verdict(result, first)],
-            Favoured = [first.Set],
-            Evidence = [.. all.Where(one => one != first).Select(Told)],
+            Recommended = [first.Set],
+            Evidence = [.. all.Where(one => one != first).Select(DescribeRollout)],
         };
         if (!AsksOnlyThis(result)) return claims with { Values = Disputes(all) };
         SummaryTable table = Table(all);
         return claims with { Tables = [table], Key = table };
 
-        string Told(RuleRollout one) => one.RunsWithHalt > 0 ? $"{one.Set}: {Verdict(result, one)}"
+        string DescribeRollout(RuleRollout one) => one.RunsWithHalt > 0 ? $"{one.Set}: {Verdict(result, one)}"
             : $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";
     }
 

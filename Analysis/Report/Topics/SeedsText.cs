@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// </summary>
 internal static class SeedsText
 {
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         // Maps, orderings and strata count the runs of each cell themselves.
         if (result is { Estimates.Count: 0, AsksVerdict: true, Sensitivity: null, Robustness: null }) return null;
@@ -27,6 +27,6 @@ internal static class SeedsText
     };
 
     private static bool CallsAbsent(ScenarioResult result) => !result.AsksVerdict || result.RuleRollouts is not null
-        || (result.Subject.IsOfUpgrade()
+        || (result.Subject.IsUpgrade()
             && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []));
 }

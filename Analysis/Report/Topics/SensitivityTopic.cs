@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary that <c>flowsim sensitivity</c> prints.</summary>
 internal static class SensitivityTopic
 {
-    public static AnswerContent Of(ScenarioResult result, ScenarioResult marked)
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
         SensitivityAnswer[] answers = InOrder(sensitivity);
@@ -46,7 +46,7 @@ internal static class SensitivityTopic
         {
             Verdict = [(leads ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
                 ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
-            Favoured = answers[0].Reference is not { } reference ? []
+            Recommended = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is VerdictKind.Worse ? reference : answers[0].Set],
             Evidence =
             [
@@ -72,14 +72,14 @@ internal static class SensitivityTopic
     /// <summary>How the model's assumptions affect one metric of one set.</summary>
     public static RichText Answer(SensitivityAnswer answer)
     {
-        string metric = Called(answer);
+        string metric = LabelOf(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
         string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
             : "is not shown to shift beyond the margin with any tested assumption";
         if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: VerdictKind.Better or VerdictKind.Worse }
-            && answer.Variants.Append(answer.Assumed).Any(one => one.IsOfMostRuns);
+            && answer.Variants.Append(answer.Assumed).Any(one => one.HoldsForMostRuns);
         string claim =
             $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
         claim += $" in {metric}";
@@ -117,7 +117,7 @@ internal static class SensitivityTopic
                 .. rows.Select(one => (RichText[])
                 [
                     one.Name,
-                    one == answer.Assumed && one.Estimate is { } assumed ? format.Of(assumed, isDifference).Wide
+                    one == answer.Assumed && one.Estimate is { } assumed ? format.Format(assumed, isDifference).Wide
                         : format.Cell(one.Estimate, isDifference),
                     one.Shift is null ? "" : format.Paired(one.Shift),
                     .. isDifference ? [Verdict(one)] : (string[])[],
@@ -141,7 +141,7 @@ internal static class SensitivityTopic
     /// <summary>The range of a single set's value with the assumption that moves it most; null for none.</summary>
     private static RichText? Spread(SensitivityAnswer answer) =>
         answer is { Reference: null, Assumed.Estimate: not null, MostInfluential: { } most }
-            ? Say($"With {most}, {Called(answer)} ranges from {Range(answer, most)}.")
+            ? Say($"With {most}, {LabelOf(answer)} ranges from {Range(answer, most)}.")
             : null;
 
     private static IEnumerable<RichText> Details(SensitivityAnswer answer)

@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a scenario with one parameter set.</summary>
 internal static class SingleSetText
 {
-    public static AnswerContent Of(ScenarioResult result) => result.Subject.IsOfUpgrade() ? DescribeRisks(result) : new()
+    public static AnswerContent Describe(ScenarioResult result) => result.Subject.IsUpgrade() ? DescribeRisks(result) : new()
     {
         Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
     };
@@ -23,11 +23,11 @@ internal static class SingleSetText
         DivergenceResult rates = result.Divergence!;
         RankingCounts counts = new(result, new DisplayNames(result));
         bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
-        RichText?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUntold).Select(metric =>
-            counts.TallyOf(metric) is { } tally ? counts.Of(tally) : Mean(result, metric))];
+        RichText?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUnreported).Select(metric =>
+            counts.TallyOf(metric) is { } tally ? counts.Describe(tally) : Mean(result, metric))];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
-            && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsOfNodes);
-        RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Of(rates)
+            && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsAboutNodes);
+        RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Describe(rates)
             : DivergenceText.Conclusion(rates);
         RichText? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
         IEnumerable<RichText?> risks = hasTable ? result.Decides.Select(counts.CalculatedRisk) : [];
@@ -38,7 +38,7 @@ internal static class SingleSetText
             Counted = ["divergence", .. hasTable ? counts.Codes : []],
         };
 
-        bool IsUntold(string metric) => !ReportedMetrics.IsOfNodes(metric) && metric != CountedRate.DivergedRuns.Metric
+        bool IsUnreported(string metric) => !ReportedMetrics.IsAboutNodes(metric) && metric != CountedRate.DivergedRuns.Metric
             && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(rates) is not null);
     }
 
@@ -50,7 +50,7 @@ internal static class SingleSetText
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
                 "and");
         string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
-        string name = MetricFormatter.Capitalized(result.Labelled(metric).Called);
+        string name = MetricFormatter.Capitalized(result.Labelled(metric).DisplayName);
         return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
     }
 
@@ -83,7 +83,7 @@ internal static class SingleSetText
         MetricFormatter format = new(main.Metric, [main.Estimate?.Value]);
         string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
         if (main.Estimate is not { Censoring: CensoringKind.None } estimate || halt.Kind is ProblemKind.Fork)
-            return $"Because of the {cause}, {format.Called} cannot be estimated.";
+            return $"Because of the {cause}, {format.DisplayName} cannot be estimated.";
         RichText value = $"{format.Subject} {format.Text(estimate)}.";
         return estimate is { Statistic: Statistic.Median, Runs: > 1 } ? Say($"In the median run, {value}")
             : MetricFormatter.Capitalized(value);
@@ -134,7 +134,7 @@ internal static class SingleSetText
     /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the usual value.
     /// </summary>
     private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
-        estimates.MaxBy(one => MetricCatalogue.Named(one.Metric).Criterion.Good switch
+        estimates.MaxBy(one => MetricCatalogue.Named(one.Metric).Criterion.Preferred switch
         {
             PreferredDirection.Lower => one.Estimate!.Value,
             PreferredDirection.Higher => -one.Estimate!.Value,

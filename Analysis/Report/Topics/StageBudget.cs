@@ -15,19 +15,19 @@ internal sealed class StageBudget
 
     public static readonly Notation Seconds = Notation.WithDecimals(2, " s");
 
-    private const int MostSets = 12, MostNamed = 3;
+    private const int MaxSets = 12, MaxNamed = 3;
 
     /// <summary>A smaller change of a stage, as a share of all the compared stages, is not named.</summary>
-    private const double LeastChange = 0.01;
+    private const double MinChange = 0.01;
 
     /// <summary>The metrics that the budget explains, each with the last stage that is wholly part of it.</summary>
     private static readonly (IReadOnlyList<MetricDefinition> Metrics, LatencyStage Last)[] Explained =
     [
         (PipelineMetrics.TimeToSubmission, LatencyStage.ToCollectionNode),
         (PipelineMetrics.TimeToFinality, LatencyStage.BlockCertified),
-        ([.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality, .. PipelineMetrics.ToldExecuted],
+        ([.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality, .. PipelineMetrics.NotifiedExecuted],
             LatencyStage.Execution),
-        ([.. PipelineMetrics.TimeToSeal, .. PipelineMetrics.ToldSealed, PipelineMetrics.SealAfterExecution],
+        ([.. PipelineMetrics.TimeToSeal, .. PipelineMetrics.NotifiedSealed, PipelineMetrics.SealAfterExecution],
             LatencyStage.SealFinalized),
     ];
 
@@ -38,7 +38,7 @@ internal sealed class StageBudget
     {
         (this.result, this.all) = (result, all);
         Compared = [.. all.Where(one => one.Runs > 0 && (one.Set == result.Sets[0] || one.Set == subject))];
-        Sets = Leading(MostSets);
+        Sets = Leading(MaxSets);
     }
 
     public string Condition => all[0].Condition ?? result.Conditions[0];
@@ -62,25 +62,25 @@ internal sealed class StageBudget
         get
         {
             if (Compared.Count < 2) return [];
-            StageText[] asked = [.. Stages.Where(stage => !(stage.Stage > LastAsked(result)))];
-            double least = LeastChange * Compared.Max(set => asked.Sum(stage => set.Means[stage.Index]));
+            StageText[] asked = [.. Stages.Where(stage => !(stage.Stage > LastRequested(result)))];
+            double least = MinChange * Compared.Max(set => asked.Sum(stage => set.Means[stage.Index]));
             StageText[] largest = [.. asked.Where(stage => Size(stage) > least).OrderByDescending(Size)];
             if (largest is [var first, ..] && IsClear(first)) largest = [.. largest.TakeWhile(IsClear)];
-            return [.. largest.Take(MostNamed)];
+            return [.. largest.Take(MaxNamed)];
 
             double Size(StageText stage) => Math.Abs(Change(stage));
         }
     }
 
     /// <summary>Whether a primary metric of the scenario is a latency of transactions.</summary>
-    public static bool IsAsked(ScenarioResult result) => LastAsked(result) is not null;
+    public static bool IsRequested(ScenarioResult result) => LastRequested(result) is not null;
 
     /// <summary>The budget under each condition that has one, first that of the conclusion.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
         All(result, Reported(result), subject);
 
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         SampleBudget[] budgets = Reported(result);
         if (All(result, budgets, null) is not [var first, ..] conditions)
@@ -89,7 +89,7 @@ internal sealed class StageBudget
                 : new AnswerContent { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
         }
 
-        bool isCompared = IsAsked(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
+        bool isCompared = IsRequested(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
         SummaryTable[] tables = [.. conditions.Select(one => one.Table(one.all))];
         return new AnswerContent
         {
@@ -120,7 +120,7 @@ internal sealed class StageBudget
 
     /// <summary>Maps, grids and searches have too many sets, so only their data files have the budgets.</summary>
     private static SampleBudget[] Reported(ScenarioResult result) =>
-        result.IsOfSets ? SampleBudget.All(result) : [];
+        result.HasOnlySets ? SampleBudget.All(result) : [];
 
     private static StageBudget[] All(ScenarioResult result, SampleBudget[] budgets, string? subject)
     {
@@ -133,11 +133,11 @@ internal sealed class StageBudget
         [
             .. budgets.GroupBy(one => one.Condition)
                 .Where(sets => sets.Any(one => one.Runs > 0)).Select(sets => new StageBudget(result, [.. sets], other))
-                .OrderByDescending(one => IsAsked(result) && one.Condition == basis?.Condition),
+                .OrderByDescending(one => IsRequested(result) && one.Condition == basis?.Condition),
         ];
     }
 
-    private static LatencyStage? LastAsked(ScenarioResult result) => Explained
+    private static LatencyStage? LastRequested(ScenarioResult result) => Explained
         .Where(one => one.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
         .Max(one => (LatencyStage?)one.Last);
 

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SweepOpening
 {
     /// <summary>Null unless the sweep has limits.</summary>
-    public static AnswerContent? Of(ScenarioResult result)
+    public static AnswerContent? Describe(ScenarioResult result)
     {
         LimitRange range = new(result);
         if (!range.Applies) return null;

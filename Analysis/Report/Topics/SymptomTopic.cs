@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomTopic
 {
     /// <summary>Planned pauses, and the limits of compression.</summary>
-    public static AnswerContent Of(ScenarioResult result) => new()
+    public static AnswerContent Describe(ScenarioResult result) => new()
     {
         Assumptions = [("pause", Planned(result)), ("time", Understated(result))],
     };
@@ -23,7 +23,7 @@ internal static class SymptomTopic
         [
             .. symptoms.Where(one => one.IsUnderstated).Select(one => one.Run)
                 .OrderByDescending(run => run[WindowMetrics.FinalizationStall.Name]),
-            .. LivenessRow.Of(result).SelectMany(row => row.Runs)
+            .. LivenessRow.List(result).SelectMany(row => row.Runs)
                 .Where(LivenessRow.MayHaveUnseenStall)
                 .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
             .. symptoms.Where(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)

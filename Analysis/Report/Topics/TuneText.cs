@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a parameter search, led by the parameter values.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
-    public AnswerContent Of()
+    public AnswerContent Describe()
     {
         AnswerContent claims = new()
         {
@@ -37,7 +37,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         return claims + new AnswerContent
         {
             Verdict = [Answer()],
-            Favoured = [.. new[] { advised, Stopgap }.OfType<string>()],
+            Recommended = [.. new[] { advised, Stopgap }.OfType<string>()],
             Evidence = [.. Details(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
             Assumptions = [DecisionText.DefaultMetric(result)],
             Details =
@@ -49,11 +49,11 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     }
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
-    private bool NamesFlagsOnly => !IsOfFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
+    private bool NamesFlagsOnly => !AdvisesFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
         || (tune.FlagsOnly is { } own && own.Set != tune.Overall.Set));
 
     /// <summary>Whether the overall advice is to change flags.</summary>
-    private bool IsOfFlags =>
+    private bool AdvisesFlags =>
         tune.Overall is { Advice: TuneAdvice.Change, Set: { } set } && tune.Find(set).Flags is not null;
 
     /// <summary>The set that is advised until a release; null for none.</summary>
@@ -163,7 +163,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
-            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.Calm), largest)
+            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.BaseCase), largest)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Serious(string set) => result.Drawbacks
@@ -191,7 +191,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private IEnumerable<RichText> Details()
     {
         foreach (string line in About(tune.Overall)) yield return line;
-        if (IsOfFlags && tune.SearchedConstants)
+        if (AdvisesFlags && tune.SearchedConstants)
             yield return "With a release: no change of a constant is shown to do better.";
         if (!NamesFlagsOnly) yield break;
         bool isBesideSoftware = tune.Overall.Set is { } best && tune.Find(best) is { NeedsRelease: false } chosen
@@ -221,7 +221,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         yield return $"This is {choice.Set}" + (Gain(choice) is not { Difference: not null } gain ? "."
-            : Say($": {Called(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
+            : Say($": {LabelOf(gain)} {ContrastText.Values(gain)}{MetricFormatter.Under(gain.Condition, result)} ("
                 + $"{Gap(gain)}")
                 + (NoVerdictText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint})." : ")."));
         if (choice.Advice is TuneAdvice.NoSingleWinner)
@@ -256,7 +256,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, "
                 + (step.IsRuledOut ? Invariant($"most of {step.Seeds} runs break a limit or halt.")
                     : step.Loss is not { } loss ? "some runs halt or end too early."
-                    : Say($"{MetricCatalogue.Named(step.Metric).Called} is "
+                    : Say($"{MetricCatalogue.Named(step.Metric).DisplayName} is "
                         + $"{new MetricFormatter(step.Metric, [], loss).Step(loss)} ")
                         + Invariant($"worse (mean of {step.Seeds} seeds)."));
         }

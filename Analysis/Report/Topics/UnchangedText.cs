@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class UnchangedText
 {
     /// <summary>The conclusion if no set differed, and the model variants that the finding leaves out.</summary>
-    public static AnswerContent Of(ScenarioResult result)
+    public static AnswerContent Describe(ScenarioResult result)
     {
         string[] builtIn =
             [.. result.Unchanged.Inputs.Where(one => !NoEffectFindings.IsFinding(result, one)).Select(one => one.Name)];
@@ -32,7 +32,7 @@ internal static class UnchangedText
     private static string? Answer(ScenarioResult result)
     {
         if (!result.Unchanged.NoSetDiffers) return null;
-        string sets = result.IsOfCells ? "cells" : result.IsOfSearch ? "sets that the search tried" : "sets";
+        string sets = result.HasCells ? "cells" : result.IsSearch ? "sets that the search tried" : "sets";
         if (result.Unchanged.Inputs.Select(one => NoEffectFindings.Reason(one, result)).Distinct().ToArray()
             is [{ } reason])
             return $"Nothing was compared, as {reason}.";

@@ -12,10 +12,10 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
 {
     private readonly DowntimeText downtime = new(result);
 
-    private bool IsOfStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
+    private bool ComparesStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
     /// <summary>Null without an upgrade.</summary>
-    public static AnswerContent? Of(ScenarioResult result) =>
+    public static AnswerContent? Describe(ScenarioResult result) =>
         result.Divergence is { } rates ? new UpgradeEvidence(result, rates).Collect() : null;
 
     /// <summary>The rates, with the names that tables give their sets.</summary>
@@ -30,13 +30,13 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
-        if (!result.Subject.IsOfUpgrade())
-            return common with { Tables = [DivergenceTable.Of(rates)], Notes = [.. Limits(rates)] };
+        if (!result.Subject.IsUpgrade())
+            return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. Limits(rates)] };
 
         bool isCompared = result is not { Decision: null, Curve: null };
         SweepTable? sweep = isCompared && result.Arms is not [] && SweepTrend.HasLines(result) ? new(result) : null;
-        bool hasKinds = result.Arms is [] || (isCompared ? IsOfStrategies : result.Conditions.Count == 1);
-        string sets = Invariant($"{result.Sets.Count} {(IsOfStrategies ? "strategies" : "sets")}")
+        bool hasKinds = result.Arms is [] || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
+        string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}")
             + (result.Conditions.Count > 1 ? $" x {Count(result.Conditions.Count, "condition")}" : "");
         return common + new AnswerContent
         {
@@ -45,7 +45,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             [
                 ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
                     : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
-                ("rejoins", isCompared ? RejoinText.Of(ByLabel(result)) : null),
+                ("rejoins", isCompared ? RejoinText.Describe(ByLabel(result)) : null),
                 .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
             ],
             Evidence = [.. downtime.LeftOut()],
@@ -58,8 +58,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     /// <param name="hasKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
     private IEnumerable<SummaryTable> ListTables(bool hasKinds)
     {
-        IEnumerable<SummaryTable> tables = hasKinds ? [DivergenceTable.Of(rates)] : DowntimeTable.Recoveries(rates);
-        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Of(result));
+        IEnumerable<SummaryTable> tables = hasKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
+        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
     }
 
     private IEnumerable<RichText> Notes(SweepTable? sweep)

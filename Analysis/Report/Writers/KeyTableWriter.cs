@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class KeyTableWriter(KeyTable table, int width)
 {
     private const int Gap = 2, NarrowestLabel = 24, AmpleLabel = 52, ShortHeading = 6;
-    private const int MostHeadingLines = 6, UsualHeadingLines = 3;
+    private const int MaxHeadingLines = 6, DefaultHeadingLines = 3;
 
     /// <summary>Fitting a table wraps each heading many times.</summary>
     private readonly Dictionary<string, string[]> wordsOfHeadings = [];
@@ -17,7 +17,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
 
     /// <summary>The width to which the labels can wrap.</summary>
-    private int Least => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
+    private int Min => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
         .SelectMany(row => row.Label.Split(' '), (row, word) => Indent(row).Length + 1 + word.Length)
         .Append(NarrowestLabel).Max());
 
@@ -38,16 +38,16 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     }
 
     private bool Fits(KeyColumn[] columns) =>
-        RoomBeside(Widths(columns, MostHeadingLines)) >= Least;
+        RoomBeside(Widths(columns, MaxHeadingLines)) >= Min;
 
     private int RoomBeside(int[] widths) => width - Gap - widths.Sum(one => one + Gap);
 
     private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
-        int least = Least, ample = Math.Max(least, Math.Min(labelWidth, AmpleLabel));
-        int lines = Enumerable.Range(1, MostHeadingLines).FirstOrDefault(
-            most => RoomBeside(Widths(columns, most)) >= (most < UsualHeadingLines ? ample : least),
-            MostHeadingLines);
+        int least = Min, ample = Math.Max(least, Math.Min(labelWidth, AmpleLabel));
+        int lines = Enumerable.Range(1, MaxHeadingLines).FirstOrDefault(
+            most => RoomBeside(Widths(columns, most)) >= (most < DefaultHeadingLines ? ample : least),
+            MaxHeadingLines);
         int[] values = Widths(columns, lines);
         int first = Math.Clamp(RoomBeside(values), least, Math.Max(labelWidth, table.Corner.Length));
         int[] widths = [first, .. values];
@@ -102,7 +102,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         return widths;
 
         // As a last resort, an interval goes below its value.
-        int WidthOf(KeyCell cell) => lines < MostHeadingLines ? cell.Text.Length : Parts(cell).Max(part => part.Length);
+        int WidthOf(KeyCell cell) => lines < MaxHeadingLines ? cell.Text.Length : Parts(cell).Max(part => part.Length);
     }
 
     private static string[] Parts(KeyCell cell) => Regex.Split(cell.Text, @" (?=\()");

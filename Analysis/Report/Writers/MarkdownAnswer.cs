@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Writes an answer and its details as Markdown.</summary>
 internal static class MarkdownAnswer
 {
-    public static string Of(ComposedAnswer statement)
+    public static string Format(ComposedAnswer statement)
     {
         AnswerParts answer = statement.Parts;
         AnswerDetails details = statement.Appendix.After(answer);

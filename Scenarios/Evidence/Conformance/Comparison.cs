@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 internal sealed class Comparison(TextWriter output, TextWriter error)
 {
     /// <summary>The maximum number of mismatches, and of replay errors, that are reported individually.</summary>
-    private const int MostTold = 20;
+    private const int MaxReported = 20;
 
     private string recording = "";
     private string name = "";
@@ -32,7 +32,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
             or UnauthorizedAccessException or InvalidDataException or ScenarioException or InvariantViolation)
         {
             Tally = Tally with { Refusals = Tally.Refusals + 1 };
-            if (Tally.Refusals > MostTold) return;
+            if (Tally.Refusals > MaxReported) return;
             string place = recording.Length == 0 ? "" : Place + ": ";
             error.Write(place + e.Message.ReplaceLineEndings(" ") + "\n");
         }
@@ -139,7 +139,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         compared++;
         if (same) return;
         Tally = Tally with { Mismatches = Tally.Mismatches + 1 };
-        if (Tally.Mismatches > MostTold) return;
+        if (Tally.Mismatches > MaxReported) return;
         output.Write(string.Create(CultureInfo.InvariantCulture,
             $"mismatch: {Place} field {field}: expected {expected ?? "null"}, actual {actual ?? "null"}\n"));
     }

@@ -69,7 +69,7 @@ internal sealed class VerifierAssignments : IRecordings
         IReadOnlyList<int[]>? assigned = null;
         try
         {
-            assigned = ChunkAssignment.Of(c.Bytes("randomSource_hex"), c.Get("verifiers").GetInt32(),
+            assigned = ChunkAssignment.Assign(c.Bytes("randomSource_hex"), c.Get("verifiers").GetInt32(),
                 c.Get("chunks").GetInt32(), c.Get("alpha").GetInt32());
         }
         catch (ArgumentException)
@@ -98,7 +98,7 @@ internal sealed class ClusterAssignments : IRecordings
         }
 
         int partners = c.Get("partnerCollectors").GetInt32();
-        IReadOnlyList<int[]> assigned = ClusterAssignment.Of(
+        IReadOnlyList<int[]> assigned = ClusterAssignment.Assign(
             c.Bytes("randomSource_hex"), partners, c.Get("internalCollectors").GetInt32(), clusters);
         comparison.Same("assignment", c.Get("assignment"), assigned);
         comparison.Same("canConstructAllClusterQCs", c.Flag("canConstructAllClusterQCs"),

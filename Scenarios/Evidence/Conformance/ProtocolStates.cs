@@ -39,9 +39,9 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
             comparison.Same("exception",
                 block.TryGetProperty("exception", out JsonElement fault) ? fault.GetString() : null, exception);
             comparison.Same("stateChanged", block.Flag("stateChanged"),
-                evolved is { } done && done.Snapshot.Id != snapshots.Of(parent)!.Id);
+                evolved is { } done && done.Snapshot.Id != snapshots.Find(parent)!.Id);
             Compare(block.Get("resultingState"), evolved?.Snapshot, comparison);
-            comparison.Same("telemetry", Recorded(block.Get("telemetry")), Told(evolved?.Outcomes ?? []));
+            comparison.Same("telemetry", Recorded(block.Get("telemetry")), Describe(evolved?.Outcomes ?? []));
         }
     }
 
@@ -108,7 +108,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         return string.Join(", ", told);
     }
 
-    private static string Told(IReadOnlyList<EventOutcome> outcomes) =>
+    private static string Describe(IReadOnlyList<EventOutcome> outcomes) =>
         string.Join(", ", outcomes.Select(RecordedProtocol.Spelled));
 }
 

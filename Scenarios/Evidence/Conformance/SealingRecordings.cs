@@ -116,7 +116,7 @@ internal sealed class SealingRecordings : IRunRecordings
         private readonly ReferenceExecution lineage = new ObservedState(spec with
         {
             Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
-        }).Lineage;
+        }).Reference;
 
         private readonly Dictionary<ResultId, bool> isWrong = [];
         private ulong built;

@@ -25,7 +25,7 @@ internal static class IdealNetwork
     /// <param name="seed">Seeds the leader selection.</param>
     /// <param name="views">The run's length in views.</param>
     /// <param name="epoch">The epoch that the controller steers by; another follows.</param>
-    public static RunSpec Of(int nodes, ulong seed, ulong views, EpochTiming epoch) => new()
+    public static RunSpec Build(int nodes, ulong seed, ulong views, EpochTiming epoch) => new()
     {
         Seed = seed,
         Nodes =
@@ -117,7 +117,7 @@ internal sealed class PacemakerTable : IPublishedFigures
 
     public string Title => "Timeout backoff";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
+    public ReferenceKind ReferenceKind => ReferenceKind.Mathematics;
 
     public string Setup =>
         "The timeout controller in isolation, with a consensus node's defaults (1,045 ms, factor 1.2 after 6 failed "
@@ -138,13 +138,13 @@ internal sealed class PacemakerTable : IPublishedFigures
 
         List<ValidationResult> findings = [];
         foreach (int round in Rounds)
-            findings.Add(Of($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
+            findings.Add(CreateResult($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
         foreach (int count in Sums)
-            findings.Add(Of($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
+            findings.Add(CreateResult($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
         return new FamilyResult(findings, []);
     }
 
-    private static ValidationResult Of(string row, string what, int rounds, double value) => ValidationResult.Exact(
+    private static ValidationResult CreateResult(string row, string what, int rounds, double value) => ValidationResult.Exact(
         new Target(row, what, "closed form",
             ClosedForms.Value(row), 0.001 * rounds), value);
 }

@@ -23,7 +23,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
 
     public string Title => "Execution pause during a height-coordinated upgrade";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2025 with gossip, its 7 execution nodes and just enough other nodes to produce a block "
@@ -62,10 +62,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
     {
         ValidationResult[] findings =
         [
-            Of(loadByHand).AsUnlike(WhyLoadByHand),
-            Of(loadAtOnce).NotIndependent(WhyLoadAtOnce),
-            Of(reachByHand).AsUnlike(WhyReachByHand),
-            Of(reachAtOnce).AsFit(WhyReachAtOnce),
+            CreateResult(loadByHand).AsUnlike(WhyLoadByHand),
+            CreateResult(loadAtOnce).NotIndependent(WhyLoadAtOnce),
+            CreateResult(reachByHand).AsUnlike(WhyReachByHand),
+            CreateResult(reachAtOnce).AsFit(WhyReachAtOnce),
             ValidationResult.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
                 "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
             {
@@ -94,10 +94,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
         "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
         + "boundary is finalized";
 
-    private static ValidationResult Of(Swap way) => Of(way.Name, way.Booked, way.Minutes);
+    private static ValidationResult CreateResult(Swap way) => CreateResult(way.Name, way.Booked, way.Minutes);
 
     /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
-    public static ValidationResult Of(string name, BookedPauses recorded, double[] minutes) => ValidationResult.Of(
+    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes) => ValidationResult.Of(
         new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
             string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
             ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),

@@ -27,9 +27,9 @@ internal static class CruiseNetwork
         + "a warm-up of 500.";
 
     /// <summary>The fault-free run; the caller adds disturbances.</summary>
-    public static RunSpec Of(int nodes, ulong seed, ulong views, double ki)
+    public static RunSpec Build(int nodes, ulong seed, ulong views, double ki)
     {
-        RunSpec spec = IdealNetwork.Of(nodes, seed, Origin + views,
+        RunSpec spec = IdealNetwork.Build(nodes, seed, Origin + views,
             new EpochTiming(default, new View(482_999), 604_800, 604_800));
         return spec with
         {
@@ -138,7 +138,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 
     public string Title => "Cruise controller response to two long views";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
+    public ReferenceKind ReferenceKind => ReferenceKind.Authors;
 
     public string Setup =>
         $"Seven replicas without network latency. {CruiseNetwork.Text} Leaders stretch view 27 to 1.51 s, 28 to "
@@ -147,7 +147,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseNetwork.Of(7, (ulong)seed, 400, 0.06) with
+        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseNetwork.Build(7, (ulong)seed, 400, 0.06) with
         {
             Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
         })];
@@ -163,7 +163,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             ? ""
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
-        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Of(7, 1, 200, ki), Disturbed, 0);
+        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Build(7, 1, 200, ki), Disturbed, 0);
         yield return ValidationResult.Exact(
             new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To))
             .NotIndependent(WhyPeak);

@@ -31,7 +31,7 @@ internal sealed class CruisePartition : IPublishedFigures
 
     public string Title => "Cruise controller response to a 100 s stall";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
+    public ReferenceKind ReferenceKind => ReferenceKind.Authors;
 
     public string Setup => string.Create(CultureInfo.InvariantCulture,
         $"94 replicas without latency. {CruiseNetwork.Text} All pause for 100 s. The share of offline nodes is not ")
@@ -78,7 +78,7 @@ internal sealed class CruisePartition : IPublishedFigures
 
     private static RunSpec Spec(ulong seed, double ki)
     {
-        RunSpec spec = CruiseNetwork.Of(Nodes, seed, 900, ki);
+        RunSpec spec = CruiseNetwork.Build(Nodes, seed, 900, ki);
         SimTime start = SimTime.FromSeconds((long)(CruiseNetwork.Tau * (CruiseNetwork.Origin + PublishedStart)));
         return spec with
         {

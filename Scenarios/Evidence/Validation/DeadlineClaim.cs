@@ -22,7 +22,7 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     public string Title => "Epoch deadline with offline or late leaders";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Authors;
+    public ReferenceKind ReferenceKind => ReferenceKind.Authors;
 
     public string Setup =>
         "Profile mainnet-2024, 94 consensus nodes, τ0 800 ms; 20 seeds of a 1,000-view epoch. Faulty nodes are drawn "
@@ -34,12 +34,12 @@ internal sealed class DeadlineClaim : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        Func<DeadlineRow> healthy = DeadlineRow.Of(bench, 0, "off");
+        Func<DeadlineRow> healthy = DeadlineRow.Schedule(bench, 0, "off");
         ILookup<string, Func<DeadlineRow>> bad =
-            (from how in Kinds from percent in Percents.Skip(1) select (how, Row: DeadlineRow.Of(bench, percent, how)))
+            (from how in Kinds from percent in Percents.Skip(1) select (how, Row: DeadlineRow.Schedule(bench, percent, how)))
             .ToLookup(each => each.how, each => each.Row);
         Func<DeadlineRow>[] claimed =
-            [.. from how in Kinds from percent in Claimed select DeadlineRow.Of(bench, percent, how, hasGossip: true)];
+            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(bench, percent, how, hasGossip: true)];
         return () => Compare([.. claimed.Select(row => row())], healthy(), how => bad[how].Select(row => row()));
     }
 

@@ -12,7 +12,7 @@ internal sealed class EpochLosses : IPublishedFigures
 
     public string Title => "Failed views in mainnet's epochs";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2024 with gossip, consensus nodes only: 20 seeds of 3,000 views with `outages: ordinary`, "
@@ -92,7 +92,7 @@ internal sealed class EpochLosses : IPublishedFigures
     }
 
     private static Func<RunFigures[]> Runs(ValidationQueue bench, string trouble, int views, int seeds) =>
-        bench.Each(WrittenRuns.Of(string.Create(CultureInfo.InvariantCulture, $$"""
+        bench.Each(WrittenRuns.Build(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
             {{trouble}}

@@ -18,7 +18,7 @@ internal sealed class EvmLatency : IPublishedFigures
 
     public string Title => "Time to an EVM receipt on mainnet";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "The runs of `transactions` at its fitted load, except that access nodes fetch collections at once: 6 seeds of "
@@ -34,7 +34,7 @@ internal sealed class EvmLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        Func<double[][]> runs = bench.Each(WrittenRuns.Of($$"""
+        Func<double[][]> runs = bench.Each(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{TransactionLatency.FittedLoad}} }, switches: { access-fetch-interval: 0s } }
             epoch: { views: 1000, target-view-time: 800ms }
@@ -78,7 +78,7 @@ internal sealed class EvmLatency : IPublishedFigures
         {
             string quantile = Invariant($"p{100 * share:0.0}");
             Target target = new($"evm-{retry.Name}-retry", $"{Receipt.Name}, {quantile}, s",
-                Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.UsualMargin, 2);
+                Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin, 2);
             return ValidationResult.Of(target, At(share), Gateway).About(Receipt, quantile);
         }
     }

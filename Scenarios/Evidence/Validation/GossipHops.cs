@@ -32,7 +32,7 @@ internal sealed class GossipHops : IPublishedFigures
 
     public string Title => "Hop counts in a GossipSub mesh";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "The simulator's mesh with the measured clients' parameters (D 6, bounds 4 and 12), 20 seeds; nothing is "

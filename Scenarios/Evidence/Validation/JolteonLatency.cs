@@ -34,7 +34,7 @@ internal sealed class JolteonLatency : IPublishedFigures
 
     public string Title => "Jolteon over five AWS regions";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile jolteon-aws: direct delivery as in the testbed, no publication delay. Latency is the time from a "
@@ -112,7 +112,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         + FormattableString.Invariant($"published. Simulated rotations give {runs.Min():F1} to {runs.Max():F1} s");
 
     private static Func<double[]> ByNetworkAlone(ValidationQueue bench, int nodes) => bench.Each(
-        WrittenRuns.Of($$"""
+        WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
             processing: { validate: 0ms }
@@ -122,7 +122,7 @@ internal sealed class JolteonLatency : IPublishedFigures
             """), measured => measured[FinalityTimes.FirstMean.Name]!.Value, WarmupViews);
 
     private static Func<double[]> Runs(ValidationQueue bench, int nodes, string keys) => bench.Each(
-        WrittenRuns.Of($$"""
+        WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
             {{keys}}

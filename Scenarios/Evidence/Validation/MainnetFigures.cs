@@ -22,7 +22,7 @@ internal sealed class MainnetFigures : IPublishedFigures
 
     public string Title => "Protocol runtime and finality of mainnet";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profiles mainnet-2024 and mainnet-2023-april with gossip, consensus nodes only, and the flags of the time: "
@@ -111,7 +111,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         string processing = "")
     {
         bool isLarge = nodes > 94;
-        return bench.Each(WrittenRuns.Of($$"""
+        return bench.Each(WrittenRuns.Build($$"""
             profile: {{profile}}
             nodes: { consensus: {{Text(nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
             {{processing}}
@@ -141,7 +141,7 @@ internal sealed class SevenNodes : IPublishedFigures
 
     public string Title => "Seven nodes whose leaders observe their own blocks";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile testnet-2024 with gossip: seven nodes in one region, τ0 800 ms; 20 seeds of 1,000 views, 100 of them "
@@ -165,7 +165,7 @@ internal sealed class SevenNodes : IPublishedFigures
     }
 
     private static Func<double[]> Runs(ValidationQueue bench, string observed) => bench.Each(
-        WrittenRuns.Of($$"""
+        WrittenRuns.Build($$"""
             profile: testnet-2024
             parameters: { constants: { observe-own-block: {{observed}} } }
             epoch: { views: 1000, target-view-time: 800ms }

@@ -13,7 +13,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     private const int Seeds = 20;
 
     /// <summary>The equivalence margin where the expected value is zero.</summary>
-    private const double LeastMargin = 0.001;
+    private const double MinMargin = 0.001;
 
     private static readonly int[] Offline = [0, 1, 2, 3, 4];
 
@@ -21,7 +21,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     public string Title => "View time, block rate, finality and timeouts with offline nodes";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
+    public ReferenceKind ReferenceKind => ReferenceKind.Mathematics;
 
     public string Setup =>
         "20 nodes of equal weight without latency or processing time, a fixed 800 ms per view (both controller limits) "
@@ -53,18 +53,18 @@ internal sealed class OfflineLeaders : IPublishedFigures
     private static IEnumerable<ValidationResult> Compare(int offline, Observed[] seen)
     {
         string p = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
-        yield return Of("VIEW", "mean view time, s", p, 0.005, seen.Select(run => run.ViewTime));
-        yield return Of("RATE", "finalized blocks per second", p, 0.01, seen.Select(run => run.BlockRate));
-        yield return Of("FIN", "publication to finality, s", p, 0.02, seen.Select(run => run.Finality));
-        yield return Of("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
+        yield return CreateResult("VIEW", "mean view time, s", p, 0.005, seen.Select(run => run.ViewTime));
+        yield return CreateResult("RATE", "finalized blocks per second", p, 0.01, seen.Select(run => run.BlockRate));
+        yield return CreateResult("FIN", "publication to finality, s", p, 0.02, seen.Select(run => run.Finality));
+        yield return CreateResult("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
     }
 
-    private static ValidationResult Of(string kind, string what, string p, double margin, IEnumerable<double> runs)
+    private static ValidationResult CreateResult(string kind, string what, string p, double margin, IEnumerable<double> runs)
     {
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);
         var figure = new Target(row, $"{what}, {p} offline", "closed form", expected,
-            Math.Max(LeastMargin, margin * expected), 4);
+            Math.Max(MinMargin, margin * expected), 4);
         return ValidationResult.Of(figure, [.. runs]);
     }
 
@@ -75,7 +75,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     {
         // The epoch outlasts the run, so that its end has no effect.
         const ulong EpochViews = 10 * Views;
-        RunSpec spec = IdealNetwork.Of(Nodes, seed, Views,
+        RunSpec spec = IdealNetwork.Build(Nodes, seed, Views,
             new EpochTiming(default, new View(EpochViews - 1), EpochViews * 4 / 5, EpochViews * 4 / 5));
         SimDuration tau = SimDuration.FromMilliseconds(800);
         return spec with

@@ -15,7 +15,7 @@ internal sealed class PauseBacktest : IPublishedFigures
 
     public string Title => "Leave-one-out prediction of recorded HCU pauses";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "For each height-coordinated upgrade (HCU), one constant is fitted so that the median simulated pause equals "
@@ -85,10 +85,10 @@ internal sealed class PauseBacktest : IPublishedFigures
         notes.Add(string.Create(CultureInfo.InvariantCulture,
             $"Fitted on all updates without the service, half of the nodes are back after {half:F1} min. ")
             + "`flowsim brief` uses that value for manual restarts.");
-        return new FamilyResult([.. fits.Select(Of)], notes);
+        return new FamilyResult([.. fits.Select(CreateResult)], notes);
     }
 
-    private static ValidationResult Of(Fit fit) => ValidationResult.OfShare(
+    private static ValidationResult CreateResult(Fit fit) => ValidationResult.OfShare(
         new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
             string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
             Promised, Margin, 2), fit.Inside(fit.Booked), fit.Booked.Updates.Count,

@@ -10,19 +10,19 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 internal sealed record ProbedLatency(string Id, string Name, IReadOnlyList<MetricDefinition> Metrics, double Margin)
 {
     /// <summary>The equivalence margin, s: roughly the spread of the mainnet probe's monthly medians.</summary>
-    public const double UsualMargin = 0.3;
+    public const double DefaultMargin = 0.3;
 
     public static readonly ProbedLatency Submission =
         new("submission", "time to submission", PipelineMetrics.TimeToSubmission, 0.06);
 
     public static readonly ProbedLatency Executed =
-        new("told-executed", "time to execution", PipelineMetrics.ToldExecuted, UsualMargin);
+        new("told-executed", "time to execution", PipelineMetrics.NotifiedExecuted, DefaultMargin);
 
     public static readonly ProbedLatency Sealed =
-        new("told-sealed", "time to seal", PipelineMetrics.ToldSealed, UsualMargin);
+        new("told-sealed", "time to seal", PipelineMetrics.NotifiedSealed, DefaultMargin);
 
     public static readonly ProbedLatency Balance =
-        new("sealed-balance", "time to a sealed balance", PipelineMetrics.TimeToSeal, UsualMargin);
+        new("sealed-balance", "time to a sealed balance", PipelineMetrics.TimeToSeal, DefaultMargin);
 }
 
 /// <summary>A selection of one network's probes, whose quantiles are in Data/probe-quantiles.csv.</summary>

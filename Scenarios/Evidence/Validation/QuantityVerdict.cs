@@ -19,11 +19,11 @@ internal sealed record QuantityVerdict(
     public FigureVerdict Verdict => Precedence.First(verdict => Values.Any(value => value.Verdict == verdict));
 
     /// <summary>Groups the comparisons with measurements by quantity, in report order.</summary>
-    public static QuantityVerdict[] Of(IEnumerable<(IPublishedFigures Family, FamilyResult Result)> families) =>
+    public static QuantityVerdict[] Group(IEnumerable<(IPublishedFigures Family, FamilyResult Result)> families) =>
     [
         .. from each in families
            from finding in each.Result.Findings
-           where (finding.Against ?? each.Family.HeldAgainst) == ReferenceKind.Measurements
+           where (finding.Against ?? each.Family.ReferenceKind) == ReferenceKind.Measurements
            group (Finding: finding, Family: each.Family.Id)
                by finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What) into values
            select new QuantityVerdict(values.Key, [.. values.Select(value => value.Finding)],

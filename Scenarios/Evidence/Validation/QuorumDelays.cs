@@ -14,7 +14,7 @@ internal sealed class QuorumDelays : IPublishedFigures
 
     public string Title => "View time with exponentially distributed link delays";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
+    public ReferenceKind ReferenceKind => ReferenceKind.Mathematics;
 
     public string Setup =>
         "Equal weights, exponential one-way delays with mean 1 s, no processing time, no publication delay and no "
@@ -95,7 +95,7 @@ internal sealed class QuorumDelays : IPublishedFigures
     private static RunSpec Spec(int nodes, ulong seed)
     {
         const ulong EpochViews = 10 * Views;
-        RunSpec spec = IdealNetwork.Of(nodes, seed, Views,
+        RunSpec spec = IdealNetwork.Build(nodes, seed, Views,
             new EpochTiming(default, new View(EpochViews - 1), EpochViews, EpochViews));
         return spec with
         {

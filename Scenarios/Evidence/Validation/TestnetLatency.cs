@@ -23,7 +23,7 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     public string Title => "Transaction latency on testnet";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile testnet-2026 with gossip, and access nodes that fetch collections once a second, as in 2025: 8 seeds "
@@ -40,7 +40,7 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        Func<RunFigures[]> runs = bench.Each(WrittenRuns.Of($$"""
+        Func<RunFigures[]> runs = bench.Each(WrittenRuns.Build($$"""
             profile: testnet-2026
             pipeline: { switches: { access-fetch-interval: 1s } }
             epoch: { views: 2000, target-view-time: 500ms }

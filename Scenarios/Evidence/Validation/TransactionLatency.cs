@@ -53,7 +53,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     public string Title => "Transaction latency from submission to seal";
 
-    public ReferenceKind HeldAgainst => ReferenceKind.Measurements;
+    public ReferenceKind ReferenceKind => ReferenceKind.Measurements;
 
     public string Setup =>
         "Profile mainnet-2025 with gossip: 409 nodes, 6 seeds of 300 views, 30 of them warm-up. The reference is an "
@@ -122,7 +122,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static ValidationResult SealAfterExecution(RunFigures[] runs) => ValidationResult.Of(
         new Target("told-sealed-after-executed", "median time to seal minus median time to execution, s", Answered.Name,
-            Answered.Measured(Sealed).Quantiles[1] - Answered.Measured(Executed).Quantiles[1], UsualMargin),
+            Answered.Measured(Sealed).Quantiles[1] - Answered.Measured(Executed).Quantiles[1], DefaultMargin),
         [.. runs.Select(run => run[Sealed.Metrics[1]] - run[Executed.Metrics[1]])],
         "the difference of two other rows, so no further evidence")
         .About(new MeasuredQuantity(Answered.Name, Sealed.Name), "p50 after execution");
@@ -180,7 +180,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static Func<RunFigures[]> Runs(
         ValidationQueue bench, int tau, string parameters, string load, string? variant = null) =>
-        bench.Each(WrittenRuns.Of($$"""
+        bench.Each(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{load}} } }
             parameters: { {{parameters}} }

@@ -110,7 +110,7 @@ internal static class WrittenRuns
     /// <summary>One run per seed of the scenario's only set.</summary>
     /// <param name="scenario">Its keys except name, question and sets: unindented, one per line.</param>
     /// <param name="variant">The model variant to run; null for the base case.</param>
-    public static RunSpec[] Of(string scenario, string? variant = null)
+    public static RunSpec[] Build(string scenario, string? variant = null)
     {
         string[] lines = [.. scenario.Split('\n').Where(line => line.Length > 0).Select(line => $"    {line}")];
         string text = $"""
@@ -123,7 +123,7 @@ internal static class WrittenRuns
             """;
         ScenarioFile file = ScenarioFile.Of("validation", text);
         if (variant is not null) file = file.With(file.Scenarios[0], [variant]);
-        return [.. Plan.Of(file).Where(run => run.Scenario.World == variant).Select(run => run.Spec)];
+        return [.. Plan.Of(file).Where(run => run.Scenario.Variant == variant).Select(run => run.Spec)];
     }
 }
 

@@ -63,7 +63,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     /// <summary>Compares a proportion of independent runs, by its two-sided 95 % CI.</summary>
     public static ValidationResult OfShare(Target figure, int successes, int runs, string explanation = "")
     {
-        Estimate share = Proportion.Of(successes, runs);
+        Estimate share = Proportion.Compute(successes, runs);
         double low = figure.Expected - figure.Margin;
         double high = figure.Expected + figure.Margin;
         FigureVerdict verdict = FigureVerdict.Undecided;
@@ -126,7 +126,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     private static FigureVerdict Judged(Target figure, double[] runs, Estimate estimate)
     {
         if (!estimate.HasInterval) return FigureVerdict.Undecided;
-        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsShown: true }) return FigureVerdict.Agrees;
+        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsSignificant: true }) return FigureVerdict.Agrees;
         bool isOutside = estimate.Low > figure.Expected + figure.Margin
             || estimate.High < figure.Expected - figure.Margin;
         return isOutside ? FigureVerdict.Differs : FigureVerdict.Undecided;

@@ -21,7 +21,7 @@ public static class Simulate
         var file = ScenarioFile.Of(name, yaml);
         return new FileResult(name, Build.Name,
         [
-            .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.World is null).Distinct()
+            .. Plan.Of(file).Select(run => run.Scenario).Where(scenario => scenario.Variant is null).Distinct()
                 .Select(scenario => (scenario.Tune is null
                     ? Evaluator.Evaluate(ScenarioRuns.Simulate(file, scenario, new MemoryRuns(), cancel))
                     : SearchEvaluation.InMemory(file, scenario, cancel)).WithAnswer()),

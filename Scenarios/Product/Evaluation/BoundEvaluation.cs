@@ -12,10 +12,10 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class BoundEvaluation(ScenarioRuns records)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. Shown, .. InOrder(Limits)];
+    public IReadOnlyList<BoundResult> All => [.. ForDisplay, .. InOrder(Limits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
-    public IReadOnlyList<string> Complaints => StatusOfMiss is ResultStatus.Ok ? [] :
+    public IReadOnlyList<string> FailureMessages => StatusOfMiss is ResultStatus.Ok ? [] :
         [.. Selected.SelectMany(bound => Expected.Lines(records.Scenario, bound), (_, line) => line.Text)];
 
     /// <summary>Each expectation, summed over its sets and conditions.</summary>
@@ -23,7 +23,7 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
     {
         get
         {
-            ILookup<int, SetCheck> checks = Shown.ToLookup(bound => bound.Entry, bound => bound.Check);
+            ILookup<int, SetCheck> checks = ForDisplay.ToLookup(bound => bound.Entry, bound => bound.Check);
             return records.Scenario.Expectations.Select((one, i) => new ExpectationResult(one.Metric, one.Set, one.Min,
                 one.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
             { Than = one.Than, HasConditions = one.HasConditions });
@@ -34,9 +34,9 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
     private ResultStatus StatusOfMiss =>
         records.Scenario.Grid is null || records.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
-    private BoundResult[] Shown => field ??= InOrder(Expectations);
+    private BoundResult[] ForDisplay => field ??= InOrder(Expectations);
 
-    private BoundResult[] Selected => field ??= InOrder(there => Expectations(there.OfAsked));
+    private BoundResult[] Selected => field ??= InOrder(there => Expectations(there.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
     /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
@@ -53,7 +53,7 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
     public IEnumerable<ResultProblem> Problems()
     {
         var failing = Selected.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
-        foreach (BoundResult shown in Shown)
+        foreach (BoundResult shown in ForDisplay)
         {
             // A few selected pairs can miss a bound that the median of all pairs meets.
             BoundResult? unmet = shown.Verdict is BoundVerdict.Met ? failing.GetValueOrDefault(KeyOf(shown)) : shown;

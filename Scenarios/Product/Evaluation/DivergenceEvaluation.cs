@@ -12,7 +12,7 @@ internal static class DivergenceEvaluation
     /// <summary>The divergence result of the runs; null if no run has an upgrade.</summary>
     /// <param name="planned">All runs of the scenario, followed by those of its model variants.</param>
     /// <param name="runs">The runs that have a result.</param>
-    public static DivergenceResult? Of(
+    public static DivergenceResult? Evaluate(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<CompletedRun> runs)
     {
         var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
@@ -37,7 +37,7 @@ internal static class DivergenceEvaluation
                 Cell = SweptCellOf(set.First().Run),
             }),
         ];
-        var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Of(planned), scenario.Nodes, arms) with
+        var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Compute(planned), scenario.Nodes, arms) with
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
             ComparesStrategies = parts is [0],
@@ -72,12 +72,12 @@ internal static class DivergenceEvaluation
     }
 
     private static string SweptCellOf(PlannedRun run) =>
-        run.Scenario.ToldArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
+        run.Scenario.ReportedArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
             ? string.Join('+', own.Factors.Select(level => level.Text))
             : SweepFormat.NameOf(run.Set.Swept);
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>
-        run.Scenario == scenario ? "" : $"@{run.Scenario.World}";
+        run.Scenario == scenario ? "" : $"@{run.Scenario.Variant}";
 
     /// <summary>A sentence on each bug that has conditions.</summary>
     private static IEnumerable<string> ConditionsOf(PlannedRun run) =>

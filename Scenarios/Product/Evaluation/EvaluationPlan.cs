@@ -23,10 +23,10 @@ internal sealed record EvaluationPlan
     public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planned)
     {
         Scenario = scenario;
-        HasWindowMetrics = scenario.ToldArms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsOfWindow)
+        HasWindowMetrics = scenario.ReportedArms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsWindowMetric)
             || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
         Lazy<PlannedRun[]> runs = new(() => [.. planned()]);
-        window = new(() => PlannedWindow.Of(runs.Value));
+        window = new(() => PlannedWindow.Compute(runs.Value));
         hasControls = new(() => scenario.ComparesSets && scenario.NamedMetrics.Contains(Recovery.Time)
             && runs.Value.DistinctBy(run => run.Set.Name).Any(RecoversFromChange));
         firstRuns = new(() => runs.Value.DistinctBy(run => run.Set.Name).ToDictionary(run => run.Set.Name));
@@ -52,7 +52,7 @@ internal sealed record EvaluationPlan
 
     /// <summary>Whether a set's own value overrides that of the scenario's condition or model variant.</summary>
     public bool OverridesVariant(string set) =>
-        Scenario.World is not null && Scenario.Cancelled.Any(cancelled => cancelled.Set == set);
+        Scenario.Variant is not null && Scenario.Cancelled.Any(cancelled => cancelled.Set == set);
 
     /// <summary>A set's run with the first seed. The seed chooses the faulty nodes, so sets can be told apart only by
     /// runs with the same one.</summary>

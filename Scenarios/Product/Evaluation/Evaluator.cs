@@ -19,13 +19,13 @@ internal static class Evaluator
         switch (runs.Scenario)
         {
             case { Map: { } map }:
-                return Evaluate(runs, MapReport.Of(runs, map));
+                return Evaluate(runs, MapReport.Evaluate(runs, map));
             case { ComparesSets: true }:
                 ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports.
-                return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Of(runs, runs.Scenario.Grid) };
+                return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Evaluate(runs, runs.Scenario.Grid) };
             case { Grid: { } grid }:
-                return Evaluate(runs, GridReport.Of(runs, grid));
+                return Evaluate(runs, GridReport.Evaluate(runs, grid));
             default:
                 return CommonOutcome(runs);
         }
@@ -46,10 +46,10 @@ internal static class Evaluator
             HasStudyDefaults = runs.Scenario.HasStudyDefaults,
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
         };
-        if (runs.Scenario.ToldArms is not [])
+        if (runs.Scenario.ReportedArms is not [])
             result = SetEvaluation.WithArms(result, judged,
-                [.. runs.Scenario.ToldArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
-        else if (result.Subject.IsOfUpgrade())
+                [.. runs.Scenario.ReportedArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
+        else if (result.Subject.IsUpgrade())
             result = result with
             {
                 BestInFlowGo = SetEvaluation.BestAmong(
@@ -67,7 +67,7 @@ internal static class Evaluator
             Result = result,
             Judged = judged,
             Costs = runs.Costs,
-            Complaints = [.. common.Complaints, .. reversals.Select(problem => problem.Detail!)],
+            FailureMessages = [.. common.FailureMessages, .. reversals.Select(problem => problem.Detail!)],
         };
 
         bool IsInFlowGo(string set) => !common.Result.SetsWithRules.Contains(set)
@@ -80,10 +80,10 @@ internal static class Evaluator
     public static ScenarioOutcome EvaluateStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
         var judged = StudyComparison.Of(runs, criteria);
-        ScenarioResult sets = SetEvaluation.Of(judged);
+        ScenarioResult sets = SetEvaluation.Evaluate(judged);
         if (runs.Any(run => run.Upgrade is not null))
         {
-            sets = sets with { PrimaryMetrics = [], KeyMetrics = [], IsOfCruiseControl = false };
+            sets = sets with { PrimaryMetrics = [], KeyMetrics = [], IsAboutCruiseControl = false };
             sets = sets with { Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
         }
 
@@ -106,7 +106,7 @@ internal static class Evaluator
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
         if (runs.Scenario.OrderingArms.Count > 0)
         {
-            LimitationsResult table = LimitationsEvaluation.Of(runs, grid);
+            LimitationsResult table = LimitationsEvaluation.Evaluate(runs, grid);
             RunExample? example = table.Mechanisms.First(mechanism => mechanism.Name == table.Subject)
                 .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
             return common with
@@ -129,7 +129,7 @@ internal static class Evaluator
         {
             On = runs,
             Rates = (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
-            Complaints = bounds.Complaints,
+            FailureMessages = bounds.FailureMessages,
             Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
                 ?? measured.FirstOrDefault()?.Key,
         };
@@ -140,7 +140,7 @@ internal static class Evaluator
     {
         Scenario scenario = runs.Scenario;
         ScenarioRuns[] byCondition = [runs, .. runs.In(scenario.Conditions)];
-        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.World!)];
+        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.Variant!)];
         return RareCauseEvaluation.Over(runs, new ScenarioResult
         {
             Scenario = scenario.Name,
@@ -149,8 +149,8 @@ internal static class Evaluator
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators =
                 [.. byCondition.SelectMany(variant => LateSelection.Large(variant.Completed.Select(run => run.Run)))],
-            Premises = ListPremises(runs),
-            Levels = SimulatedLevels.Of(scenario),
+            AssumptionRows = ListAssumptions(runs),
+            Levels = SimulatedLevels.List(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
             IsStudy = scenario.IsStudy,
@@ -165,18 +165,18 @@ internal static class Evaluator
             PlannedRuns = byCondition.Sum(variant => variant.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
-            FaultPeriods = FaultPeriods.Of(conditions.Zip(byCondition)),
-            Problems = ProblemSearch.Of(runs, bounds),
+            FaultPeriods = FaultPeriods.FindAll(conditions.Zip(byCondition)),
+            Problems = ProblemSearch.FindAll(runs, bounds),
             Samples = [.. runs.Samples],
             Control = runs.Control is { } control ? EvaluateControl(control) : null,
             OverriddenConditions = [.. runs.Cancelled],
-            Unchanged = UnchangedSearch.Of(runs),
-            Caveats = PlanCaveats.Of(byCondition.Concat(runs.In(scenario.Challenge))
+            Unchanged = UnchangedSearch.Detect(runs),
+            Caveats = PlanCaveats.FindAll(byCondition.Concat(runs.In(scenario.Challenge))
                 .Select(variant => variant.Completed.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
                 variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
-                (variant, flag) => $"Under '{variant.Scenario.World}': {flag}"))],
+                (variant, flag) => $"Under '{variant.Scenario.Variant}': {flag}"))],
             SetsWithRules = RuleEvaluation.Sets(runs),
             SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.Rollouts(runs),
@@ -206,7 +206,7 @@ internal static class Evaluator
             Sets = [scenario.Sets[0].Name],
             Samples = [.. runs.Samples],
             Divergence = runs.Divergence,
-            Problems = [.. ProblemSearch.Of(runs)
+            Problems = [.. ProblemSearch.FindAll(runs)
                 .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
                 .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
         };
@@ -224,14 +224,14 @@ internal static class Evaluator
     }
 
     /// <summary>The assumptions, with a row for each condition, and for each challenge that changes a study.</summary>
-    private static IReadOnlyList<AssumptionRow> ListPremises(ScenarioRuns runs)
+    private static IReadOnlyList<AssumptionRow> ListAssumptions(ScenarioRuns runs)
     {
         if (runs.Scenario.Inputs is null) return [];
         IEnumerable<ScenarioRuns> variants = runs.In(runs.Scenario.Conditions).Concat(runs.In(runs.Scenario.Challenge)
             .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null)));
         PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
-        return ScenarioAssumptions.Of(runs.Scenario,
+        return ScenarioAssumptions.List(runs.Scenario,
             [.. variants.Select(variant => variant.Scenario).DistinctBy(variant => variant.Name)],
             scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
     }
@@ -249,7 +249,7 @@ internal static class Evaluator
         IEnumerable<WindowedCase> cases = runs.Divergence?.Arms.SelectMany(arm => arm.Cases) ?? [];
         IEnumerable<Measurement> allVariants = runs.Others.Prepend(runs).SelectMany(variant => variant.Measured);
         return cases.FirstOrDefault(found => found.Case.Divergence is not null)?.Run
-            ?? allVariants.FirstOrDefault(run => Symptoms.Of(run).Count > 0)?.Key
+            ?? allVariants.FirstOrDefault(run => Symptoms.Detect(run).Count > 0)?.Key
             ?? cases.FirstOrDefault(found => found.Case.IsStuck)?.Run
             ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
     }

@@ -8,12 +8,12 @@ internal static class FaultPeriods
 {
     /// <summary>The period of each such condition; null for none.</summary>
     /// <param name="byCondition">The runs under each condition.</param>
-    public static FaultPeriod[]? Of(IEnumerable<(string Condition, ScenarioRuns Runs)> byCondition) =>
-        byCondition.Select(entry => Of(entry.Condition, entry.Runs)).OfType<FaultPeriod>().ToArray() is [_, ..] some
+    public static FaultPeriod[]? FindAll(IEnumerable<(string Condition, ScenarioRuns Runs)> byCondition) =>
+        byCondition.Select(entry => FindAll(entry.Condition, entry.Runs)).OfType<FaultPeriod>().ToArray() is [_, ..] some
             ? some
             : null;
 
-    private static FaultPeriod? Of(string condition, ScenarioRuns there)
+    private static FaultPeriod? FindAll(string condition, ScenarioRuns there)
     {
         Window[] ended =
         [

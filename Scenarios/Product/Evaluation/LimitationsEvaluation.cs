@@ -21,16 +21,16 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private static readonly Ordering OldBackup = new(
         Role.Execution, OrderingEvent.Restore, UpgradePeriod.AfterActivation, true, UpgradePeriod.BeforeActivation);
 
-    public static LimitationsResult Of(ScenarioRuns on, GridStudy grid) => new(
+    public static LimitationsResult Evaluate(ScenarioRuns on, GridStudy grid) => new(
         [.. grid.Strategies.Zip(on.Scenario.OrderingArms,
-            (name, arm) => new LimitationsEvaluation(grid, name).Of(arm))],
+            (name, arm) => new LimitationsEvaluation(grid, name).Evaluate(arm))],
         on.Scenario.StudyAssumptions)
     {
         MechanismOf = on.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
         Summarized = on.Scenario.StudySummary,
     };
 
-    private MechanismResult Of(OrderingArm arm)
+    private MechanismResult Evaluate(OrderingArm arm)
     {
         OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
         bool isComplete = Ordering.All.All(one => RunsOf(one.Name).Count == grid.Seeds);
@@ -62,7 +62,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
                     Scored(PlanCriteria.NoAmbiguity)),
             ],
             ExecutionPausedSeconds = planned is null ? null : PauseOf(planned),
-            PlannedRun = planned is null ? null : Shown(planned),
+            PlannedRun = planned is null ? null : FindExample(planned),
             Orderings = orderings,
         };
     }
@@ -78,7 +78,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
                 is not { Outcome: OrderingOutcome.Diverges } ? ReachesJoiners
             : AllRoles;
         return new OrderingResult(ordering, OrderingOutcomes.In(run, ordering), limitation,
-            Shown(run, OrderingGrid.NodeOf(ordering.Role)));
+            FindExample(run, OrderingGrid.NodeOf(ordering.Role)));
     }
 
     private CriterionResult Scored(string criterion)
@@ -87,7 +87,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
             score.Conditions.All(one => one.Outcome.IsMet(run.Find(one.Outcome.Metric.Name))));
         return new CriterionResult(0, score.Met < score.Seeds ? false : score.Seeds < score.Planned ? null : true,
-            shown is null ? null : Shown(shown));
+            shown is null ? null : FindExample(shown));
     }
 
     /// <summary>
@@ -100,7 +100,7 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills),
         run.Upgrade.End).Value;
 
-    private static RunExample Shown(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
+    private static RunExample FindExample(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 
     private IReadOnlyList<Measurement> RunsOf(string one) => grid.Cell(name,
         grid.Cases.First(other => other.Name == one), grid.Sensitivities[0]).Measured;

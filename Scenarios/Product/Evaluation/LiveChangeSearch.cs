@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Finds the live changes that some nodes did not get or did not keep.</summary>
 internal static class LiveChangeSearch
 {
-    public static IEnumerable<ResultProblem> Of(ScenarioRuns records) => records.Completed
+    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns records) => records.Completed
         .Where(one => one.Run.Spec.LiveChanges.Count > 0)
         .GroupBy(one => records.IsStudy ? one.Run.Set.Name : ProblemSearch.GroupOf(records.Scenario, one.Run.Set.Name))
         .SelectMany(set => Partial([.. set.Select(one => one.Record.Measurement)]).Concat(Late([.. set]))

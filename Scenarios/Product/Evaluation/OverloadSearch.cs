@@ -15,14 +15,14 @@ internal static class OverloadSearch
     /// Reports sets whose sealing lag still grows after a rollout. In maps, grids and upgrade studies, also reports
     /// other sets with an overloaded pipeline stage.
     /// </summary>
-    public static IEnumerable<ResultProblem> Of(ScenarioRuns records, IReadOnlyList<DivergenceArm> arms)
+    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns records, IReadOnlyList<DivergenceArm> arms)
     {
         ResultProblem[] trends =
         [
             .. from arm in arms
                where arm.Impact?.LagTrend > 0
                select new ResultProblem(ProblemKind.Overload, arm.Impact!.GrowingRuns,
-                   arm.Impact.Of(RolloutImpact.SealingLag)!.After.N)
+                   arm.Impact.Find(RolloutImpact.SealingLag)!.After.N)
                {
                    Set = arm.Set,
                    Example = arm.Impact.Steepest,
@@ -42,7 +42,7 @@ internal static class OverloadSearch
             .GroupBy(run => run.Key.Set)
         from stage in StageLoads.All
         let loads = cell.Select(run => run[stage.Name]).OfType<double>().ToArray()
-        let median = Median.Of(loads, stage.Unit)?.Value
+        let median = Median.Compute(loads, stage.Unit)?.Value
         where median > 1
         select new ResultProblem(ProblemKind.Overload, loads.Count(load => load > 1), loads.Length)
         {

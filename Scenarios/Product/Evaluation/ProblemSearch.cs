@@ -16,10 +16,10 @@ namespace FlowSim.Scenarios.Running;
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
-    public static IReadOnlyList<ResultProblem> Of(ScenarioRuns records, BoundEvaluation? bounds = null) =>
+    public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns records, BoundEvaluation? bounds = null) =>
     [
         .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
-                ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.World }))
+                ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.Variant }))
             .Concat((bounds ?? new BoundEvaluation(records)).Problems()).OrderBy(problem => problem.Kind),
     ];
 
@@ -111,7 +111,7 @@ internal static class ProblemSearch
                 Example = early[0].Run.Key,
                 Affected = [.. early.Select(run => run.Run.Key)],
                 Status = ResultStatus.CheckFailed,
-                IsUnselected = !early.Any(run => IsAsked(records, run.Run.Key)),
+                IsUnselected = !early.Any(run => IsRequested(records, run.Run.Key)),
             };
     }
 
@@ -122,11 +122,11 @@ internal static class ProblemSearch
         ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
             [.. records.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
-            records.OfAsked.Measured).Select(one => one.Kind is not ProblemKind.ProtocolViolation ? one : one with
+            records.OnlyRequested.Measured).Select(one => one.Kind is not ProblemKind.ProtocolViolation ? one : one with
             {
                 Example = violated[one.Set].First(),
                 Affected = [.. violated[one.Set]],
-                IsUnselected = !violated[one.Set].Any(run => IsAsked(records, run)),
+                IsUnselected = !violated[one.Set].Any(run => IsRequested(records, run)),
             })];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == records.Scenario.Name) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
@@ -135,7 +135,7 @@ internal static class ProblemSearch
         [
             .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
             .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
-            .. OverloadSearch.Of(records, arms), .. LiveChangeSearch.Of(records),
+            .. OverloadSearch.FindAll(records, arms), .. LiveChangeSearch.FindAll(records),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 or ProblemKind.IncorrectSeal || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
         ];
@@ -148,14 +148,14 @@ internal static class ProblemSearch
         Scenario scenario = records.Scenario;
         return
         [
-            .. Of(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
+            .. FindAll(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
                 run => $"nodes cannot publish {GossipText.Oversized(run.Oversized!.Kind, run.Oversized.Bytes)}"),
-            .. Of(ProblemKind.MeshSplit, run => run.SplitMesh?.Since, run =>
+            .. FindAll(ProblemKind.MeshSplit, run => run.SplitMesh?.Since, run =>
                 $"the mesh of {run.SplitMesh!.Topic} formed while nodes were cut off from each other. GossipSub does "
                 + "not rejoin it, so messages cross only by announcements at heartbeats, and latencies stay higher"),
         ];
 
-        IEnumerable<ResultProblem> Of(
+        IEnumerable<ResultProblem> FindAll(
             ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
             from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set))
             let times = set.Where(run => since(run) is not null)
@@ -193,7 +193,7 @@ internal static class ProblemSearch
         {
             Set = arm.Set,
             Status = StatusOf(failing.Length > 0),
-            IsUnselected = !failing.Any(run => IsAsked(records, run.Key)),
+            IsUnselected = !failing.Any(run => IsRequested(records, run.Key)),
             UnreadableMessages = Any(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
@@ -215,7 +215,7 @@ internal static class ProblemSearch
             failed.Count(), records.Planned)
         {
             Status = failed.Key ? ResultStatus.Incomplete : ResultStatus.InternalError,
-            IsUnselected = failed.All(done => done.IsReused && !IsAsked(records, done.Run.Key)),
+            IsUnselected = failed.All(done => done.IsReused && !IsRequested(records, done.Run.Key)),
             Detail = failed.First().Failure!.Line,
         };
 
@@ -223,7 +223,7 @@ internal static class ProblemSearch
     private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> HaltsOf(Measurement run)
     {
         if (run.ForkedSince is { } forked) return [(ProblemKind.Fork, RunClock.RealTime(run, forked), run)];
-        return RunStalls.Of(run).Where(RunStalls.CensorsMetrics)
+        return RunStalls.FindAll(run).Where(RunStalls.CensorsMetrics)
             .Select(halt => (KindOf(RunHalt.KindOf(halt)), halt.Start!.Value, run));
     }
 
@@ -254,7 +254,7 @@ internal static class ProblemSearch
     /// </summary>
     public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
-    private static bool IsAsked(ScenarioRuns records, RunKey run) => records.Asked?.Contains(run) ?? true;
+    private static bool IsRequested(ScenarioRuns records, RunKey run) => records.Requested?.Contains(run) ?? true;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 }

@@ -21,7 +21,7 @@ internal static class RareCauseEvaluation
         (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] parts =
         [
             .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.SelectSeeds(seed =>
-                strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
+                strata.Find(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])
@@ -33,7 +33,7 @@ internal static class RareCauseEvaluation
             : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
         return frame with
         {
-            Problems = [.. parts.SelectMany(part => ProblemSearch.Of(part.Runs)
+            Problems = [.. parts.SelectMany(part => ProblemSearch.FindAll(part.Runs)
                 .Select(problem => problem with { Stratum = part.Stratum, LostNodes = part.Lost }))
                 .OrderBy(problem => problem.Kind)],
             Samples = [.. parts.SelectMany(part => part.Runs.Samples.Select(sample =>

@@ -12,15 +12,15 @@ namespace FlowSim.Scenarios.Running;
 internal static class RunRows
 {
     /// <summary>Every run behind an outcome, and those that failed.</summary>
-    public static IReadOnlyList<RunRow> Of(ScenarioOutcome outcome) => outcome.Rows
-        ?? (outcome.On is { } on ? Of(on, outcome.Result.RareCause, FactorsOf(on.Scenario)) : Of(outcome.Runs));
+    public static IReadOnlyList<RunRow> List(ScenarioOutcome outcome) => outcome.Rows
+        ?? (outcome.On is { } on ? List(on, outcome.Result.RareCause, FactorsOf(on.Scenario)) : List(outcome.Runs));
 
     /// <summary>The rows of runs whose plan is not stored.</summary>
-    public static RunRow[] Of(IEnumerable<Measurement> runs) => [.. runs.Select(run => new RunRow(run.Key, run))];
+    public static RunRow[] List(IEnumerable<Measurement> runs) => [.. runs.Select(run => new RunRow(run.Key, run))];
 
     /// <summary>The rows of a scenario and its conditions and model variants.</summary>
     /// <param name="factors">The levels of each set.</param>
-    public static RunRow[] Of(ScenarioRuns on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
+    public static RunRow[] List(ScenarioRuns on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
     {
         // A run's counts are those of the result that is printed, which covers its conditions too.
         ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(there => there.Divergence)
@@ -30,8 +30,8 @@ internal static class RunRows
         IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } some ? some : null;
         return
         [
-            .. on.Others.Prepend(on).SelectMany(there => there.Completed.Select(run => Of(run.Run, run.Record))
-                .Concat(there.Failures.Select(done => Of(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
+            .. on.Others.Prepend(on).SelectMany(there => there.Completed.Select(run => List(run.Run, run.Record))
+                .Concat(there.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
                 .DistinctBy(row => row.Key).Select(row => row with
                 {
                     Factors = factors(row.Key.Set),
@@ -44,7 +44,7 @@ internal static class RunRows
     }
 
     /// <summary>The row of one run, without what only its study knows.</summary>
-    public static RunRow Of(PlannedRun run, RunRecord? record) => new(run.Key, record?.Measurement)
+    public static RunRow List(PlannedRun run, RunRecord? record) => new(run.Key, record?.Measurement)
     {
         Spec = run.Spec,
         Length = record is null ? null : new SimTime(record.EndedAtNanoseconds).TotalSeconds,
@@ -89,7 +89,7 @@ internal static class RunRows
     private static double? ChanceOf(Chances chances, string condition)
     {
         if (chances.All.Count == 0) return null;
-        if (condition is VariantComparison.Calm) return chances.Rest / 1e6;
+        if (condition is VariantComparison.BaseCase) return chances.Rest / 1e6;
         return chances.All.Where(one => one.Condition == condition).Max(one => (double?)(one.Share / 1e6));
     }
 }

@@ -38,12 +38,12 @@ internal sealed class SameRuns
     private Scenario Scenario => runs[0].Run.Scenario;
 
     /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
-    public static SameRuns[] Of(IEnumerable<CompletedRun> runs) =>
+    public static SameRuns[] FindAll(IEnumerable<CompletedRun> runs) =>
         [.. runs.GroupBy(one => one.Run.Set.Name).Select(set => new SameRuns(set))];
 
     /// <summary>For each set that cannot differ from an earlier one, the first such set.</summary>
     public static Dictionary<string, string> FindTwins(IEnumerable<CompletedRun> runs) => (
-        from same in Of(runs).GroupBy(set => set.Digests)
+        from same in FindAll(runs).GroupBy(set => set.Digests)
         from set in same.Skip(1)
         let first = same.TakeWhile(other => other != set)
             .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
@@ -58,7 +58,7 @@ internal sealed class SameRuns
     /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in idle keys.
     /// </summary>
     public bool MustRepeat(SameRuns other) =>
-        (runs.Zip(other.runs).All(pair => pair.First.Run.Asked == pair.Second.Run.Asked)
+        (runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
             && inputs.Value is { } drawn && drawn == other.inputs.Value)
         || DiffersInIdleKeys(other);
 
@@ -75,7 +75,7 @@ internal sealed class SameRuns
         record.Measurement.Values.Where(value => value.Name != WindowMetrics.Downtime.Name);
 
     private static string? TroublesOf(PlannedRun run) =>
-        (run.Set.Troubles ?? run.Scenario.Troubles) is { } all ? FlowText.Of(all.Keys) : null;
+        (run.Set.InjectedFaults ?? run.Scenario.InjectedFaults) is { } all ? FlowText.Format(all.Keys) : null;
 
     private bool DiffersInIdleKeys(SameRuns other)
     {
@@ -97,9 +97,9 @@ internal sealed class SameRuns
             if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
             // A rare candidate, or a small chance, may decide nothing in any of these seeds.
-            return RunId.Asked(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
+            return RunId.HashInputs(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
                 + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
-                + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).Asked));
+                + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).InputHash));
         }
         catch (ScenarioException)
         {

@@ -51,7 +51,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     public (ScenarioResult? Result, IReadOnlyList<Measurement> Runs) Rates { get; init; } = (null, Runs);
 
     /// <summary>The metrics that the user chose for the terminal and the plot; null for the usual ones.</summary>
-    public Predicate<MetricDefinition>? Shown { get; init; }
+    public Predicate<MetricDefinition>? SelectedMetrics { get; init; }
 
     /// <summary>Tables that replace the whole content of the main Markdown report; null for none.</summary>
     public IReadOnlyList<SummaryTable>? Tables { get; init; }
@@ -62,7 +62,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     /// <summary>
     /// Lines for standard error: missed expectations and reversed verdicts. The command fails if there are any.
     /// </summary>
-    public IReadOnlyList<string> Complaints { get; init; } = [];
+    public IReadOnlyList<string> FailureMessages { get; init; } = [];
 
     /// <summary>The run that is most worth replaying; null for none.</summary>
     public RunKey? Example { get; init; }
@@ -88,10 +88,10 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     };
 
     /// <summary>Whether the outcome's runs come from several model variants.</summary>
-    public bool IsOfVariants => Command is ReportingCommands.Sensitivity or ReportingCommands.Robustness;
+    public bool HasVariants => Command is ReportingCommands.Sensitivity or ReportingCommands.Robustness;
 
     public bool HasRunsFile =>
-        Runs.Count > 0 && !IsOfVariants && (Command is ReportingCommands.Run || Result.Arms.Count > 0);
+        Runs.Count > 0 && !HasVariants && (Command is ReportingCommands.Run || Result.Arms.Count > 0);
 }
 
 /// <summary>Writes outcomes in one format.</summary>

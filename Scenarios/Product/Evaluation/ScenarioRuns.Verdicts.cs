@@ -11,7 +11,7 @@ internal sealed partial record ScenarioRuns
     internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
         Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
             [.. In(Scenario.Challenge).Select(variant =>
-                new OtherRuns(variant.Scenario.World!, "", [.. variant.Comparable.Select(view)]))],
+                new OtherRuns(variant.Scenario.Variant!, "", [.. variant.Comparable.Select(view)]))],
             Scenario.Criteria).Answers;
 
     /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
@@ -32,7 +32,7 @@ internal sealed partial record ScenarioRuns
         [
             .. from variant in In(Scenario.Conditions)
                where variant.Completed.Count > 0
-               select new VariantComparison(variant.Scenario.World!,
+               select new VariantComparison(variant.Scenario.Variant!,
                    StudyComparison.Of(variant.AsCondition, criteria.Deciding) with { Violated = variant.Violated }),
         ],
         Shortlist = Shortlist,
@@ -93,7 +93,7 @@ internal sealed partial record ScenarioRuns
             {
                 Instead = string.Join(", ", Scenario.Origin.Alternatives),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
-                    limit.HoldsIn(Condition) && limit.Of(set, runs) is { IsShown: true }))],
+                    limit.HoldsIn(Condition) && limit.FindBreach(set, runs) is { IsSignificant: true }))],
             };
         }
     }

@@ -29,9 +29,9 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         PlannedRun[] own = [.. plan.Where(run => run.Scenario == scenario)];
-        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.Of(own, plan);
+        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindAll(own, plan);
         IReadOnlyList<FinishedRun> finished = source.Simulate(file, [.. own, .. variantRuns], cancel);
-        if (Controls.Of(own) is [_, ..] controls) source.Simulate(file, controls, cancel);
+        if (Controls.Derive(own) is [_, ..] controls) source.Simulate(file, controls, cancel);
         return LoadWithVariants(scenario, variantRuns.Select(run => run.Scenario).Distinct(), plan, source.Find,
             finished, asked: null).WithControl(source.Find);
     }
@@ -56,7 +56,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
 
         ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, baseline, plan, find, isWhole) with
         {
-            Asked = asked,
+            Requested = asked,
             Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
                 .OrderBy(result => result.Run.Spec.Seed).ThenBy(result => result.Run.Set.Name, StringComparer.Ordinal)],
         };
@@ -83,7 +83,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             EvaluationPlan = evaluationPlan,
             Find = find,
             Divergence = scenario is { Strata: null, OrderingArms: [] }
-                ? DivergenceEvaluation.Of(planned, runs)
+                ? DivergenceEvaluation.Evaluate(planned, runs)
                 : null,
         };
     }
@@ -102,7 +102,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
     {
         List<(PlannedRun Run, RunRecord Record)> found = [];
-        foreach (PlannedRun control in Controls.Of(Completed.Select(run => run.Run)))
+        foreach (PlannedRun control in Controls.Derive(Completed.Select(run => run.Run)))
         {
             if (find(control) is not { } record) return this;
             found.Add((control, record.Compact(keepsTimeline: Planned <= TimelineLimit)));
@@ -111,7 +111,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         if (found is []) return this;
         CompletedRun[] runs = new RunCompletion(EvaluationPlan).Complete(found);
         // The set's plan gives both the same window.
-        DivergenceResult? divergence = DivergenceEvaluation.Of([.. Completed.Select(run => run.Run)], runs);
+        DivergenceResult? divergence = DivergenceEvaluation.Evaluate([.. Completed.Select(run => run.Run)], runs);
         return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
     }
 
@@ -127,7 +127,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             Completed = runs,
             Planned = Scenario.Sets.Count * Scenario.Seeds.Count(isWanted),
             Failures = [.. Failures.Where(result => isWanted(result.Run.Spec.Seed))],
-            Divergence = DivergenceEvaluation.Of([.. runs.Select(run => run.Run)], runs),
+            Divergence = DivergenceEvaluation.Evaluate([.. runs.Select(run => run.Run)], runs),
         };
     }
 
@@ -140,7 +140,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         {
             Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
             Divergence = Divergence is null ? null
-                : DivergenceEvaluation.Of([.. plan.Where(run => run.Scenario == Scenario)], [.. selected.Completed]),
+                : DivergenceEvaluation.Evaluate([.. plan.Where(run => run.Scenario == Scenario)], [.. selected.Completed]),
         };
         return selected.AddVariantDivergence(plan);
     }
@@ -161,7 +161,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         if (all.Length == 1 || Divergence is null) return this;
         return this with
         {
-            Divergence = DivergenceEvaluation.Of(
+            Divergence = DivergenceEvaluation.Evaluate(
                 [.. all.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
                 [.. all.SelectMany(variant => variant.Completed)]),
         };
@@ -177,7 +177,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>The simulated sets that a simulated condition or variant does not reach.</summary>
     internal IEnumerable<CancelledOverride> Cancelled =>
         (from variant in Others.Prepend(this)
-         from cancelled in variant.Scenario.World is null ? [] : variant.Scenario.Cancelled
+         from cancelled in variant.Scenario.Variant is null ? [] : variant.Scenario.Cancelled
          where variant.Completed.Any(run => run.Run.Set.Name == cancelled.Set)
          select cancelled with
          {
@@ -196,10 +196,10 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         .Select(result => result.Run.Set.Name).Distinct()];
 
     /// <summary>The runs that this command requested; null for all.</summary>
-    public IReadOnlySet<RunKey>? Asked { get; init; }
+    public IReadOnlySet<RunKey>? Requested { get; init; }
 
     /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
-    public ScenarioRuns OfAsked => Asked is null ? this : SelectRuns(Asked.Contains);
+    public ScenarioRuns OnlyRequested => Requested is null ? this : SelectRuns(Requested.Contains);
 
     /// <summary>The runs from which these were selected; null if they are all.</summary>
     private ScenarioRuns? Whole { get; init; }
@@ -240,11 +240,11 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// downtime.
     /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
-        In([.. Scenario.Chances.VariantsUnder(Scenario.World)]).SelectMany(variant => variant.Measured);
+        In([.. Scenario.Chances.VariantsUnder(Scenario.Variant)]).SelectMany(variant => variant.Measured);
 
     /// <summary>The measurements of the base case and all variants, by set.</summary>
-    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((variant, i) => ScopedRuns.Of(
-        variant.Measured, i == 0 ? null : variant.Scenario.World));
+    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((variant, i) => ScopedRuns.Group(
+        variant.Measured, i == 0 ? null : variant.Scenario.Variant));
 
     /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
     /// another set reached with the same seed, because the pair is not comparable.</summary>
@@ -273,5 +273,5 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     }
 
     internal IEnumerable<ScenarioRuns> In(IReadOnlyList<string> variants) =>
-        Others.Where(variant => variants.Contains(variant.Scenario.World));
+        Others.Where(variant => variants.Contains(variant.Scenario.Variant));
 }

@@ -27,14 +27,14 @@ internal sealed class UnchangedSearch
         [
             .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on)
                 .Select(there => (there.Scenario.Origin.Parts,
-                    SameRuns.Of(there.Completed).ToDictionary(set => set.Set))),
+                    SameRuns.FindAll(there.Completed).ToDictionary(set => set.Set))),
         ];
-        levels = (scenario.ToldArms.Count > 0 ? scenario.ToldArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
+        levels = (scenario.ReportedArms.Count > 0 ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
             .ToDictionary();
     }
 
-    public static UnchangedRuns Of(ScenarioRuns on)
+    public static UnchangedRuns Detect(ScenarioRuns on)
     {
         // The cells of 'orderings' are generated, and many of them coincide.
         if (on.Completed.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;

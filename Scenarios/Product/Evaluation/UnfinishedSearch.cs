@@ -24,7 +24,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
     /// <summary>The divergence window in simulated time.</summary>
     private DivergenceWindow Window => field ??= Scenario.DivergenceWindow
         ?? (divergence is { Compression: null } ? divergence.Window
-            : PlannedWindow.Of([.. records.Completed.Select(run => run.Run)]));
+            : PlannedWindow.Compute([.. records.Completed.Select(run => run.Run)]));
 
     public IEnumerable<ResultProblem> Problems() => records.Completed
         .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
@@ -52,8 +52,8 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
     private IEnumerable<UnobservedNode> NodesOf(CompletedRun one)
     {
         (RunSpec spec, SimTime end) = (one.Run.Spec, new SimTime(one.Record.EndedAtNanoseconds));
-        if (spec.Upgrade is not null) return UnobservedNode.Of(one.Record.Measurement, spec, end, Window);
-        return UnobservedNode.Of(one.Record.Measurement, spec, end, null).Where(IsNotable);
+        if (spec.Upgrade is not null) return UnobservedNode.FindAll(one.Record.Measurement, spec, end, Window);
+        return UnobservedNode.FindAll(one.Record.Measurement, spec, end, null).Where(IsNotable);
 
         // A fault that ends with the run is meant to last. Random outages go on however long a run is, so they matter
         // only if most of their ends are missed.
@@ -122,8 +122,8 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
         if (late.Length == 0) yield break;
         SimTime last = late.Max(fault => fault.During.From);
         yield return ($"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
-            + $"fault, or 'divergence-window: {StudyText.Of(Real(Window.From - SimTime.Zero))}.."
-            + $"{StudyText.Of(Written(last + SimDuration.FromSeconds(1)))}'", null);
+            + $"fault, or 'divergence-window: {StudyText.Format(Real(Window.From - SimTime.Zero))}.."
+            + $"{StudyText.Format(Written(last + SimDuration.FromSeconds(1)))}'", null);
     }
 
     /// <summary>A simulated time as the scenario would write it, rounded up to minutes.</summary>

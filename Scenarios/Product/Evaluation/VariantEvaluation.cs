@@ -15,7 +15,7 @@ internal static class VariantEvaluation
         SensitivityStudy study = varied.StudyOf(on);
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
         ScenarioOutcome assumed = Assumed(on, listed);
-        IEnumerable<VariantComparison> variants = on.Robustness.Worlds.Skip(1);
+        IEnumerable<VariantComparison> variants = on.Robustness.Variants.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
             Decisions = assumed.Result.Decision is null ? [] :
@@ -36,13 +36,13 @@ internal static class VariantEvaluation
                 Sensitivity = effects,
                 ScheduleEstimates = StudyEstimates.Of(on.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
                 Problems = [.. assumed.Result.Problems.Select(one =>
-                    one.Status is ResultStatus.CheckFailed && varied.IsOfInput(one.Condition)
+                    one.Status is ResultStatus.CheckFailed && varied.VariesStudyInput(one.Condition)
                         ? one with { Status = ResultStatus.Ok }
                         : one)],
             },
             Command = ReportingCommands.Sensitivity,
             Sensitivity = study,
-            Complaints = [.. listed.Where(answer => answer.IsReversed)
+            FailureMessages = [.. listed.Where(answer => answer.IsReversed)
                 .Select(answer => SensitivityText.Change(study.Scenario, SensitivityAnswer.Of(answer)).Text)],
         };
     }
@@ -52,7 +52,7 @@ internal static class VariantEvaluation
         RobustnessStudy study = on.Robustness;
         ScenarioOutcome assumed = Assumed(on, []);
         ScenarioResult result = assumed.Result;
-        RobustnessResult robustness = RobustnessResult.Of(study.Worlds, result.Decision) with
+        RobustnessResult robustness = RobustnessResult.Of(study.Variants, result.Decision) with
         {
             NotVaried = varied.NotVaried,
             Unfit = varied.Unfit,
@@ -80,7 +80,7 @@ internal static class VariantEvaluation
             Command = ReportingCommands.Robustness,
             Robustness = study,
             Costs = on.CostsOf([MetricCatalogue.Named(on.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
-            Complaints = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
+            FailureMessages = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
         };
     }
 

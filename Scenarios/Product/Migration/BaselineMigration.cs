@@ -32,7 +32,7 @@ internal static class BaselineMigration
     {
         CensoredValue[] telling = [.. ((string[])[ViewTimes.LocalTimeouts.Name, DivergenceMetrics.Restarts.Name,
             DivergenceMetrics.SealingLost.Name]).Where(run.Figures.ContainsKey).Select(name => run.Figures[name])];
-        return telling is [] ? null : telling.Any(value => value.Bound != CensoringKind.None);
+        return telling is [] ? null : telling.Any(value => value.Censoring != CensoringKind.None);
     }
 
     /// <summary>The last release that can have accepted a set, among those that redefined a metric.</summary>

@@ -36,8 +36,8 @@ internal static class FirstRecord
 
         static MetricValue Censor(MetricValue value) =>
             MetricCatalogue.All.FirstOrDefault(metric => metric.Name == value.Name) is { } metric
-            && (metric.Unfinished != CensoringPolicy.UpToTheEnd || metric == FinalizedChain.LongestGap)
-                ? value with { Bound = metric.Criterion.OrWorse }
+            && (metric.CensoringPolicy != CensoringPolicy.UpToTheEnd || metric == FinalizedChain.LongestGap)
+                ? value with { Censoring = metric.Criterion.OrWorse }
                 : value;
     }
 

@@ -30,7 +30,7 @@ internal static class HealthMigration
     /// </summary>
     public static IEnumerable<NotStored> FindGaps(Measurement run)
     {
-        Health health = HealthIndicators.Of(run);
+        Health health = HealthIndicators.Compute(run);
         if (health is { UnsealedShare: not null, Fates: null }) yield return NotStored.TransactionFates;
         if (health is { UnsealedShare: not null, LateShare: null }) yield return NotStored.Overloads;
         if (MayHideBriefLoss(health) || run[DivergenceMetrics.ScriptsRefused.Name] > 0)
@@ -69,7 +69,7 @@ internal static class HealthMigration
         if (run.Lacks(NotStored.Causes) && spec.Protocol is { BeginsInFallback: true })
             health = health with { Fallback = null };
         if (run.Lacks(NotStored.WrongClocks) && health is { ScheduleError: { } error, End: { } end })
-            health = health with { HasWrongClocks = ScheduleWatch.IsOfClocks(spec, error, end) };
+            health = health with { HasWrongClocks = ScheduleWatch.IsCausedByClocks(spec, error, end) };
         health = health with { RealTimeBlocks = health.RealTimeBlocks ?? RealTimeBlocks.Of(run, spec) };
         return record with
         {
@@ -88,7 +88,7 @@ internal static class HealthMigration
     private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
         && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
-    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, IsOfConsensus: true }
+    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, AffectsConsensus: true }
         && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));
 
     /// <summary>Releases before 0.7.0 stored the number of repairs and, with the runbook, their total length.</summary>
@@ -99,7 +99,7 @@ internal static class HealthMigration
         if (count == 0) return [];
 
         double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
-        return MergedStalls.Merge(run).Where(stall => stall is { Of: StalledStage.Sealing, From: not null })
+        return MergedStalls.Merge(run).Where(stall => stall is { Stage: StalledStage.Sealing, From: not null })
             .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - mean) : -stall.Length.TotalSeconds)
             .Take(count).Select(stall => stall.During!.Value);
     }
@@ -127,9 +127,9 @@ internal static class HealthMigration
                 .Select(stall => stall with { From = FindStart(stall) })],
         };
 
-        SimTime? FindStart(Stall stall) => stall.Of is StalledStage.Collection
+        SimTime? FindStart(Stall stall) => stall.Stage is StalledStage.Collection
             ? SimTime.Zero + (run[CollectionWatch.Start.Name] is { } seconds ? DurationOf(seconds) : null)
-            : dated.Find(other => (other.Of, other.IsOpen) == (stall.Of, stall.IsOpen)
+            : dated.Find(other => (other.Stage, other.IsOpen) == (stall.Stage, stall.IsOpen)
                 && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement)?.From;
     }
 
@@ -139,7 +139,7 @@ internal static class HealthMigration
     private static IEnumerable<Stall> FindLongestStalls(Measurement run)
     {
         if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
-            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Bound is not CensoringKind.None);
+            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Censoring is not CensoringKind.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
         (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
@@ -150,7 +150,7 @@ internal static class HealthMigration
         };
         yield return Lasting(StalledStage.Finalization, finalization, isOpen: false);
         yield return Lasting(StalledStage.Sealing, sealing, isOpen: false);
-        if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Bound: CensoringKind.AtLeast } gap
+        if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.AtLeast } gap
             && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
 
         static Stall Lasting(StalledStage of, double seconds, bool isOpen) =>
@@ -165,7 +165,7 @@ internal static class HealthMigration
     private static (double, double) Before040(Measurement run)
     {
         if (run.Upgrade is null)
-            return (run.Find(FinalizedChain.LongestGap.Name) is { Bound: CensoringKind.None } gap ? gap.Value : 0, 0);
+            return (run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.None } gap ? gap.Value : 0, 0);
         (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
         double minute = EndedOutages.Shortest.TotalSeconds;
         return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);

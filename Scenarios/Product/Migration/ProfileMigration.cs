@@ -11,12 +11,12 @@ internal static class ProfileMigration
     {
         if (!OldPlanning.BroadcastsDirectly) return profile;
         string[] path = [ModelFormat.Network.Key, NetworkFormat.Broadcast.Key];
-        bool namedMode = isOwn ? KeyPath.Values(profile.World, string.Join('.', path)).Any()
+        bool namedMode = isOwn ? KeyPath.Values(profile.Model, string.Join('.', path)).Any()
             : profile.Name is "mainnet-2026";
         if (namedMode) return profile;
         return profile with
         {
-            World = profile.World.Put(Yaml.At(profile.World.At, isForStudy ? "gossip" : "direct"), path),
+            Model = profile.Model.Put(Yaml.At(profile.Model.At, isForStudy ? "gossip" : "direct"), path),
             Assumed = isOwn ? profile.Assumed : [.. profile.Assumed.Select(Migrate)],
         };
 
@@ -36,6 +36,6 @@ internal static class ProfileMigration
         };
 
         ModelVariant WithGossip(ModelVariant variant, string name) => new(new YamlScalar(variant.Name.At, name, false),
-            variant.World.Put(Yaml.At(variant.World.At, "gossip"), path), [], []);
+            variant.Model.Put(Yaml.At(variant.Model.At, "gossip"), path), [], []);
     }
 }

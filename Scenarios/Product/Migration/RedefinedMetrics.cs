@@ -26,7 +26,7 @@ internal static class RedefinedMetrics
         if (IsAmong([TransactionHarm.Slow]) || WasOfWholeRun(metric, before, now)) return true;
 
         // Clients polled at a fixed phase.
-        if (IsBefore(5) && IsAmong([.. PipelineMetrics.ToldExecuted, .. PipelineMetrics.ToldSealed])) return true;
+        if (IsBefore(5) && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed])) return true;
         if (IsBefore(6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
 
         if (now.Planned is { Spec: var spec })
@@ -37,7 +37,7 @@ internal static class RedefinedMetrics
 
             // The recovery counted only from the last fault.
             if (IsBefore(9) && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
-                || !RecoveryTimes.HasOneStart(PlannedDisturbances.Of(spec)))) return true;
+                || !RecoveryTimes.HasOneStart(PlannedDisturbances.FindAll(spec)))) return true;
             // Without clients, unsealed governance transactions were a symptom.
             if (IsAmong([HealthObserver.Symptoms]) && !Requirement.Transactions.IsMet(spec)
                 && ValueOf(before, PipelineMetrics.Unsealed.Name) > 0
@@ -110,6 +110,6 @@ internal static class RedefinedMetrics
     {
         if (!UnobservedZeros.Concern(metric)) return false;
         if (!before.Figures.TryGetValue(metric, out CensoredValue was) || was.Value != 0) return false;
-        return !now.Figures.TryGetValue(metric, out CensoredValue value) || value is { Value: 0, Bound: not CensoringKind.None };
+        return !now.Figures.TryGetValue(metric, out CensoredValue value) || value is { Value: 0, Censoring: not CensoringKind.None };
     }
 }

@@ -16,7 +16,7 @@ internal static class RunsByName
     public static IEnumerable<(UInt128 Id, RunKey Key)> Match(StoredBuild build, OlderNames names, PlannedRun[] plan)
     {
         if (!OldPlanning.HasUnknownRunIds) return [];
-        ILookup<RunKey, RunRecord> named = build.Records.SelectMany(names.Of, (record, key) => (record, key))
+        ILookup<RunKey, RunRecord> named = build.Records.SelectMany(names.FindAll, (record, key) => (record, key))
             .ToLookup(one => one.key, one => one.record);
         List<(UInt128, RunKey)> found = [];
         foreach (PlannedRun run in plan.Where(run => named.Contains(run.Key)))

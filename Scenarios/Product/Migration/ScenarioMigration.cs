@@ -22,10 +22,10 @@ internal static class ScenarioMigration
     }
 
     /// <summary>The file with today's names.</summary>
-    public static YamlNode Migrate(YamlNode file) => FormatOf(file) is First ? new Walk(isOld: true).Of(file) : file;
+    public static YamlNode Migrate(YamlNode file) => FormatOf(file) is First ? new Walk(isOld: true).Migrate(file) : file;
 
     /// <summary>The same, but an old name in a file of today's format gets an error that gives the new one.</summary>
-    public static YamlNode MigrateOrRefuse(YamlNode file) => new Walk(FormatOf(file) is First).Of(file);
+    public static YamlNode MigrateOrThrow(YamlNode file) => new Walk(FormatOf(file) is First).Migrate(file);
 
     /// <summary>Format 1 accepted an expectation on a metric that the runs cannot measure. Such a file must still open,
     /// so the expectation is unknown, which fails.</summary>
@@ -40,7 +40,7 @@ internal static class ScenarioMigration
         /// <summary>Caches the renamed nodes, because YAML aliases share nodes.</summary>
         private readonly Dictionary<YamlNode, YamlNode> done = new(ReferenceEqualityComparer.Instance);
 
-        public YamlNode Of(YamlNode node)
+        public YamlNode Migrate(YamlNode node)
         {
             if (node is YamlScalar) return node;
             if (!done.TryGetValue(node, out YamlNode? now)) done.Add(node, now = Inside(node));
@@ -49,7 +49,7 @@ internal static class ScenarioMigration
 
         private YamlNode Inside(YamlNode node) => node switch
         {
-            YamlList list => list with { Items = [.. list.Items.Select(Of)] },
+            YamlList list => list with { Items = [.. list.Items.Select(Migrate)] },
             YamlMapping mapping => mapping with { Entries = [.. mapping.Entries.Select(Entry)] },
             _ => node,
         };
@@ -68,7 +68,7 @@ internal static class ScenarioMigration
                     })],
                 },
             },
-            _ => entry with { Value = Of(entry.Value) },
+            _ => entry with { Value = Migrate(entry.Value) },
         };
 
         private YamlScalar Named(YamlScalar name, Func<string, string?> now)

@@ -28,7 +28,7 @@ internal static class StoredReading
 
     /// <param name="build">The hash of the build that stored the runs.</param>
     /// <param name="named">The release that the build's plans name; null without plans.</param>
-    public static T Of<T>(string build, Func<T> read, Version? named = null)
+    public static T ReadAs<T>(string build, Func<T> read, Version? named = null)
     {
         Version? before = Ambient.Value;
         Ambient.Value = Unnamed.Where(one => build.StartsWith(one.Hash, StringComparison.Ordinal))

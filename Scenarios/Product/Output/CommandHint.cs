@@ -10,7 +10,7 @@ internal static class CommandHint
 {
     /// <summary>The command that starts this program: <c>flowsim</c>, or the user's host program with custom rules.
     /// </summary>
-    public static string Program => RuleRegistry.Host is not { } host ? Build.Program
+    public static string Executable => RuleRegistry.Host is not { } host ? Build.Executable
         // The SDK sets EntryPointFilePath under 'dotnet run FILE.cs', which also recompiles an edited rule.
         : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
             ? $"dotnet run {Near(source)} --"
@@ -30,12 +30,12 @@ internal static class CommandHint
 
     /// <summary>The arguments that select one run.</summary>
     public static string OfRun(RunOptions options, RunKey run, bool hasFolder = true) => Quote.Argument(options.File)
-        + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Usual)
+        + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Default)
         + Option("--out", hasFolder ? options.Out : null, Quote.Argument);
 
     /// <summary>A command that acts on one run.</summary>
     public static string OnRun(string verb, RunOptions options, RunKey run) =>
-        $"{Program} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
+        $"{Executable} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
 
     /// <summary>The lines that say how to explain each warning about runs or, without any, an example run.</summary>
     public static string Stories(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
@@ -45,7 +45,7 @@ internal static class CommandHint
     /// <summary>What the commands that follow an answer share.</summary>
     public static AnswerContext OfAnswer(RunOptions options) =>
         new(Quote.Argument(options.File), Options(null, options.Out))
-        { Program = Program, Seeds = SeedsOption(options.Selection.Seeds) };
+        { Executable = Executable, Seeds = SeedsOption(options.Selection.Seeds) };
 
     /// <summary>The arguments that the commands in a file's HTML report share.</summary>
     public static PageCommand OfPage(RunOptions options) =>
@@ -64,7 +64,7 @@ internal static class CommandHint
         + Option("--set", selection?.Set, quote)
         + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture), quote)
         + SeedsOption(selection?.Seeds)
-        + Option("--out", results is ResultsFolder.Usual ? null : results, quote);
+        + Option("--out", results is ResultsFolder.Default ? null : results, quote);
 
     private static string Option(string name, string? value, Func<string, string> quote) =>
         value is null ? "" : $" {name} {quote(value)}";

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Running;
 internal static class CopiedFlags
 {
     /// <summary>A set's flags by role, then comments on the changes that have no flag.</summary>
-    public static string Of(Scenario scenario, ParameterSet set)
+    public static string Format(Scenario scenario, ParameterSet set)
     {
         ParameterSet baseline = scenario.Sets[0];
         ILookup<Role, string> flags = Changed(ParameterFormat.FlagSettings, baseline, set)

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
 {
     /// <summary>Limits the runs per condition whose views are read again.</summary>
-    private const int MostRuns = 100;
+    private const int MaxRuns = 100;
 
     /// <summary>The base case and the conditions; first those with a fault to recover from.</summary>
     private IEnumerable<ScenarioRuns> Conditions => on.In(on.Scenario.Conditions).Prepend(on)
@@ -26,8 +26,8 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
 
     private (Measurement Run, RunSpec? Spec)[] WithViews(ScenarioRuns there)
     {
-        HashSet<ulong> seeds = [.. there.Measured.OrderByDescending(run => on.Asked?.Contains(run.Key))
-            .Select(run => run.Key.Seed).Distinct().Take(Math.Max(1, MostRuns / sets.Count))];
+        HashSet<ulong> seeds = [.. there.Measured.OrderByDescending(run => on.Requested?.Contains(run.Key))
+            .Select(run => run.Key.Seed).Distinct().Take(Math.Max(1, MaxRuns / sets.Count))];
         return
         [
             .. from set in sets

@@ -12,7 +12,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
     public string Last { get; private set; } = "";
 
     /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
-    public bool TellsExample { get; init; } = true;
+    public bool PrintsExample { get; init; } = true;
 
     /// <summary>The line after short answers that says where their files are; otherwise empty.</summary>
     public string Closing { get; private set; } = "";
@@ -22,7 +22,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         Last = folder.Write(options.File, outcome);
         options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
-        if (outcome.Runs.Count == 0 || outcome.Result.IsOfSearch) return;
+        if (outcome.Runs.Count == 0 || outcome.Result.IsSearch) return;
         var files = NamedFiles.In(Last, outcome);
         if (options.IsShort)
         {
@@ -34,15 +34,15 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
 
         string reports = outcome switch
         {
-            { IsOfVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",
+            { HasVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",
             { Rates.Result: not null } => "divergence.md",
             _ => outcome.ReportFile,
         };
-        bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.IsOfVariants;
+        bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.HasVariants;
         string hint = couldDraw ? "; --figures adds plots" : "";
         output.Write($"Results: {Last} ({reports}, result.json, {files.Text}{hint})\n");
-        if (!TellsExample) return;
+        if (!PrintsExample) return;
         output.Write(CommandHint.Stories(
-            options, ResultText.Of(outcome.Result).Diagnostics, outcome.IsOfVariants ? null : outcome.Example));
+            options, ResultText.Of(outcome.Result).Diagnostics, outcome.HasVariants ? null : outcome.Example));
     }
 }

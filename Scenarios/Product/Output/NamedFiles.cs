@@ -17,7 +17,7 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
         IEnumerable<string> figures = main.Concat(found.Where(name => Path.GetExtension(name) is ".png"));
         // A test of the assumptions draws nothing, so any figures are those of another command.
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
-            outcome.IsOfVariants ? [] : Existing(figures));
+            outcome.HasVariants ? [] : Existing(figures));
 
         string[] Existing(IEnumerable<string> names) => [.. names.Intersect(found)];
     }

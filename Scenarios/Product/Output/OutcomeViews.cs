@@ -11,7 +11,7 @@ internal static class OutcomeViews
         /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed
         /// is shown.</summary>
         public ControllerRuns? Controller => ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs,
-            outcome.On?.Asked?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+            outcome.On?.Requested?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
 
         /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
         public CruiseCharts? Cruise =>
@@ -29,8 +29,8 @@ internal static class OutcomeViews
         {
             if (outcome.On?.Scenario is not { } scenario) return null;
             if (scenario.Sets.FirstOrDefault(set => set.Name == name) is not { } winner) return null;
-            string lines = CopiedFlags.Of(scenario, winner);
-            if (scenario.Sets.All(set => CopiedFlags.Of(scenario, set) == lines)) return null;
+            string lines = CopiedFlags.Format(scenario, winner);
+            if (scenario.Sets.All(set => CopiedFlags.Format(scenario, set) == lines)) return null;
             bool needsRelease = CopiedFlags.ListUnreleased(scenario, winner).Any() || !outcome.Result.IsInFlowGo(name);
             return new WinnerFlags(name, lines, needsRelease);
         }

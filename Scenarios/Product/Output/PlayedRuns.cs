@@ -12,7 +12,7 @@ internal sealed class PlayedRuns
 {
     /// <summary>Limits on the report's size, in bytes of packed courses: for the runs that Problems opens and each
     /// set's worst, and for the others.</summary>
-    private const int MostBytes = 2_000_000, MostBytesOfOthers = 600_000;
+    private const int MaxBytes = 2_000_000, MaxBytesOfOthers = 600_000;
 
     /// <summary>Runs in which nothing went wrong are played for this many seeds.</summary>
     private const int HealthySeeds = 2;
@@ -33,7 +33,7 @@ internal sealed class PlayedRuns
         }
 
         own = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
-        ranked = [.. own.OrderByDescending(run => (on.Asked?.Contains(run.Key) ?? true, Symptoms.Gravity(run)))];
+        ranked = [.. own.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
     }
 
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
@@ -54,9 +54,9 @@ internal sealed class PlayedRuns
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long bytes = 0;
         Add(Beside([keys[0]], 2), long.MaxValue);
-        Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MostBytes);
+        Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MaxBytes);
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
-            .. keys.Where(key => seeds.Contains(key.Seed))]), MostBytesOfOthers);
+            .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
         foreach (Measurement run in ReplayChart.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
@@ -78,7 +78,7 @@ internal sealed class PlayedRuns
                 if (!all.ContainsKey(key) || shown.ContainsKey(key)) continue;
                 PlayedRun played = shown[key] = Play(key);
                 // A run without a timeline counts too, so that a sharded study is not read again in full.
-                bytes += played.Run.Course?.Length ?? MostBytesOfOthers / 20;
+                bytes += played.Run.Course?.Length ?? MaxBytesOfOthers / 20;
             }
         }
     }

@@ -24,7 +24,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     public void Export(ScenarioOutcome outcome)
     {
         ComposedAnswer statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
-        Print(outcome.Result, outcome.Shown is null ? statement : statement with { Tables = [] });
+        Print(outcome.Result, outcome.SelectedMetrics is null ? statement : statement with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         ShowTables(outcome);
         output.Write(outcome.Remark);
@@ -33,15 +33,15 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// <summary>Prints the tables of the metrics that a command chose; nothing if it chose none.</summary>
     private void ShowTables(ScenarioOutcome outcome)
     {
-        if (outcome is not { Shown: { } isShown, Judged: { } judged, On: { } runs }) return;
-        foreach (CostStudy cost in outcome.Costs) Show(CostTable.Of(cost, judged.Shortlist, isShort: true));
+        if (outcome is not { SelectedMetrics: { } isShown, Judged: { } judged, On: { } runs }) return;
+        foreach (CostStudy cost in outcome.Costs) Show(CostTable.Build(cost, judged.Shortlist, isShort: true));
         if (outcome.Result.Curve is { Levels: [] })
             Show(runs.WithLength(SummaryTable.Of(judged.Study with
             {
                 Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
             })));
         foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
-            Show(runs.WithLength(StackedTable.Of(study, isShown)), runs.WithLength(CompareTable.Of(study, isShown)));
+            Show(runs.WithLength(StackedTable.Build(study, isShown)), runs.WithLength(CompareTable.Build(study, isShown)));
         output.Write("\n");
     }
 

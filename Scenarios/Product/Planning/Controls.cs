@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Planning;
 internal static class Controls
 {
     /// <summary>The controls of those runs whose scenario has one. Each has the key of its run.</summary>
-    public static PlannedRun[] Of(IEnumerable<PlannedRun> runs) =>
+    public static PlannedRun[] Derive(IEnumerable<PlannedRun> runs) =>
     [
         .. from set in runs.Where(run => AsksWhatHappens(run.Scenario)).GroupBy(run => run.Scenario)
-           let controls = set.Select(Of).ToArray()
+           let controls = set.Select(Derive).ToArray()
            where controls.Any(control => control.Without is not [])
            from control in controls
            select control,
@@ -21,15 +21,15 @@ internal static class Controls
 
     /// <summary>The controls that a report simulates. A study that needed shards is too large to repeat.</summary>
     public static PlannedRun[] ListDue(IEnumerable<PlannedRun> runs, Func<PlannedRun, bool> isOfShard) =>
-        Of(runs.GroupBy(run => run.Scenario).Where(set => !set.Any(isOfShard)).SelectMany(set => set));
+        Derive(runs.GroupBy(run => run.Scenario).Where(set => !set.Any(isOfShard)).SelectMany(set => set));
 
     /// <summary>A run without its faults and mishaps. If its seed drew none, that is the same run.</summary>
-    public static PlannedRun Of(PlannedRun run)
+    public static PlannedRun Derive(PlannedRun run)
     {
         RunSpec spec = WithoutTwins(run);
         SortedSet<Mishap> without = spec.Nodes.Count < run.Spec.Nodes.Count ? [Mishap.ByzantineNodes] : [];
         without.UnionWith(Mishaps.In(run.Spec));
-        return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.IsWatched)
+        return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants)
         {
             Weight = run.Weight,
             Without = [.. without],
@@ -39,7 +39,7 @@ internal static class Controls
     /// <summary>Whether a scenario has one set, and neither compares it with anything nor judges it.</summary>
     private static bool AsksWhatHappens(Scenario scenario) => scenario is
     {
-        World: null, Sets.Count: 1, Conditions: [], Decides: [], Limits: [], Expectations: [],
+        Variant: null, Sets.Count: 1, Conditions: [], Decides: [], Limits: [], Expectations: [],
         Map: null, Tune: null, Strata: null, OrderingArms: [],
     };
 

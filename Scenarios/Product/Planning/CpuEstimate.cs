@@ -29,7 +29,7 @@ internal static class CpuEstimate
         double perView = OfView(spec) + OfTimeoutsInView(run) + (OfRequests(run) / views);
         double once = ((views + extraViews) * perView) + OfRestarts(spec);
         // Counting critical chunks repeats a run up to its last restart, and in full if a changed chunk disturbed it.
-        bool isRepeated = CriticalChunks.Asked.IsMet(spec) && CriticalChunks.Obstacle(spec) is null;
+        bool isRepeated = CriticalChunks.Requested.IsMet(spec) && CriticalChunks.Obstacle(spec) is null;
         return isRepeated ? 2 * once : once;
     }
 

@@ -93,7 +93,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         }
 
         if (error.Unknown is { IsForeign: true, Key: var unknown } && Scenario.Entries.Any(entry => entry.Key.At == at)
-            && KeyLocator.Of(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
+            && KeyLocator.Describe(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
         return Scenario.Find("decides") is { } decides && Holds(decides, at, [])
             ? Scenario.With("decides", null).With("challenge", null).With("tune", null)
             : null;

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="files">The file and what it includes.</param>
 internal sealed class ErrorCollector(SourceFiles files)
 {
-    private const int Most = 20;
+    private const int Max = 20;
 
     /// <summary>The maximum number of grid cells examined, which keeps error reporting fast.</summary>
-    private const int MostCells = 400;
+    private const int MaxCells = 400;
 
     private readonly List<ScenarioException> found = [];
 
@@ -47,8 +47,8 @@ internal sealed class ErrorCollector(SourceFiles files)
                 .ThenBy(error => error.At?.File, StringComparer.Ordinal).ThenBy(error => error.At?.Line)
                 .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(),
         ];
-        return lines.Length <= Most ? lines : [.. lines[..Most], ScenarioException.OneLine(
-            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Most}"))];
+        return lines.Length <= Max ? lines : [.. lines[..Max], ScenarioException.OneLine(
+            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Max}"))];
     }
 
     private void Examine(YamlNode written)
@@ -57,13 +57,13 @@ internal sealed class ErrorCollector(SourceFiles files)
         written = ScenarioMigration.Migrate(written);
         found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
             .Select(error => KeyHints.WithHome(error, written))
-            .DistinctBy(error => error.Message).Take(Most + 1));
+            .DistinctBy(error => error.Message).Take(Max + 1));
         if ((written as YamlMapping)?.Find("scenarios") is not { } list
             || (list is YamlList && found.Exists(error => error.At == list.At.AsTuple))) return;
         YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
         try
         {
-            ScenarioFormat.RefuseSameNames(
+            ScenarioFormat.RejectSameNames(
                 "scenario", [.. scenarios.Select(one => one.Find("name")).OfType<YamlScalar>()], name => name);
         }
         catch (ScenarioException twice)
@@ -73,7 +73,7 @@ internal sealed class ErrorCollector(SourceFiles files)
 
         foreach (YamlMapping scenario in scenarios.DistinctBy(one => one.At))
         {
-            if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Most)
+            if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Max)
                 break;
             // Check the whole grid too, since its strategies and cases can conflict with each other.
             if (scenario.Find("grid") is not null) Readable(new Draft(scenario, []));
@@ -86,10 +86,10 @@ internal sealed class ErrorCollector(SourceFiles files)
     /// </summary>
     private Draft? Readable(Draft draft)
     {
-        for (int round = 0; round <= Most; round++)
+        for (int round = 0; round <= Max; round++)
         {
             ScenarioException[] errors =
-                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Most + 1)];
+                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Max + 1)];
             if (errors.Length == 0) return draft;
             found.AddRange(errors.Where(error => !IsKnown(error, found))
                 .Select(error => KeyHints.WithHome(error, draft.Scenario)).ToArray());
@@ -106,12 +106,12 @@ internal sealed class ErrorCollector(SourceFiles files)
     {
         List<(Cell Cell, ScenarioException Error)> errors = [];
         List<Cell> cells = [];
-        foreach (Cell cell in Cell.Of(scenario).Take(MostCells))
+        foreach (Cell cell in Cell.List(scenario).Take(MaxCells))
         {
             if (Readable(new Draft(cell.Scenario, [])) is not { } draft) continue;
             cells.Add(cell);
             errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
-            if (errors.DistinctBy(one => one.Error.At).Count() > Most) break;
+            if (errors.DistinctBy(one => one.Error.At).Count() > Max) break;
         }
 
         // Group errors about a whole section by their text, since their position differs between grid cells.
@@ -127,7 +127,7 @@ internal sealed class ErrorCollector(SourceFiles files)
     private List<ScenarioException> ErrorsOf(Draft first, int format)
     {
         List<ScenarioException> errors = [];
-        for (Draft? draft = first; draft is not null && errors.Count <= Most;)
+        for (Draft? draft = first; draft is not null && errors.Count <= Max;)
         {
             try
             {
@@ -173,7 +173,7 @@ internal sealed class ErrorCollector(SourceFiles files)
     /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
     private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
     {
-        public static IEnumerable<Cell> Of(YamlMapping scenario) =>
+        public static IEnumerable<Cell> List(YamlMapping scenario) =>
             scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies
                 ? [new Cell(scenario, null, null)]
                 : from strategy in strategies.Items

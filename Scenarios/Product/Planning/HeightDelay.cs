@@ -9,7 +9,7 @@ internal static class HeightDelay
 {
     /// <summary>Assumes that the chain stands still during each fault of consensus nodes.</summary>
     /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
-    public static SimDuration Of(PlannedRun run, SourcePosition scenario)
+    public static SimDuration Estimate(PlannedRun run, SourcePosition scenario)
     {
         SimTime planned = PlannedWindow.EndOfHeights(run);
         SimDuration delay = SimDuration.Zero;

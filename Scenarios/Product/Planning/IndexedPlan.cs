@@ -16,8 +16,8 @@ internal sealed class IndexedPlan
     {
         this.file = file;
         IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, isWatched);
-        IReadOnlyList<PlannedRun> chosen = selection.Of(all);
-        IReadOnlyList<PlannedRun> others = ScenarioVariants.Of(chosen, all);
+        IReadOnlyList<PlannedRun> chosen = selection.Filter(all);
+        IReadOnlyList<PlannedRun> others = ScenarioVariants.FindAll(chosen, all);
         Sample = [.. chosen, .. others];
         ILookup<(string, string), PlannedRun> variants =
             OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
@@ -58,9 +58,9 @@ internal sealed class IndexedPlan
 
     /// <summary>The runs of a shard, grouped with their counterparts in the model variants.</summary>
     /// <exception cref="ScenarioException">The runs do not fit in memory.</exception>
-    public PlannedRun[][] Of(Shard shard)
+    public PlannedRun[][] RunsOf(Shard shard)
     {
-        RunLimits.RefuseShard(file, Total / shard.Count);
+        RunLimits.ValidateShard(file, Total / shard.Count);
         return [.. Enumerable.Range(0, Count).Where(index => Shard.NumberOf(index, shard.Count) == shard.Number)
             .Select(At)];
     }

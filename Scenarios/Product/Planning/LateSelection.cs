@@ -20,7 +20,7 @@ internal static class LateSelection
 
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
     /// <param name="luck">Null to take the first by name.</param>
-    public static NodeSet Of(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? luck) => new(nodes.Count,
+    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? luck) => new(nodes.Count,
         Pools(late, nodes).SelectMany(operators => operators
             .OrderBy(own => luck?.For("late operators").Draw(Mix64.OfText(own.Key)))
             .ThenBy(own => own.Key, StringComparer.Ordinal)
@@ -44,13 +44,13 @@ internal static class LateSelection
         if (large.Length == 0) return null;
         PlannedRun[] hit =
             [.. runs.Where(run => CostingQuorum(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
-        double? chance = late.Of switch
+        double? chance = late.Selector switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
             { Choice: var choice } when !Selectors.Vary(choice, runs[0].EffectiveScenario) => hit.Length > 0 ? 1 : 0,
             _ => null,
         };
-        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.World, large, chance, hit.Length, runs.Length)
+        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, hit.Length, runs.Length)
         {
             Example = hit.FirstOrDefault()?.Key,
         };

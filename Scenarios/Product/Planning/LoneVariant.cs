@@ -14,11 +14,11 @@ internal static class LoneVariant
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
     /// <remarks>Only a study's sets get the values of <c>overrides-sets</c>, as others may come from a sweep.</remarks>
     /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
-    public static YamlMapping Of(InputFile file, Scenario scenario, bool keepsExpectations = true)
+    public static YamlMapping Build(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
-        YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Of(file, scenario), scenario);
+        YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Read(file, scenario), scenario);
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
-        YamlMapping[] layers = [.. below.Select(one => one.World), written, .. above.Select(one => one.World)];
+        YamlMapping[] layers = [.. below.Select(one => one.Model), written, .. above.Select(one => one.Model)];
         foreach (Field field in ModelFormat.Assumable.Append(OverrideLayer.Upgrade))
         {
             // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.
@@ -34,7 +34,7 @@ internal static class LoneVariant
         if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Keys)));
-        if (scenario.World is not null) written = WithLists(written, scenario);
+        if (scenario.Variant is not null) written = WithLists(written, scenario);
         return written.With("name", NameOf(scenario)).With("conditions", null).With("challenge", null)
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
@@ -49,7 +49,7 @@ internal static class LoneVariant
     }
 
     /// <summary>A valid name for the scenario: <c>study@early</c> becomes <c>study-early</c>.</summary>
-    public static string NameOf(Scenario scenario) => scenario.World is null ? scenario.Name
+    public static string NameOf(Scenario scenario) => scenario.Variant is null ? scenario.Name
         : string.Join('-', string.Concat(scenario.Name.EnumerateRunes().Take(LongestName))
             .Split(['@', '=', ',', '%', '-', '.', ' '], StringSplitOptions.RemoveEmptyEntries));
 
@@ -65,11 +65,11 @@ internal static class LoneVariant
     /// </summary>
     private static YamlMapping WithLists(YamlMapping written, Scenario scenario)
     {
-        written = scenario.Troubles!.Into(written);
+        written = scenario.InjectedFaults!.Into(written);
         if (scenario.Sets[0].Swept is [] && !Entries(written.Find("sets")).Any())
             return WithEdited(written, scenario.Sets[0], scenario);
         return written.With("sets", Entries(written.Find("sets")).Zip(scenario.Sets,
-            (keys, set) => WithEdited(set.Troubles?.IntoSet(keys) ?? keys, set, scenario)));
+            (keys, set) => WithEdited(set.InjectedFaults?.IntoSet(keys) ?? keys, set, scenario)));
     }
 
     private static YamlMapping WithEdited(YamlMapping keys, ParameterSet set, Scenario scenario)

@@ -40,7 +40,7 @@ internal sealed class NodeGroups
     /// <param name="luck">Null to rank the candidates by their position.</param>
     /// <param name="draws">Receives a line for each random choice; null to record none.</param>
     /// <exception cref="ScenarioException">A group has no definition, two, or a circular one.</exception>
-    public static IReadOnlyList<NodeGroup> Of(Scenario scenario, KeyedRandom? luck, List<string>? draws)
+    public static IReadOnlyList<NodeGroup> List(Scenario scenario, KeyedRandom? luck, List<string>? draws)
     {
         NodeGroups groups = new(scenario, luck, draws);
         while (groups.waiting.Count > 0) groups.DrawNext();
@@ -82,7 +82,7 @@ internal sealed class NodeGroups
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
         HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
         bool isRandom = !pick.IsFixed || next.Cluster is not null
-            || next.Except.Any(other => selection.GroupCalled(other) is { IsRandom: true });
+            || next.Except.Any(other => selection.FindGroup(other) is { IsRandom: true });
         drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
         waiting.Remove(next);
     }
@@ -96,7 +96,7 @@ internal sealed class NodeGroups
     /// </summary>
     private bool AwaitsMembers(WrittenSelector choice) => choice.Cluster is not null
         && ClusterSelection.Deciding(ClusterSelection.EpochOf(choice, scenario), scenario)
-            .Any(entry => entry.Of.Except.Append(entry.Of.Group).OfType<YamlScalar>().Any(IsWaiting));
+            .Any(entry => entry.Selector.Except.Append(entry.Selector.Group).OfType<YamlScalar>().Any(IsWaiting));
 
     private ScenarioException Circular() => waiting.Find(AwaitsMembers) is { } ofCluster
         ? ClusterSelection.Circular(ofCluster)
@@ -105,7 +105,7 @@ internal sealed class NodeGroups
     private bool IsKnown(WrittenSelector choice) =>
         (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !AwaitsGroup(choice);
 
-    private int[] MembersOf(WrittenSelector choice) => selection.Of(choice, "").Members.ToArray();
+    private int[] MembersOf(WrittenSelector choice) => selection.Resolve(choice, "").Members.ToArray();
 
     /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
     private IEnumerable<WrittenSelector> RivalsOf(string group)
@@ -116,12 +116,12 @@ internal sealed class NodeGroups
             .. Among(scenario.Faults.OfType<WrittenFault.AtNodes>(), one => one.Who, FaultRules.Collide),
             .. scenario.Faults.OfType<WrittenFault.Partition>()
                 .SelectMany(partition => Among(partition.Sides, side => side, (_, _) => true)),
-            .. Among(scenario.Protocol?.Members ?? [], one => one.Of, (_, _) => true),
-            .. Among(scenario.Upgrade?.Initial ?? [], one => one.Of, (_, _) => true),
-            .. Among(scenario.Upgrade?.Rollouts ?? [], one => one.Of,
+            .. Among(scenario.Protocol?.Members ?? [], one => one.Selector, (_, _) => true),
+            .. Among(scenario.Upgrade?.Initial ?? [], one => one.Nodes, (_, _) => true),
+            .. Among(scenario.Upgrade?.Rollouts ?? [], one => one.Nodes,
                 (one, other) => one.Plan.From == other.Plan.From || one.Image.Text == other.Image.Text),
-            .. Among(acts, one => one.Of, (one, other) => one.At == other.At),
-            .. acts.Where(act => act.From is not null && act.Of.Group?.Text == group)
+            .. Among(acts, one => one.Nodes, (one, other) => one.At == other.At),
+            .. acts.Where(act => act.From is not null && act.Nodes.Group?.Text == group)
                 .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], null, null, null, null, null)),
         ];
 

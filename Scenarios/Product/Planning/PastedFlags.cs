@@ -12,13 +12,13 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     private const int OfProfile = 0, OfScenario = 1, OfSets = 2;
 
     /// <summary>The most sets that are tried one by one, since each trial resolves them all.</summary>
-    private const int MostTriedSets = 100;
+    private const int MaxTriedSets = 100;
 
     private readonly List<(Pasted Flag, string Why)> unapplied = [];
 
     /// <summary>The profile, the scenario and its sets.</summary>
     private readonly YamlMapping[] layers =
-        [profile.World, text.Source!, .. text.Source!.Find("sets")?.Each.OfType<YamlMapping>() ?? []];
+        [profile.Model, text.Source!, .. text.Source!.Find("sets")?.Each.OfType<YamlMapping>() ?? []];
 
     /// <summary>Resolves the scenario with all flags that fit.</summary>
     /// <exception cref="ScenarioException">The scenario has an error that no flag causes.</exception>
@@ -31,7 +31,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         unapplied.AddRange(
             from one in open
             where Written(one) is { } key && !one.Flag.AreSame(key, one.Value)
-            select (one, $"{string.Join('.', one.Path)} is written as {FlowText.Of(Written(one)!)}"));
+            select (one, $"{string.Join('.', one.Path)} is written as {FlowText.Format(Written(one)!)}"));
         open.RemoveAll(one => Written(one) is not null);
         Scenario scenario;
         try
@@ -60,7 +60,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
     /// <summary>Whether epochs are prepared on chain. Writing a key must not turn that on.</summary>
     private bool HasProtocol(int layer) => text.Study is not null
-        || (layers[layer].Find(ModelFormat.Protocol.Key) ?? text.World.Find(ModelFormat.Protocol.Key)) is not null;
+        || (layers[layer].Find(ModelFormat.Protocol.Key) ?? text.Model.Find(ModelFormat.Protocol.Key)) is not null;
 
     private void LeaveOut(List<Pasted> open, Predicate<Pasted> isIdle, string why)
     {
@@ -102,7 +102,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     private Pasted? InFittingSets(Pasted flag, List<Pasted> applied)
     {
         if (flag is not { Layer: < OfSets, Flag: { Section: ["pipeline", ..], Field.Default: not null } }
-            || text.Sets.Count is 1 or > MostTriedSets) return null;
+            || text.Sets.Count is 1 or > MaxTriedSets) return null;
         flag = flag with { Except = [.. text.Sets.Select(set => set.Name)] };
         foreach (WrittenSet set in text.Sets)
         {
@@ -143,10 +143,10 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         Scenario scenario = resolve(text with
         {
             Source = read.Source,
-            World = read.World,
+            Model = read.Model,
             Sets = [.. read.Sets.Select(set => flags.Aggregate(set, Exempted))
                 .Select(set => set.RoleFlags is null ? set : set with { RoleFlags = null })],
-            ProfileWithFlags = profile with { World = made[OfProfile] },
+            ProfileWithFlags = profile with { Model = made[OfProfile] },
         });
         return flags.Count == 0 ? scenario : scenario with { WithFlagKeys = read.Source };
     }
@@ -160,7 +160,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(one => InSet(layer) + one)))
         .Select(one => Analysis.Report.MetricFormatter.Capitalized(one) + (one.EndsWith('?') ? "" : "."));
 
-    private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Of(layers[layer].Find("name")!)}, ";
+    private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Format(layers[layer].Find("name")!)}, ";
 
     private IEnumerable<string> Unapplied(Func<Pasted, string> place) =>
         from one in unapplied

@@ -16,14 +16,14 @@ public sealed record PlannedRun
 
     internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool isWatched)
     {
-        (Scenario, Set, Spec, IsWatched) = (scenario, set, spec, isWatched);
+        (Scenario, Set, Spec, ChecksInvariants) = (scenario, set, spec, isWatched);
         names = new(() =>
         {
-            string asked = RunId.Asked(spec, scenario.WarmupViews);
+            string asked = RunId.HashInputs(spec, scenario.WarmupViews);
             return (asked, RunId.Recorded(asked, isWatched));
         });
-        olderAsked = new(() => RunId.AskedByThirdRelease(spec, scenario.WarmupViews));
-        writtenAsked = new(() => RunId.AskedWithWrittenTimeout(spec, scenario.WarmupViews));
+        olderAsked = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
+        writtenAsked = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
     }
 
     /// <summary>The scenario, which also defines the warm-up and expectations.</summary>
@@ -36,20 +36,20 @@ public sealed record PlannedRun
     internal ParameterSet Set { get; init; }
 
     /// <summary>Whether the invariant oracles are enabled.</summary>
-    internal bool IsWatched { get; init; }
+    internal bool ChecksInvariants { get; init; }
 
     /// <summary>The hash of the run's inputs, independent of the build.</summary>
-    internal string Asked => names.Value.Asked;
+    internal string InputHash => names.Value.Asked;
 
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
     internal string Id => names.Value.Id;
 
     /// <summary>The hash of the run's inputs, then that hash as older releases computed it.</summary>
-    internal IEnumerable<string> AskedByAnyRelease
+    internal IEnumerable<string> InputHashesOfAllReleases
     {
         get
         {
-            yield return Asked;
+            yield return InputHash;
             if (writtenAsked.Value is { } written) yield return written;
             yield return olderAsked.Value;
         }
@@ -97,7 +97,7 @@ public static class Plan
     /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
     public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
     {
-        RunLimits.RefusePlan(file);
+        RunLimits.ValidatePlan(file);
         return Expand(file, isWatched, scenario => scenario.Seeds);
     }
 
@@ -153,7 +153,7 @@ public static class Plan
             List<PlannedRun> runs =
                 [.. file.Scenarios.SelectMany(scenario => PlanScenario(scenario, seedsOf(scenario), isWatched))];
             foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile))
-                PlanRules.Refuse(new RunsOfVariants([.. variants]));
+                PlanRules.Validate(new RunsOfVariants([.. variants]));
             return runs;
         }
         catch (ScenarioException error)
@@ -178,7 +178,7 @@ public static class Plan
                 runs.Add(new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), isWatched));
         }
 
-        PlanRules.Refuse<PlannedRun[]>([.. runs]);
+        PlanRules.Validate<PlannedRun[]>([.. runs]);
         return runs;
     }
 
@@ -205,7 +205,7 @@ public static class Plan
                 : null,
             Upgrade = resolved.Upgrade,
             Epochs = set.Timeline.Epochs,
-            LeadersInTurn = RoundRobinLeaders.Of(set.Epoch.Leaders, resolved.Nodes, seed),
+            LeadersInTurn = RoundRobinLeaders.Resolve(set.Epoch.Leaders, resolved.Nodes, seed),
             Parameters = set.Parameters,
             Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
             ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
@@ -253,16 +253,16 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     internal bool HasAllScenarios => Scenario is null && Tag is null;
 
     /// <summary>Whether runs of a scenario may match.</summary>
-    public bool IsOf(Scenario scenario) => IsTagged(scenario) && (Scenario is null || Scenario == scenario.Name);
+    public bool MayMatch(Scenario scenario) => IsTagged(scenario) && (Scenario is null || Scenario == scenario.Name);
 
     internal bool IsTagged(Scenario scenario) => Tag is null || scenario.Tags.Contains(Tag);
 
     /// <summary>The matching runs in plan order. Variants match only if named explicitly.</summary>
     /// <exception cref="ScenarioException">Nothing matches.</exception>
-    public IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs)
+    public IReadOnlyList<PlannedRun> Filter(IReadOnlyList<PlannedRun> runs)
     {
         IReadOnlyList<PlannedRun> matching = Scenario is null
-            ? [.. runs.Where(run => run.Scenario.World is null)]
+            ? [.. runs.Where(run => run.Scenario.Variant is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
         matching = Keep(KeepTagged(matching), "--set", Set, NameOfSet);
         if (FirstSeeds is { } most)

@@ -24,13 +24,13 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
     public AnswerSubject Decide()
     {
         if (scenario.Map is not null) return AnswerSubject.Map;
-        if (scenario.ToldArms.Count > 0) return OfRisks();
+        if (scenario.ReportedArms.Count > 0) return OfRisks();
         if (scenario.Grid is not null) return AnswerSubject.Scores;
         if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
         MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
             .. scenario.Limits.Select(written => written.Limit.Metric)];
         if (named is []) return OfScript();
-        return named.Any(metric => metric.IsOfWindow) ? OfRisks() : AnswerSubject.Metrics;
+        return named.Any(metric => metric.IsWindowMetric) ? OfRisks() : AnswerSubject.Metrics;
     }
 
     private AnswerSubject OfRisks()
@@ -58,8 +58,8 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         return isOneActivation ? AnswerSubject.Risk : AnswerSubject.Rollout;
     }
 
-    private bool IsCompared(Scenario variant) => scenario.World is null
-        && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.World);
+    private bool IsCompared(Scenario variant) => scenario.Variant is null
+        && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.Variant);
 
     /// <summary>Whether the release has its own processing times, consensus rules or message formats.</summary>
     private static bool HasOwnTopic(RunSpec run) =>
@@ -71,5 +71,5 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
 
     /// <summary>For each of a run's roles that computes results, why it cannot diverge; null if it can.</summary>
     private static IEnumerable<StructuralZero?> Zeros(RunSpec run) => run.Nodes.Select(node => node.Role)
-        .Intersect([Role.Execution, Role.Verification]).Select(role => StructuralZeros.Of([run], role, null, null));
+        .Intersect([Role.Execution, Role.Verification]).Select(role => StructuralZeros.Find([run], role, null, null));
 }

@@ -10,11 +10,11 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="Spec">The upgrade with resolved nodes; its entries parallel those of <paramref name="Text"/>.</param>
 /// <param name="Starters">The nodes selected by each entry of <c>initial</c>.</param>
 /// <param name="Nodes">The population.</param>
-/// <param name="IsOfOneSeed">Whether random selectors are resolved for one seed; otherwise they yield all candidates.
+/// <param name="IsResolvedForSeed">Whether random selectors are resolved for one seed; otherwise they yield all candidates.
 /// </param>
 internal record PlannedUpgrade(
     Scenario Scenario, WrittenUpgrade Text, UpgradeSpec Spec, IReadOnlyList<NodeSet> Starters,
-    IReadOnlyList<NodeSpec> Nodes, bool IsOfOneSeed)
+    IReadOnlyList<NodeSpec> Nodes, bool IsResolvedForSeed)
 {
     public PlannedLength PlannedLength { get; } = PlannedLength.Of(Scenario);
 
@@ -23,20 +23,20 @@ internal record PlannedUpgrade(
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
     /// <summary>Whether a selector's nodes are known.</summary>
-    public bool IsSettled(WrittenSelector? choice) => IsOfOneSeed || !Selectors.Vary(choice, Scenario);
+    public bool IsSettled(WrittenSelector? choice) => IsResolvedForSeed || !Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
     /// are validated for each seed.
     /// </summary>
-    public bool IsDue(WrittenSelector? choice) => IsOfOneSeed == Selectors.Vary(choice, Scenario);
+    public bool IsDue(WrittenSelector? choice) => IsResolvedForSeed == Selectors.Vary(choice, Scenario);
 
     /// <summary>
     /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
     /// unlucky draw cannot invalidate the plan.
     /// </summary>
     public bool HasDrawnMembers =>
-        IsOfOneSeed && (Scenario.Protocol?.Members ?? []).Any(entry => Selectors.Vary(entry.Of, Scenario));
+        IsResolvedForSeed && (Scenario.Protocol?.Members ?? []).Any(entry => Selectors.Vary(entry.Selector, Scenario));
 
     /// <summary>Whether version beacons stop any node.</summary>
     public bool HasStops => Spec.Images.Any(image =>
@@ -98,7 +98,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
     /// <summary>Rejects a time outside the run.</summary>
     /// <exception cref="ScenarioException">The time is not before the run's planned end.</exception>
-    public void Refuse(SourcePosition at, SimTime when)
+    public void Validate(SourcePosition at, SimTime when)
     {
         if (when < End) return;
         throw at.Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
@@ -106,7 +106,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
     /// <summary>Rejects a height or view outside the run.</summary>
     /// <exception cref="ScenarioException">A height or view lies beyond the run.</exception>
-    public void Refuse(SourcePosition at, string what, ulong number)
+    public void Validate(SourcePosition at, string what, ulong number)
     {
         if (number <= Last.Value) return;
         throw at.Error(
@@ -126,7 +126,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
         // Without cruise control, or after a live change to it, views may be faster than their target. So take the last
         // view from the stop condition instead of the plan.
-        bool isOnTarget = set.Parameters.CruiseControl.Enabled && !set.LiveValues.Any(one => one.IsOfCruiseControl);
+        bool isOnTarget = set.Parameters.CruiseControl.Enabled && !set.LiveValues.Any(one => one.IsCruiseControl);
         return new PlannedLength(timeline.Stop.Time, isOnTarget ? new View(timeline.PlannedViews) : timeline.Stop.View);
     }
 }

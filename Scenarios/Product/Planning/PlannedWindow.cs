@@ -33,7 +33,7 @@ internal static class PlannedWindow
 
     /// <summary>The observation window of a scenario with an upgrade.</summary>
     /// <param name="runs">Its planned runs, at least one of each set.</param>
-    public static DivergenceWindow Of(IReadOnlyList<PlannedRun> runs)
+    public static DivergenceWindow Compute(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
         if (runs[0].Scenario.StoredWindows is var (own, joint))
@@ -89,10 +89,10 @@ internal static class PlannedWindow
     public static Window? ImageChanges(IReadOnlyList<PlannedRun> runs)
     {
         Window[] changes = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
-            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Of(run, run.Spec.Upgrade!))];
+            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Compute(run, run.Spec.Upgrade!))];
         return changes.Length == 0 ? null : new Window(changes.Min(one => one.From), changes.Max(one => one.Until));
 
-        static IEnumerable<Window> Of(PlannedRun run, UpgradeSpec upgrade) =>
+        static IEnumerable<Window> Compute(PlannedRun run, UpgradeSpec upgrade) =>
         [
             .. upgrade.Rollouts.Select(one => new Window(one.From, one.From + LengthOf(one, run.Spec))),
             .. upgrade.Acts.Where(act => act is OperatorAct.Swap or OperatorAct.Stage).Select(act => act.At)

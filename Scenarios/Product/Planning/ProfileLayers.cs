@@ -13,7 +13,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public IReadOnlyList<ModelVariant> Variants { get; init; } = [];
 
     public T Read<T>(YamlShape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
-        shape, scenario.At, [profile.World.Find(field.Key), .. OverridesOf(field), .. top]);
+        shape, scenario.At, [profile.Model.Find(field.Key), .. OverridesOf(field), .. top]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
     public YamlMapping Inherited => field ??= MergeInherited();
@@ -24,7 +24,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
 
     /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
     public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> top) => Layers.Read(
-        ProcessingFormat.Section, scenario.At, [profile.World.Find(ModelFormat.Processing.Key),
+        ProcessingFormat.Section, scenario.At, [profile.Model.Find(ModelFormat.Processing.Key),
             .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(ModelFormat.Processing),
             .. top]);
 
@@ -35,9 +35,9 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     public WrittenPipeline? PipelineFor(IEnumerable<NodeSpec> nodes, bool isNeeded)
     {
         static bool HasPipeline(YamlMapping layer) => layer.Find(ModelFormat.Pipeline.Key) is not null;
-        bool isWritten = overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.World)).Any(HasPipeline);
+        bool isWritten = overrides.SkipWhile(layer => !ReferenceEquals(layer, scenario.Model)).Any(HasPipeline);
         if (!isNeeded && !isWritten && nodes.All(node => node.Role == Role.Consensus)) return null;
-        return overrides.Append(profile.World).Any(HasPipeline)
+        return overrides.Append(profile.Model).Any(HasPipeline)
             ? Read(PipelineFormat.Section, ModelFormat.Pipeline)
             : null;
     }
@@ -73,7 +73,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     [
         .. from section in (Field[])[ModelFormat.Network, ModelFormat.Processing]
            from layer in OverridesOf(section).OfType<YamlNode>()
-           select $"{section.Key}: {FlowText.Of(layer)}",
+           select $"{section.Key}: {FlowText.Format(layer)}",
     ];
 
     private YamlMapping MergeInherited()
@@ -82,7 +82,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
             .Select(calibration => Yaml.Mapping((ModelFormat.Processing.Key, calibration.Layer)));
         YamlMapping events = new SectionReader(scenario.Source ?? Yaml.Mapping())
             .Only([OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]);
-        YamlMapping[] layers = [profile.World, .. calibrations, events, .. overrides];
+        YamlMapping[] layers = [profile.Model, .. calibrations, events, .. overrides];
         return Overrides.Merged(layers.Select(Overrides.AsSet))
             .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
     }
@@ -91,7 +91,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
 
     public Parameters Parameters(YamlMapping set, SimDuration targetView) => ParameterFormat.Section.Read(
         RelativeDuration.In((YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
-            [ExpandFlags(profile.World), .. overrides.Select(ExpandFlags), set]), targetView));
+            [ExpandFlags(profile.Model), .. overrides.Select(ExpandFlags), set]), targetView));
 
     private static YamlMapping? ExpandFlags(YamlMapping layer) =>
         layer.Find(ModelFormat.Parameters.Key) is YamlMapping written ? Flags.Expand(written) : null;

@@ -19,14 +19,14 @@ internal sealed class ResolvedSwitches(
     public NodeSwitches[] Under(IReadOnlyList<WrittenImage> images, bool isOfOneSeed)
     {
         if (entries.Count == 0 && images.All(image => image.Switches is null)) return [];
-        List<NodeSwitches> all = [.. images.DefaultIfEmpty().SelectMany(image => Of(image, entries.Count))];
+        List<NodeSwitches> all = [.. images.DefaultIfEmpty().SelectMany(image => Resolve(image, entries.Count))];
         for (int count = 0; count < entries.Count && !isOfOneSeed; count++)
-            all.AddRange(images.DefaultIfEmpty().SelectMany(image => Of(image, count)));
+            all.AddRange(images.DefaultIfEmpty().SelectMany(image => Resolve(image, count)));
         return [.. all];
     }
 
     /// <param name="count">How many of the entries apply.</param>
-    private IEnumerable<NodeSwitches> Of(WrittenImage? image, int count)
+    private IEnumerable<NodeSwitches> Resolve(WrittenImage? image, int count)
     {
         IEnumerable<int> EntriesOf(int node) => Enumerable.Range(0, count).Where(i => entries[i].Nodes.Contains(node));
         foreach (IEnumerable<int> alike in Enumerable.Range(0, nodes.Count).GroupBy(node =>

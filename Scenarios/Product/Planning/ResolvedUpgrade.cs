@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class ResolvedUpgrade(
     Scenario scenario, WrittenUpgrade text, IReadOnlyList<NodeSpec> nodes, NodeSelection selection, bool isOfOneSeed)
 {
-    private const int MostAttempts = 1_000;
+    private const int MaxAttempts = 1_000;
 
     private readonly Dictionary<string, int> occurrences = [];
     private int attempt;
@@ -25,7 +25,7 @@ internal sealed class ResolvedUpgrade(
     public UpgradeSpec Spec()
     {
         ScenarioException? first = null;
-        for (attempt = 0; attempt < MostAttempts; attempt++)
+        for (attempt = 0; attempt < MaxAttempts; attempt++)
         {
             try
             {
@@ -51,7 +51,7 @@ internal sealed class ResolvedUpgrade(
         foreach (WrittenInitial entry in text.Initial)
         {
             int image = IndexOf(entry.Image);
-            starters.Add(Choose(entry.Of, $"initial {entry.Image.Text}"));
+            starters.Add(Choose(entry.Nodes, $"initial {entry.Image.Text}"));
             IEnumerable<int> who = entry.ChancePerMillion is { } chance
                 ? selection.Thinned(starters[^1], chance, PurposeOfInitial(starters.Count))
                 : starters[^1].Members.ToArray();
@@ -68,28 +68,28 @@ internal sealed class ResolvedUpgrade(
             Acts = Acts(),
             Recoveries = [.. text.Recoveries.Select(RecoveryOf)],
             Runbook = text.Runbook?.Spec,
-            Drain = DrainFormat.Of(text, scenario.Protocol),
+            Drain = DrainFormat.Find(text, scenario.Protocol),
             Late = text.Late is { } late ? late.Plan with { Nodes = selection.Late(late) } : null,
             Operators = text.WrittenOperator.Spec with
             {
                 Restores = RestoresOf(text.WrittenOperator.Restores),
                 Restarts = RestartsOf(text.WrittenOperator.Restarts),
             },
-            Specified = [.. text.Specified.Select(entry => entry.Of(IndexOf(entry.Image)))],
+            Specified = [.. text.Specified.Select(entry => entry.Resolve(IndexOf(entry.Image)))],
             HasNetworkReference = text.HasNetworkReference,
             DrawsChunksByHeight = text.DrawsChunksByHeight,
-            RealTime = RealTimeFormat.Of(text),
+            RealTime = RealTimeFormat.Resolve(text),
             CountsCriticalChunks = text.CountsCriticalChunks,
         };
         PlannedUpgrade plan = new(scenario, text, spec, starters, nodes, isOfOneSeed);
-        if (!isOfOneSeed) PlanRules.Refuse(new UpgradeOfAnySeed(plan));
-        PlanRules.Refuse(plan);
+        if (!isOfOneSeed) PlanRules.Validate(new UpgradeOfAnySeed(plan));
+        PlanRules.Validate(plan);
         return spec;
     }
 
     /// <summary>The images, with the nodes of their bugs. Bugs with the same name draw the same nodes.</summary>
     private IReadOnlyList<Image> Images() =>
-        !text.ImageTexts.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Of is not null) ? text.Images
+        !text.ImageTexts.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Selector is not null) ? text.Images
         : [.. text.Images.Zip(text.ImageTexts, (image, written) => image with
         {
             Bugs = [.. image.Bugs.Zip(written.Bugs, Resolved)],
@@ -97,7 +97,7 @@ internal sealed class ResolvedUpgrade(
 
     private Bug Resolved(Bug bug, WrittenBug written)
     {
-        if (written.Conditions?.Of is not { } choice) return bug;
+        if (written.Conditions?.Selector is not { } choice) return bug;
         Pick pick = selection.Ranked(choice, $"choice of nodes: bug {written.Name.Text}",
             node => node.Role is not (Role.Consensus or Role.Collection),
             " that executes; choose execution, verification or access nodes");
@@ -118,7 +118,7 @@ internal sealed class ResolvedUpgrade(
 
     private Rollout[] Rollouts()
     {
-        Pick[] picks = [.. text.Rollouts.Select(entry => PickOf(entry.Of, $"rollout {entry.Image.Text}"))];
+        Pick[] picks = [.. text.Rollouts.Select(entry => PickOf(entry.Nodes, $"rollout {entry.Image.Text}"))];
         Rollout[] rollouts = [.. text.Rollouts.Select(entry => entry.Plan with
         {
             Image = IndexOf(entry.Image),
@@ -126,7 +126,7 @@ internal sealed class ResolvedUpgrade(
             Procedure = entry.Plan.Procedure is { } own ? OwnProcedureFormat.With(own, text.ProcedureSettings) : null,
         })];
         var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
-            .Assign(entry => text.Rollouts[entry].Of!.At.Error("too few of these nodes are available: overlapping "
+            .Assign(entry => text.Rollouts[entry].Nodes!.At.Error("too few of these nodes are available: overlapping "
                 + "rollouts give the others a different image; select fewer nodes, or start after the other rollouts"));
         return [.. rollouts.Select((rollout, entry) => rollout with { Nodes = SetOf(chosen[entry]) })];
     }
@@ -140,8 +140,8 @@ internal sealed class ResolvedUpgrade(
         {
             Avoids = (a, b) => acts[a] is OperatorAct.Restore && acts[b] is OperatorAct.Restore,
             IsUnfit = (entry, some) =>
-                OperatorRules.Absence(scenario, nodes, text.Acts[entry].Of, acts[entry], some) is not null,
-        }.Assign(entry => text.Acts[entry].Of.At.Error("too few of these nodes are available: other actions use the "
+                OperatorRules.Absence(scenario, nodes, text.Acts[entry].Nodes, acts[entry], some) is not null,
+        }.Assign(entry => text.Acts[entry].Nodes.At.Error("too few of these nodes are available: other actions use the "
             + "rest at the same time; select fewer nodes, or another time"));
         return [.. acts.Select((act, entry) => act with { Nodes = SetOf(chosen[entry]) })];
     }
@@ -151,16 +151,16 @@ internal sealed class ResolvedUpgrade(
     /// </summary>
     private Pick PickOf(WrittenAct entry)
     {
-        Pick pick = PickOf(entry.Of, $"mistake {entry.Kind}");
-        if (!entry.Of.IsDrawn || FromOf(entry) is not { } from) return pick;
+        Pick pick = PickOf(entry.Nodes, $"mistake {entry.Kind}");
+        if (!entry.Nodes.IsDrawn || FromOf(entry) is not { } from) return pick;
         int[] others = [.. pick.Ranked.Where(node => node != from)];
-        return others.Length < selection.Ranked(entry.Of, "").Count ? pick : pick with { Ranked = others };
+        return others.Length < selection.Ranked(entry.Nodes, "").Count ? pick : pick with { Ranked = others };
     }
 
     private RestoreRate? RestoresOf(WrittenRestores? entry)
     {
         if (entry is null) return null;
-        Pick pick = PickOf(entry.Of, "restores", node => node.Role is not (Role.Consensus or Role.Collection),
+        Pick pick = PickOf(entry.Nodes, "restores", node => node.Role is not (Role.Consensus or Role.Collection),
             " that can be restored; choose execution, verification or access nodes");
         return entry.Rate with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) };
     }
@@ -170,7 +170,7 @@ internal sealed class ResolvedUpgrade(
     {
         if (entry is null) return null;
         bool isOnce = entry.Plan.MeanUptime is null;
-        Pick pick = PickOf(entry.Of, "restarts", node => !isOnce || node.FirstEpoch == 0,
+        Pick pick = PickOf(entry.Nodes, "restarts", node => !isOnce || node.FirstEpoch == 0,
             isOnce ? " of the first epoch" : "");
         return entry.Plan with
         {
@@ -186,11 +186,11 @@ internal sealed class ResolvedUpgrade(
     };
 
     /// <summary>The nodes that a recovery step selects, restricted to the step's role.</summary>
-    private NodeSet Needing(WrittenRecoveryStep step) => SetOf(Choose(step.Of, "recovery").Members.ToArray()
+    private NodeSet Needing(WrittenRecoveryStep step) => SetOf(Choose(step.Nodes, "recovery").Members.ToArray()
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
     private int? FromOf(WrittenAct entry) => entry.From is { } name
-        ? selection.Of(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
+        ? selection.Resolve(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
         : null;
 
     private NodeSet Choose(WrittenSelector? choice, string what)

@@ -8,14 +8,14 @@ namespace FlowSim.Scenarios.Planning;
 internal static class RunLimits
 {
     /// <summary>The maximum runs per file, over all sets, conditions and model variants.</summary>
-    public const int MostRuns = 2_000_000;
+    public const int MaxRuns = 2_000_000;
 
     /// <summary>The maximum listed and swept sets per file, each counted once per condition and model variant.
     /// </summary>
-    public const int MostSets = 500_000;
+    public const int MaxSets = 500_000;
 
     /// <summary>The maximum arms (set and strategy combinations) per upgrade study.</summary>
-    private const int MostArms = 1_000;
+    private const int MaxArms = 1_000;
 
     /// <summary>A lower bound on the memory per listed or swept set under one condition.</summary>
     private const long SetBytes = 3_000;
@@ -42,43 +42,43 @@ internal static class RunLimits
     public static long Checked(ScenarioFile file)
     {
         long runs = file.Scenarios.Sum(scenario => (long)scenario.Sets.Count * scenario.Seeds.Count);
-        RefuseRuns(file.Name, runs);
+        ValidateRuns(file.Name, runs);
         return runs;
     }
 
-    public static void RefuseRuns(string file, decimal runs)
+    public static void ValidateRuns(string file, decimal runs)
     {
-        if (runs > MostRuns)
+        if (runs > MaxRuns)
             throw new ScenarioException(
-                Invariant($"{file}: the file has {runs:N0} runs, and the limit is {MostRuns:N0}; ")
+                Invariant($"{file}: the file has {runs:N0} runs, and the limit is {MaxRuns:N0}; ")
                 + "use fewer seeds, sets or conditions, or split the scenarios into several files");
     }
 
     /// <summary>Refuses a file with more sets than are allowed, or than fit in memory.</summary>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
-    public static void RefuseSets(string file, decimal sets, long? memory = null)
+    public static void ValidateSets(string file, decimal sets, long? memory = null)
     {
         const string Fix = "sweep fewer values, write fewer conditions, or split the scenarios into several files";
-        if (sets > MostSets)
+        if (sets > MaxSets)
             throw new ScenarioException(Invariant($"{file}: the file has {sets:N0} sets over all its scenarios, ")
-                + Invariant($"conditions and variants, and the limit is {MostSets:N0}; {Fix}"));
-        Refuse(file, (long)sets, "sets", SetBytes, memory ?? Memory, Fix);
+                + Invariant($"conditions and variants, and the limit is {MaxSets:N0}; {Fix}"));
+        Validate(file, (long)sets, "sets", SetBytes, memory ?? Memory, Fix);
     }
 
     /// <summary>Refuses, for a command that plans them all, runs that do not fit in memory.</summary>
     /// <param name="reported">The runs that the command reports.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
-    public static void RefuseWhole(string file, long runs, Selection reported, long? memory = null)
+    public static void ValidateWhole(string file, long runs, Selection reported, long? memory = null)
     {
         if (reported is { HasAllScenarios: true, Set: null, Seed: null, FirstSeeds: null })
-            Refuse(file, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
-        Refuse(file, runs, "runs", PlannedBytes, memory ?? Memory, PlanFix);
+            Validate(file, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
+        Validate(file, runs, "runs", PlannedBytes, memory ?? Memory, PlanFix);
     }
 
     /// <summary>Refuses runs whose verdicts do not fit in memory. A ranking compares every two sets.</summary>
     /// <param name="runs">The runs to evaluate, without their variants.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
-    public static void RefuseRanking(IEnumerable<PlannedRun> runs, long? memory = null)
+    public static void ValidateRanking(IEnumerable<PlannedRun> runs, long? memory = null)
     {
         foreach (IGrouping<Scenario, PlannedRun> own in runs.GroupBy(run => run.Scenario))
         {
@@ -86,8 +86,8 @@ internal static class RunLimits
             long sets = own.DistinctBy(run => run.Set.Name).Count();
             int ranked = scenario.Criteria.Deciding.Decides.Count;
             long rankings = (scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count)
-                + (scenario.World is null ? (long)ranked * scenario.Conditions.Count : 0);
-            Refuse(scenario.Name, rankings * sets * (sets - 1) / 2, Invariant($"comparisons of its {sets:N0} sets"),
+                + (scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0);
+            Validate(scenario.Name, rankings * sets * (sets - 1) / 2, Invariant($"comparisons of its {sets:N0} sets"),
                 scenario.Criteria.Committees.Count > 0 ? PairBytes / 2 : PairBytes, memory ?? Memory,
                 "'decides', 'limits' and 'conditions' compare every two sets, so sweep fewer values or leave them out");
         }
@@ -96,36 +96,36 @@ internal static class RunLimits
     /// <summary>
     /// Refuses an upgrade study with too many arms. With <c>orderings</c>, the limit on grid strategies applies.
     /// </summary>
-    public static void RefuseArms(long arms, bool hasOrderings, SourcePosition study)
+    public static void ValidateArms(long arms, bool hasOrderings, SourcePosition study)
     {
-        int most = hasOrderings ? GridFormat.MostStrategies : MostArms;
+        int most = hasOrderings ? GridFormat.MaxStrategies : MaxArms;
         if (arms > most)
             throw study.Error(Invariant($"sets, strategies and sweep give {arms:N0} arms, and at most {most:N0} are ")
                 + $"allowed{(hasOrderings ? " with 'orderings'" : "")}; write fewer");
     }
 
     /// <summary>Refuses a file whose whole plan does not fit in memory.</summary>
-    public static void RefusePlan(ScenarioFile file) =>
-        Refuse(file.Name, Checked(file), "runs", PlannedBytes, Memory, PlanFix);
+    public static void ValidatePlan(ScenarioFile file) =>
+        Validate(file.Name, Checked(file), "runs", PlannedBytes, Memory, PlanFix);
 
     /// <summary>Refuses a shard whose runs do not fit in memory.</summary>
-    public static void RefuseShard(ScenarioFile file, long runs) =>
-        Refuse(file.Name, runs, "runs", PlannedBytes, Memory, "use more shards");
+    public static void ValidateShard(ScenarioFile file, long runs) =>
+        Validate(file.Name, runs, "runs", PlannedBytes, Memory, "use more shards");
 
     /// <summary>Refuses a selection whose results do not fit in memory.</summary>
     /// <param name="selection">The runs to report.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
-    public static void RefuseReport(ScenarioFile file, Selection selection, long? memory = null)
+    public static void ValidateReport(ScenarioFile file, Selection selection, long? memory = null)
     {
         Checked(file);
-        long runs = file.Scenarios.Where(scenario => selection.IsOf(scenario)
+        long runs = file.Scenarios.Where(scenario => selection.MayMatch(scenario)
                 || selection.Scenario == scenario.NameInFile)
             .Sum(scenario => (selection.Set is null ? scenario.Sets.Count : 1L)
-                * Math.Min(scenario.Seeds.Count, selection.Seed is null ? selection.FirstSeeds ?? MostRuns : 1));
-        Refuse(file.Name, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
+                * Math.Min(scenario.Seeds.Count, selection.Seed is null ? selection.FirstSeeds ?? MaxRuns : 1));
+        Validate(file.Name, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
     }
 
-    private static void Refuse(string where, long count, string what, long bytesEach, long memory, string fix)
+    private static void Validate(string where, long count, string what, long bytesEach, long memory, string fix)
     {
         double bytes = (double)count * bytesEach;
         if (bytes > memory)

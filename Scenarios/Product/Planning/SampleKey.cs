@@ -6,5 +6,5 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record SampleKey(string Scenario, string Set, Stratum? Stratum, NodeRange? LostNodes)
 {
     public static SampleKey Of(PlannedRun run) => new(run.Key.Scenario, run.Key.Set,
-        run.Scenario.Strata?.Of(run.Key.Seed), run.Scenario.Strata?.LostNodes.GetValueOrDefault(run.Key.Seed));
+        run.Scenario.Strata?.Find(run.Key.Seed), run.Scenario.Strata?.LostNodes.GetValueOrDefault(run.Key.Seed));
 }

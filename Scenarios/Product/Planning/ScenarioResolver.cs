@@ -29,24 +29,24 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     {
         WrittenScenario unexpanded = written = written with { State = written.State?.Read(files) };
         SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var place }
-            ? new SnapshotLayer(saved, profile, place, written.World)
+            ? new SnapshotLayer(saved, profile, place, written.Model)
             : null;
         profile = snapshot?.Profile ?? profile;
-        if (OrderingExpansion.IsAsked(written)) written = OrderingExpansion.Of(written) with { Seeds = written.Seeds };
+        if (OrderingExpansion.IsRequested(written)) written = OrderingExpansion.Expand(written) with { Seeds = written.Seeds };
         ScenarioVariants variants = new(written, profile) { Files = files };
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = variants.LayersOf(variantName);
         if (written.Study is not null)
-            written = StudyExpansion.Of(written, profile, files, above) with { Seeds = written.Seeds };
+            written = StudyExpansion.Expand(written, profile, files, above) with { Seeds = written.Seeds };
         IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
             : written.Sets;
         written = written with { Sets = [.. written.Sets.Select(set => Overrides.Under(set, above))] };
-        ProfileLayers layers = new(written, profile, [.. below.Select(layer => layer.World), written.World,
-            .. above.Select(layer => layer.World)])
+        ProfileLayers layers = new(written, profile, [.. below.Select(layer => layer.Model), written.Model,
+            .. above.Select(layer => layer.Model)])
         { Variants = [.. below, .. above] };
 
         SetResolver resolver = new(written, profile, layers, files);
-        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.Of(written.Sets, resolver.Nodes) : [];
+        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.List(written.Sets, resolver.Nodes) : [];
         CommitteeFormat.Check(written with { Sets = resolver.Written }, committees, resolver.Nodes);
         SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
         var troubles = InjectedFaults.Of(written, profile, set: null, layers.Variants);
@@ -61,12 +61,12 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         var scenario = new Scenario
         {
             Name = ScenarioVariants.NameIn(written.NameAt.Text, variantName),
-            World = variantName,
+            Variant = variantName,
             Question = written.Question,
             Tags = written.Tags,
             Descriptions =
                 written.Expanded?.Descriptions ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.Of(written, writtenSets, sets, layers)),
+            DifferingValues = new(() => SetValues.List(written, writtenSets, sets, layers)),
             Profile = profile.Name,
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = population.Nodes,
@@ -82,7 +82,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             RegionsAt = population.RegionsAt,
             Written = layers.Written,
             Inherited = layers.Inherited,
-            OfProfile = profile.World,
+            OfProfile = profile.Model,
             Processing = layers.Processing(),
             Pipeline = pipeline,
             Protocol = protocol,
@@ -93,7 +93,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Conditions = [.. written.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(written.Conditions),
             Challenge = [.. written.Challenge.Select(name => name.Text)],
-            Troubles = troubles,
+            InjectedFaults = troubles,
             Faults = troubles.Faults,
             Outages = troubles.Outages,
             Liars = troubles.Liars,
@@ -116,7 +116,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Seeds = written.Seeds,
             HasBareSeed = written.HasBareSeed,
             Length = written.Length,
-            WarmupViews = written.WarmupViews ?? DefaultWarmup.Of(written, upgrade, protocol, sets, pipeline),
+            WarmupViews = written.WarmupViews ?? DefaultWarmup.Compute(written, upgrade, protocol, sets, pipeline),
             Expectations = ResolveExpectations(written),
             Format = format,
             MayHalt = written.MayHalt,
@@ -126,7 +126,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             {
                 Committees = committees,
                 IsScripted = written.Expanded is null,
-                Choices = SetChoices.Of(sets),
+                Choices = SetChoices.Describe(sets),
                 Timings = sets.DistinctBy(set => set.Name).ToDictionary(
                     set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },
@@ -156,7 +156,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     /// <summary>Notes on what was probably not meant as it was written.</summary>
     private IEnumerable<string> FindNotes(WrittenScenario written, WrittenScenario unexpanded) =>
     [
-        .. Flags.Notes(written.World.Find(ModelFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
+        .. Flags.Notes(written.Model.Find(ModelFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
         .. AmbiguousNumbers.Notes(written.Source), .. unexpanded.CommaNotes,
         .. written.Sets.Select(set => set.Description?.At).OfType<SourcePosition>().Distinct()
             .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
@@ -166,7 +166,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     {
         IsStudy = true,
         Caveats = study.Caveats,
-        StudyPremises = study.Premises,
+        StudyAssumptionRows = study.Assumptions,
         Expansion = study.Scenario,
         StudyActivation = study.Activation,
         ExpectedActivation = study.ExpectedActivation,
@@ -176,7 +176,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         StudyDecides = study.Decides,
         ArmMechanisms = study.ArmMechanisms,
         EstimatedArms = study.EstimatedArms,
-        StudySource = scenario.World is null ? study.Source : null,
+        StudySource = scenario.Variant is null ? study.Source : null,
         Joiners = study.Joiners,
         OrderingArms = study.OrderingArms,
         Clocks = study.Clocks,
@@ -184,27 +184,27 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
 
     private static void Check(Scenario scenario, WrittenScenario written)
     {
-        PlanRules.Refuse(scenario);
+        PlanRules.Validate(scenario);
         if (written.DivergenceWindow?.LastHeight is { } last
             && written.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
-            PlannedLength.Of(scenario).Refuse(window.At, "last height", last);
+            PlannedLength.Of(scenario).Validate(window.At, "last height", last);
         ParameterSet[] sharing = [.. scenario.Sets.Where(SharesNetwork)];
         if (sharing.Length > 0) CheckSharedNetwork(scenario with { Sets = sharing });
         foreach (ParameterSet set in scenario.Sets)
         {
             Scenario effective = scenario.In(set);
-            PlanRules.Refuse((effective, set));
+            PlanRules.Validate((effective, set));
             if (SharesNetwork(set)) ResolvedScenario.OfAnySeed(effective);
             else CheckSharedNetwork(effective with { Sets = [set] });
         }
 
         bool SharesNetwork(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
-            && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, Troubles: null };
+            && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, InjectedFaults: null };
     }
 
     private static void CheckSharedNetwork(Scenario scenario)
     {
-        PlanRules.Refuse(new SetsSharingNetwork(scenario));
+        PlanRules.Validate(new SetsSharingNetwork(scenario));
         ResolvedScenario.OfAnySeed(scenario);
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
         // Check the first 1,000 seeds now; the others are checked when their runs are planned.

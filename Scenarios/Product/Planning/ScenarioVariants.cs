@@ -18,7 +18,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
     [
-        .. profile.Assumed.Where(one => !scenario.Assumed.Any(own => IsCalled(own.Name, one.Name.Text))),
+        .. profile.Assumed.Where(one => !scenario.Assumed.Any(own => HasName(own.Name, one.Name.Text))),
         .. scenario.Assumed,
     ];
 
@@ -48,7 +48,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     {
         ModelVariant[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
         ModelVariant[] above = [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)];
-        YamlMapping[] own = [.. above.Select(one => one.World), scenario.World];
+        YamlMapping[] own = [.. above.Select(one => one.Model), scenario.Model];
         bool isPlaced = own.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
         IEnumerable<ModelVariant> below = all.Where(IsBelow).Select(one => isPlaced ? WithoutRolePlacement(one) : one);
         return ([.. below.Select(one => WithoutNodeSwitchesSetIn(own, one))], above);
@@ -58,12 +58,12 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] own, ModelVariant variant)
     {
         (string section, string key) = (ModelFormat.Pipeline.Key, OwnSwitchesFormat.Key.Key);
-        if (variant.World.Find(section) is not YamlMapping pipeline
+        if (variant.Model.Find(section) is not YamlMapping pipeline
             || pipeline.Find(key) is not YamlList groups) return variant;
         string[] written = [.. own.SelectMany(keys => SwitchesIn(keys.Find(section)))];
         YamlNode[] open = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
         YamlMapping rest = pipeline.With(key, open.Length > 0 ? groups with { Items = open } : null);
-        return variant with { World = variant.World.With(section, rest) };
+        return variant with { Model = variant.Model.With(section, rest) };
     }
 
     private static IEnumerable<string> SwitchesIn(YamlNode? keys) =>
@@ -72,9 +72,9 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <summary>A scenario's placement covers every role, so it also overrides what a profile assumes of one.</summary>
     private static ModelVariant WithoutRolePlacement(ModelVariant variant)
     {
-        if (NetworkOf(variant.World) is not { } network) return variant;
+        if (NetworkOf(variant.Model) is not { } network) return variant;
         YamlMapping rest = network.With(NetworkFormat.RolePlacement.Key, null);
-        return variant with { World = variant.World.With(ModelFormat.Network.Key, rest) };
+        return variant with { Model = variant.Model.With(ModelFormat.Network.Key, rest) };
     }
 
     private static YamlMapping? NetworkOf(YamlMapping keys) => keys.Find(ModelFormat.Network.Key) as YamlMapping;
@@ -84,7 +84,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         from part in VariantPart.Decode(variantName)
         let variant = Variant(part, variantName)
         from cancelled in Overrides.Cancelled(
-            part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.World : null)
+            part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.Model : null)
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
@@ -97,19 +97,19 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
 
     private ModelVariant Variant(VariantPart part, string? variantName)
     {
-        SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => IsCalled(challenge, variantName))?.At;
+        SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
         if (part is not (var name, { } value))
             return Named(part.Name, scenario.Conditions, one => one.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;
-        if (Files is not null && !Assumed.Any(one => IsCalled(one.Name, name)))
+        if (Files is not null && !Assumed.Any(one => HasName(one.Name, name)))
         {
-            known = [.. Assumed, .. inputs ??= StudyInputs.Of(scenario, profile, Files)];
-            InputPath? input = InputList.Called(name);
-            if (inputs.Where(one => IsCalled(one.Name, input?.Field.Range?.Name))
+            known = [.. Assumed, .. inputs ??= StudyInputs.Select(scenario, profile, Files)];
+            InputPath? input = InputList.FindByName(name);
+            if (inputs.Where(one => HasName(one.Name, input?.Field.Range?.Name))
                 .SelectMany(one => one.Instead.Concat(one.Unlisted))
-                .FirstOrDefault(one => IsCalled(one.Name, value)) is { } level) return level;
-            bool isListed = input?.Count is not null && inputs.Any(one => IsCalled(one.Name, name));
-            if (input is not null && !isListed && (!input.IsOfStudy || scenario.Study is not null))
+                .FirstOrDefault(one => HasName(one.Name, value)) is { } level) return level;
+            bool isListed = input?.Count is not null && inputs.Any(one => HasName(one.Name, name));
+            if (input is not null && !isListed && (!input.BelongsToStudy || scenario.Study is not null))
                 return WithValue(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
         }
 
@@ -123,27 +123,27 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         if (input.Refusal is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
         YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
         VariantFormat.Section.Check(keys);
-        if (scenario.Study is not null) StudyConflicts.RefuseInCondition(keys);
+        if (scenario.Study is not null) StudyConflicts.ValidateInCondition(keys);
         // A study is planned again with an input that its schedule depends on.
         return StudyInputs.Variant(value.Text, keys) with { IsInput = input.Entry is null };
     }
 
     /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>
-    public static IReadOnlyList<PlannedRun> Of(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
+    public static IReadOnlyList<PlannedRun> FindAll(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
-        return [.. plan.Where(run => run.Scenario.World is not null && !keys.Contains(run.Key)
+        return [.. plan.Where(run => run.Scenario.Variant is not null && !keys.Contains(run.Key)
             && keys.Contains(run.Key with { Scenario = run.Scenario.NameInFile }))];
     }
 
     private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf, string lack, SourcePosition? at)
     {
-        if (all.FirstOrDefault(entry => IsCalled(nameOf(entry), wanted)) is { } found) return found;
+        if (all.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
         string problem = $"{lack} '{wanted}'; " + (all.Count > 0
             ? Suggestions.Allowed(wanted, [.. all.Select(one => nameOf(one).Text)])
             : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
         throw at?.Error(problem) ?? new ScenarioException(problem);
     }
 
-    private static bool IsCalled(YamlScalar name, string? text) => name.Text == text;
+    private static bool HasName(YamlScalar name, string? text) => name.Text == text;
 }

@@ -78,9 +78,9 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         bool hasOtherSteps = PlannedDisturbances.MayRestartConsensusBesideRollouts(spec)
             || spec.RulesByImage.Any(rules => rules.Activation is not null);
         if (hasOtherSteps) return stepsEnd;
-        return upgrade.Rollouts.Any(IsOfConsensus) ? PlannedWindow.EndOfRollouts(run, IsOfConsensus) : null;
+        return upgrade.Rollouts.Any(AffectsConsensus) ? PlannedWindow.EndOfRollouts(run, AffectsConsensus) : null;
 
-        bool IsOfConsensus(Rollout rollout) => HeightDelay.HasConsensus(spec, rollout.Nodes);
+        bool AffectsConsensus(Rollout rollout) => HeightDelay.HasConsensus(spec, rollout.Nodes);
     }
 
     /// <summary>What puts the epoch behind, and by how many seconds at most.</summary>

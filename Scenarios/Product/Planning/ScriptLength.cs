@@ -29,14 +29,14 @@ internal static class ScriptLength
         if (text is not { Study: null, Length: (null, null, null) }) return text;
         PlannedRun[] runs = InTrial(text, trial =>
         [
-            .. from name in UsualVariants(text).Union([variant])
+            .. from name in DefaultVariants(text).Union([variant])
                let scenario = resolve(trial, name)
                from run in Plan.OnePerSet(scenario with { DivergenceWindow = null })
                select run,
         ]);
-        DivergenceWindow window = PlannedWindow.Of(runs);
+        DivergenceWindow window = PlannedWindow.Compute(runs);
         SimTime end = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()))
-            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Of(run, text.At));
+            + runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, text.At));
         SimTime judged = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, text.At);
         end = RoundedUp(SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end));
         SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
@@ -45,7 +45,7 @@ internal static class ScriptLength
     }
 
     /// <summary>The base case, as null, and the variants that always run beside it.</summary>
-    public static string?[] UsualVariants(WrittenScenario text) =>
+    public static string?[] DefaultVariants(WrittenScenario text) =>
         [null, .. text.Conditions.Select(condition => condition.Name.Text), .. text.Challenge.Select(key => key.Text)];
 
     /// <summary>A scenario's keys with its default length, for commands that change its sets.</summary>
@@ -62,7 +62,7 @@ internal static class ScriptLength
             return $"duration: {PlannedLength.Format(sets[0].End)}, from the planned steps";
         if (scenario.Expansion is not null || sets.All(run => run.Spec.Upgrade is null)) return null;
         SimTime end = sets.Min(run => run.End);
-        SimTime needed = SimTime.Max(PlannedWindow.Of(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
+        SimTime needed = SimTime.Max(PlannedWindow.Compute(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
         if (end >= needed) return null;
         return $"note: the runs end at {PlannedLength.Format(end)}, which may be too early to observe all steps of the "
             + $"upgrade; remove 'duration', or write {PeriodText.DurationKey(needed.TotalSeconds)}";
@@ -75,7 +75,7 @@ internal static class ScriptLength
     {
         if (OldPlanning.EndsScriptsEarly) return SimTime.Zero;
         return runs.Where(ScheduleVerdictTime.IsNeeded)
-            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Of(run, scenario))
+            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Estimate(run, scenario))
             .DefaultIfEmpty(SimTime.Zero).Max();
     }
 

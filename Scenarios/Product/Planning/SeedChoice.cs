@@ -4,17 +4,17 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>How a command changes the seeds that each scenario of a file lists.</summary>
-/// <param name="Least">See <see cref="ScenarioFile.LeastSeeds"/>. It overrides a smaller count.</param>
+/// <param name="Min">See <see cref="ScenarioFile.MinSeeds"/>. It overrides a smaller count.</param>
 /// <param name="More">See <see cref="ScenarioFile.MoreSeeds"/>.</param>
 /// <param name="Count">See <see cref="ScenarioFile.SeedCount"/>.</param>
-internal sealed record SeedChoice(int Least, IReadOnlyList<ulong> More, int? Count = null)
+internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count = null)
 {
     public static readonly SeedChoice None = new(0, []);
 
     /// <summary>The first listed seeds, then those after the largest. Excludes <see cref="More"/>.</summary>
-    public IReadOnlyList<ulong> Of(IReadOnlyList<ulong> listed)
+    public IReadOnlyList<ulong> Select(IReadOnlyList<ulong> listed)
     {
-        int count = Math.Max(Least, Count ?? listed.Count);
+        int count = Math.Max(Min, Count ?? listed.Count);
         return listed.Count >= count ? [.. listed.Take(count)]
             : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(Following(listed))];
     }
@@ -35,7 +35,7 @@ internal sealed record SeedChoice(int Least, IReadOnlyList<ulong> More, int? Cou
     /// <summary>A scenario with a number of seeds, chosen as by <c>--seeds</c>.</summary>
     public static YamlMapping WrittenOut(int count, YamlMapping scenario)
     {
-        IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Of(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
+        IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
         bool isRange = seeds.Index().All(one => one.Item == (UInt128)seeds[0] + (ulong)one.Index);
         return scenario.With("seeds", isRange
             ? Yaml.Word(FormattableString.Invariant($"{seeds[0]}..{seeds[^1]}"))

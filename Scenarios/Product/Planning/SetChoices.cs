@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class SetChoices
 {
     /// <summary>A text for each set, which is equal for such sets; null if no set writes such an input.</summary>
-    public static Dictionary<string, string>? Of(IEnumerable<ParameterSet> all)
+    public static Dictionary<string, string>? Describe(IEnumerable<ParameterSet> all)
     {
         ParameterSet[] sets = [.. all.Where(set => set.Written is not null).DistinctBy(set => set.Name)];
         if (sets.Length < 2) return null;
@@ -18,12 +18,12 @@ internal static class SetChoices
     }
 
     private static bool IsGiven(string path) =>
-        InputList.Called(path) is { IsOfEnvironment: true } or { Count: not null };
+        InputList.FindByName(path) is { IsEnvironment: true } or { Count: not null };
 
     /// <summary>The effective value, so that a set which repeats the scenario's equals one which omits it.</summary>
     private static string? ValueIn(ParameterSet set, string path)
     {
-        if (InputList.Called(path) is { Refusal: null } input && input.Path == path) return input.TextIn(set);
+        if (InputList.FindByName(path) is { Refusal: null } input && input.Path == path) return input.TextIn(set);
         return WrittenBy(set).Where(one => one.Path == path).Select(one => FlowText.Inner(one.Value)).FirstOrDefault();
     }
 

@@ -27,7 +27,7 @@ internal static class SetInputs
         try
         {
             ResolvedScenario resolved = new(effective, seed is { } known ? new KeyedRandom(known) : null, draws);
-            return RunId.Asked(Plan.CreateSpec(effective, set, seed ?? 0, resolved), effective.WarmupViews);
+            return RunId.HashInputs(Plan.CreateSpec(effective, set, seed ?? 0, resolved), effective.WarmupViews);
         }
         catch (ScenarioException)
         {

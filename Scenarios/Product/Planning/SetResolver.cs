@@ -40,11 +40,11 @@ internal sealed class SetResolver
 
     public IReadOnlyList<ParameterSet> All(ScenarioGrid? grid)
     {
-        if (grid is not null) RefuseEditsOfGrid();
+        if (grid is not null) RejectEditsOfGrid();
         bool differ = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
-            || (InjectedFaults.AreIn(set.Surroundings) && TwinRegions(set).Length > 0));
+            || (InjectedFaults.AreIn(set.Environment) && TwinRegions(set).Length > 0));
         ParameterSet[] sets =
-            [.. Written.Select(set => Of(set) with { Population = differ ? PopulationOf(set) : null })];
+            [.. Written.Select(set => Resolve(set) with { Population = differ ? PopulationOf(set) : null })];
         if (text.Map is { } map) return new ScenarioMap(map).Cells(sets);
         return grid?.Cells(sets[0], over => layers.Protocol([text.Sets[0].Protocol, .. over]), layers.Upgrade) ?? sets;
     }
@@ -54,9 +54,9 @@ internal sealed class SetResolver
     {
         try
         {
-            ParameterSet own = Of(SetFormat.Section.Read(SetFormat.Default(text.At)));
+            ParameterSet own = Resolve(SetFormat.Section.Read(SetFormat.Default(text.At)));
             return sets.FirstOrDefault(set => set is { Swept.Count: > 0, Written.Series: null }
-                && set.Swept.Select(level => InputList.Called(level.Key.Text)!).All(input =>
+                && set.Swept.Select(level => InputList.FindByName(level.Key.Text)!).All(input =>
                     input.TextIn(set) is { } value && value == input.TextIn(own)))?.Name;
         }
         catch (ScenarioException)
@@ -69,27 +69,27 @@ internal sealed class SetResolver
     public SetPopulation PopulationOf(WrittenSet set)
     {
         YamlScalar[] twins = TwinRegions(set);
-        string key = FlowText.Of(Yaml.List(set.Counts, OwnNetwork(set), twins));
+        string key = FlowText.Format(Yaml.List(set.Counts, OwnNetwork(set), twins));
         if (populations.TryGetValue(key, out SetPopulation? known)) return known;
         (WrittenNetwork network, RttMatrix matrix) = NetworkOf(set);
         IReadOnlyList<NodeSpec> nodes =
-            Population.Of(CommitteeFormat.Resized(Nodes, set), List, network, matrix, files);
+            Population.Build(CommitteeFormat.Resized(Nodes, set), List, network, matrix, files);
         RttMatrix used = MatrixName.IsPath(network.Rtt.Text) ? matrix
             : matrix.UpTo(twins.Select(matrix.IndexOf).Concat(nodes.Select(node => node.Region)).Max());
         return populations[key] = new SetPopulation(nodes, network.Over(used), set.Counts, matrix.Places);
     }
 
-    private void RefuseEditsOfGrid()
+    private void RejectEditsOfGrid()
     {
         foreach ((EntryKey key, YamlNode value) in
-            layers.Variants.Select(one => one.World).Append(Written[0].Surroundings).SelectMany(ListEdits.In))
+            layers.Variants.Select(one => one.Model).Append(Written[0].Environment).SelectMany(ListEdits.In))
         {
             if (key.Root == OverrideLayer.Upgrade || key.Root == ModelFormat.Protocol)
                 throw value.At.Error($"each cell of a grid has its own '{key.Root.Key}'; write the value there");
         }
     }
 
-    private static YamlNode? OwnNetwork(WrittenSet set) => set.Surroundings.Find(ModelFormat.Network.Key);
+    private static YamlNode? OwnNetwork(WrittenSet set) => set.Environment.Find(ModelFormat.Network.Key);
 
     private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
         .Concat(InjectedFaults.Of(text, profile, set, layers.Variants).Liars)
@@ -97,13 +97,13 @@ internal sealed class SetResolver
 
     private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
     {
-        string key = FlowText.Of(Yaml.List(OwnNetwork(set)));
+        string key = FlowText.Format(Yaml.List(OwnNetwork(set)));
         if (networks.TryGetValue(key, out var known)) return known;
         WrittenNetwork network = layers.Read(NetworkFormat.Section, ModelFormat.Network, OwnNetwork(set));
         return networks[key] = (network, Population.MatrixOf(network, files));
     }
 
-    private ParameterSet Of(WrittenSet written)
+    private ParameterSet Resolve(WrittenSet written)
     {
         YamlMapping lists = new ListEdits(written, layers.Variants).InSections(layers.Inherited);
         WrittenSet set = lists.Entries is [] ? written : written.Overridden(lists);
@@ -116,7 +116,7 @@ internal sealed class SetResolver
             [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants), (lower, one) => one.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
-        PlanRules.Refuse((text, made));
+        PlanRules.Validate((text, made));
         return made with
         {
             Protocol = set.Protocol is null ? null : layers.Protocol(set.Protocol),
@@ -124,7 +124,7 @@ internal sealed class SetResolver
             Upgrade = set.Upgrade is null ? null : layers.Upgrade(set.Upgrade),
             Pipeline = set.Pipeline is null ? null
                 : layers.Read(PipelineFormat.Section, ModelFormat.Pipeline, set.Pipeline),
-            Troubles = InjectedFaults.AreIn(set.Surroundings) ? InjectedFaults.Of(text, profile, set, layers.Variants) : null,
+            InjectedFaults = InjectedFaults.AreIn(set.Environment) ? InjectedFaults.Of(text, profile, set, layers.Variants) : null,
             Written = written,
             EditedLists = lists,
             Inherited = layers.Inherited,

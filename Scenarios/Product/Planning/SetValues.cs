@@ -8,19 +8,19 @@ internal static class SetValues
 {
     /// <summary>Of a larger sweep, only the sets at its first combination are listed. Their names give the rest.
     /// </summary>
-    private const int MostSets = 50;
+    private const int MaxSets = 50;
 
     /// <summary>Each set's value of each key that is not the same in all; null if there is no such key.</summary>
     /// <param name="sets">The sets as written, under the names that they have in the results.</param>
     /// <param name="planned">The resolved sets, for a view time that follows from other keys.</param>
-    public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? Of(
+    public static IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? List(
         WrittenScenario text, IReadOnlyList<WrittenSet> sets, IReadOnlyList<ParameterSet> planned, ProfileLayers layers)
     {
         if (text is not { Map: null, Grid: null, Tune: null } || text.Expanded?.OrderingArms.Count > 0) return null;
         YamlMapping source = text.Expanded?.Source?.Text.Source ?? text.Source ?? Yaml.Mapping();
         YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
             .Aggregate(layers.Inherited, (all, key) => all.With(key, source.Find(key)));
-        if (sets.Count > MostSets)
+        if (sets.Count > MaxSets)
         {
             IReadOnlyList<YamlEntry> first = sets.First(set => set.Levels.Count > 0 || set == sets[^1]).Levels;
             sets = [.. sets.Where(set => set.Levels.Count == 0 || set.Levels.SequenceEqual(first))];
@@ -61,10 +61,10 @@ internal static class SetValues
     /// that is no fixed value.</summary>
     private static string? ValueAt(YamlMapping keys, string path)
     {
-        if (OverrideLayer.EntryField(path) is not null && InputList.Called(path) is { Entry: { } key } input)
+        if (OverrideLayer.EntryField(path) is not null && InputList.FindByName(path) is { Entry: { } key } input)
         {
             if (input.ValueIn(keys) is { } entry) return FlowText.Inner(entry);
-            return key.IsOfTrouble || key.EntryIn(keys) is null ? Field.None : null;
+            return key.IsFault || key.EntryIn(keys) is null ? Field.None : null;
         }
 
         string[] steps = path.Split('.');

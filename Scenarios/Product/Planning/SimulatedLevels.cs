@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class SimulatedLevels
 {
     /// <summary>Each set's level of each swept factor.</summary>
-    public static (string Set, FactorLevel Level)[] Of(Scenario scenario)
+    public static (string Set, FactorLevel Level)[] List(Scenario scenario)
     {
         (string Set, FactorLevel Level)[] all = [.. Written(scenario)];
         ILookup<string, ParameterSet> sets = scenario.Sets.ToLookup(set => set.Name);
@@ -24,7 +24,7 @@ internal static class SimulatedLevels
     }
 
     /// <summary>The labels of a map's shares that whole nodes cannot give.</summary>
-    public static MapLabels Of(Scenario scenario, WrittenMap map) => new(
+    public static MapLabels List(Scenario scenario, WrittenMap map) => new(
         Labels(scenario, map.X, x => map.Y.Levels.Select(y => ScenarioMap.CellOf(x, y))),
         Labels(scenario, map.Y, y => map.X.Levels.Select(x => ScenarioMap.CellOf(x, y))));
 
@@ -53,9 +53,9 @@ internal static class SimulatedLevels
         return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
     }
 
-    private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.ToldArms is []
+    private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.ReportedArms is []
         ? scenario.Sets.SelectMany(SweepFactors.LevelsOf, (set, level) => (set.Name, level))
-        : scenario.ToldArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
+        : scenario.ReportedArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
 
     private static bool HasDistinctLengths(IEnumerable<FactorLevel> levels)
     {
@@ -66,15 +66,15 @@ internal static class SimulatedLevels
     /// <summary>Null unless the level is a period that ends.</summary>
     private static SimDuration? LengthOf(FactorLevel level)
     {
-        if (!IsOfKey(level, FaultFormat.During.Key)) return null;
+        if (!BelongsToKey(level, FaultFormat.During.Key)) return null;
         YamlScalar text = Yaml.Word(level.Text.Trim('"', '\''));
         if (!WindowFormat.Shape.Takes(text)) return null;
         Window period = WindowFormat.Shape.Read(text);
         return period.Until == SimTime.Never ? null : period.Until - period.From;
     }
 
-    private static bool IsOfKey(FactorLevel level, string key) =>
-        level.IsOfSurroundings && InputList.Called(level.Factor)!.Path.Split('.')[^1] == key;
+    private static bool BelongsToKey(FactorLevel level, string key) =>
+        level.IsExternal && InputList.FindByName(level.Factor)!.Path.Split('.')[^1] == key;
 
     private static FactorLevel AsLength(FactorLevel level)
     {
@@ -90,9 +90,9 @@ internal static class SimulatedLevels
     /// <summary>Null unless the level is a share that selects some nodes.</summary>
     private static FactorLevel? AsNodes(Scenario scenario, ParameterSet? set, FactorLevel level)
     {
-        if (!IsOfKey(level, "share") || set is null) return null;
-        EntryKey? key = InputList.Called(level.Factor)!.Entry;
-        WrittenSelector? choice = key is null ? set.Troubles?.Outages?.Of : ChoiceOf(key, scenario, set);
+        if (!BelongsToKey(level, "share") || set is null) return null;
+        EntryKey? key = InputList.FindByName(level.Factor)!.Entry;
+        WrittenSelector? choice = key is null ? set.InjectedFaults?.Outages?.Nodes : ChoiceOf(key, scenario, set);
         if (choice is null) return null;
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
         if (NodeSelection.ShareOf(choice, scenario.In(set), isByzantine) is not { } nodes) return null;
@@ -102,11 +102,11 @@ internal static class SimulatedLevels
     /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>
     private static WrittenSelector? ChoiceOf(EntryKey key, Scenario scenario, ParameterSet set)
     {
-        SourcePosition? at = set.Written?.Surroundings.Find(key.Path)?.At;
+        SourcePosition? at = set.Written?.Environment.Find(key.Path)?.At;
         WrittenSelector[] swept =
             [.. Selectors.In(scenario.In(set)).Where(one => one.At == at).DistinctBy(one => one.Content)];
         if (!key.IsSize || swept is not [var choice]) return null;
         // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
-        return key.IsOfTrouble || (choice.Role is not null && key.Root != ModelFormat.Protocol) ? choice : null;
+        return key.IsFault || (choice.Role is not null && key.Root != ModelFormat.Protocol) ? choice : null;
     }
 }

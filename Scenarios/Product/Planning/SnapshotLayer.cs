@@ -92,13 +92,13 @@ internal sealed class SnapshotLayer
             ("safety threshold", "views", snapshot.SafetyThreshold),
             ("extension length", "views", snapshot.ExtensionViews),
         ];
-        ulong?[] before = LengthsOf(original.World);
+        ulong?[] before = LengthsOf(original.Model);
         Override(ModelFormat.Epoch, Yaml.Mapping(("views", epoch.Timing.Views),
             ("target-duration", FormattableString.Invariant($"{epoch.Timing.TargetDurationSeconds}s"))));
         Override(ModelFormat.Protocol, Yaml.Mapping(
             ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
             ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
-        ulong?[] used = LengthsOf(Profile.World, own);
+        ulong?[] used = LengthsOf(Profile.Model, own);
         for (int i = 0; i < lengths.Length; i++)
         {
             (string name, string unit, ulong? value) = lengths[i];
@@ -134,7 +134,7 @@ internal sealed class SnapshotLayer
 
         string members = ByRole(snapshot.Active);
         read.Add($"members {members}");
-        WrittenNodes? usual = Section(NodesFormat.Shape, ModelFormat.Nodes, original.World);
+        WrittenNodes? usual = Section(NodesFormat.Shape, ModelFormat.Nodes, original.Model);
         if (usual?.List is { } list)
         {
             assumed.Add($"the members in {list.Text} instead of the snapshot's");
@@ -142,7 +142,7 @@ internal sealed class SnapshotLayer
         }
 
         bool hasOwn = own.Find(ModelFormat.Nodes.Key) is not null;
-        if (!hasOwn && snapshot.Clusters is { } clusters && original.World.Find(ModelFormat.Pipeline.Key) is not null)
+        if (!hasOwn && snapshot.Clusters is { } clusters && original.Model.Find(ModelFormat.Pipeline.Key) is not null)
         {
             Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
             read.Add(Words.Count(clusters, "cluster"));
@@ -150,7 +150,7 @@ internal sealed class SnapshotLayer
 
         Dictionary<Role, int> counts =
             NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
-        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.World, own)?.Spec;
+        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, own)?.Spec;
         foreach ((Role role, int least, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
         {
             if (counts[role] >= least) continue;
@@ -161,7 +161,7 @@ internal sealed class SnapshotLayer
 
         Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
         Override(ModelFormat.Nodes, Nodes);
-        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.World, own), members);
+        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, own), members);
         else if (usual is not null && ByRole(usual) != members)
             conflicts.Add($"members {members} vs {ByRole(usual)}");
         if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
@@ -213,7 +213,7 @@ internal sealed class SnapshotLayer
 
     private void Override(Field field, YamlMapping values)
     {
-        YamlNode merged = Layers.Merged(field.Shape, at, Profile.World.Find(field.Key), Yaml.At(at, values));
-        Profile = Profile with { World = Profile.World.With(field.Key, merged) };
+        YamlNode merged = Layers.Merged(field.Shape, at, Profile.Model.Find(field.Key), Yaml.At(at, values));
+        Profile = Profile with { Model = Profile.Model.With(field.Key, merged) };
     }
 }

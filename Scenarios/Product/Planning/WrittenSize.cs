@@ -15,31 +15,31 @@ internal static class WrittenSize
 
     /// <summary>Rejects a file with too many sets, arms or runs.</summary>
     /// <param name="file">The whole file.</param>
-    /// <param name="leastSeeds">See <see cref="ScenarioFile.LeastSeeds"/>.</param>
+    /// <param name="leastSeeds">See <see cref="ScenarioFile.MinSeeds"/>.</param>
     /// <param name="others">See <see cref="ScenarioFile.Others"/>.</param>
     /// <param name="reported">What a command that plans every run will report; null for other commands.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     /// <param name="seedCount">See <see cref="ScenarioFile.SeedCount"/>.</param>
     /// <exception cref="ScenarioException">The file exceeds a limit.</exception>
-    public static void Refuse(YamlNode file, int leastSeeds, IReadOnlyList<string> others, Selection? reported = null,
+    public static void Validate(YamlNode file, int leastSeeds, IReadOnlyList<string> others, Selection? reported = null,
         long? memory = null, int? seedCount = null)
     {
         ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts).Where(other => other.World is not null)
             .ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
-        foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Most).OfType<YamlMapping>())
+        foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
         {
             long seeds = Math.Max(leastSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
             long own = Times(SetsOf(scenario), CountVariants(scenario,
-                variants[Scalars.SetCalled(TextOf(scenario.Find("name")))]));
+                variants[Scalars.CanonicalSetName(TextOf(scenario.Find("name")))]));
             runs += (decimal)own * Math.Min(seeds, Enough);
             if (scenario.Find("grid") is null && scenario.Find("map") is null) sets += own;
         }
 
-        RunLimits.RefuseRuns(file.At.File, runs);
-        RunLimits.RefuseSets(file.At.File, sets, memory);
-        if (reported is not null) RunLimits.RefuseWhole(file.At.File, (long)runs, reported, memory);
+        RunLimits.ValidateRuns(file.At.File, runs);
+        RunLimits.ValidateSets(file.At.File, sets, memory);
+        if (reported is not null) RunLimits.ValidateWhole(file.At.File, (long)runs, reported, memory);
     }
 
     /// <summary>The base case, the conditions and the variants. A variant is combined with each condition that has a
@@ -47,10 +47,10 @@ internal static class WrittenSize
     private static long CountVariants(YamlMapping scenario, IEnumerable<string?> asked)
     {
         IReadOnlyList<YamlNode> conditions = Under(scenario, "conditions");
-        string[] named = [.. conditions.Select(one => Scalars.Called(TextOf(Find(one, "name"))))
+        string[] named = [.. conditions.Select(one => Scalars.CanonicalName(TextOf(Find(one, "name"))))
             .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(asked.OfType<string>())
             .Distinct()];
-        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.Calm);
+        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
         long combined = variants * conditions.Count(one => Find(one, "chance") is { SaysNothing: false });
         // A combination may also be named itself.
         return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));
@@ -68,7 +68,7 @@ internal static class WrittenSize
             long arms = Times(Math.Max(1, cells), sets.DefaultIfEmpty().Sum(set =>
                 StrategiesIn(Find(set, StudyFormat.InSet.Key), study)));
             bool hasOrderings = OrderingFormat.Key.IsSetIn(study);
-            RunLimits.RefuseArms(arms, hasOrderings, study.At);
+            RunLimits.ValidateArms(arms, hasOrderings, study.At);
             return hasOrderings ? arms * OrderingExpansion.Cases.Count : arms;
         }
 
@@ -89,9 +89,9 @@ internal static class WrittenSize
     private static long StrategiesIn(YamlNode? own, YamlMapping study) =>
         (Find(own, "strategies") ?? study.Find("strategies")) switch
         {
-            null when HasRules(own) || HasRules(study) => ReleaseRules.UsualStrategies.Count,
+            null when HasRules(own) || HasRules(study) => ReleaseRules.DefaultStrategies.Count,
             null when HasSwitches(own) || HasSwitches(study) => 1,
-            null => StudyFormat.UsualStrategies.Count,
+            null => StudyFormat.DefaultStrategies.Count,
             var list => ValuesIn(list),
         };
 

@@ -13,7 +13,7 @@ internal static class CadenceRows
     private static readonly Regex Info = new($@"NodeInfo\((?>\s*{Any},?)*");
 
     /// <summary>A file's rows, under a header with the first structure's field names.</summary>
-    public static List<List<YamlScalar>> Of(InputFile file)
+    public static List<List<YamlScalar>> Read(InputFile file)
     {
         List<List<YamlScalar>> rows = [];
         (int line, int read) = (1, 0);

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Reading;
 internal static class InputPaths
 {
     /// <summary>Ends a cycle of symbolic links, as Linux does.</summary>
-    private const int MostLinks = 40;
+    private const int MaxLinks = 40;
 
     /// <summary>Whether a file is an input, by its real path.</summary>
     private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInput = new();
@@ -29,10 +29,10 @@ internal static class InputPaths
         }
     }
 
-    public static void Add(string path) => IsInput.Value?.TryAdd(Resolve(path, MostLinks), true);
+    public static void Add(string path) => IsInput.Value?.TryAdd(Resolve(path, MaxLinks), true);
 
     /// <summary>Declares an output; false if the command has read that file.</summary>
-    public static bool TryExclude(string path) => IsInput.Value?.GetOrAdd(Resolve(path, MostLinks), false) is not true;
+    public static bool TryExclude(string path) => IsInput.Value?.GetOrAdd(Resolve(path, MaxLinks), false) is not true;
 
     /// <summary>The full path without symbolic links, which is the same for every spelling.</summary>
     private static string Resolve(string path, int linksLeft)

@@ -48,7 +48,7 @@ internal sealed class JsonRows(TableRows rows)
             foreach (YamlEntry entry in beside.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
             {
                 if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
-                rows.RefuseWide(header);
+                rows.RejectWide(header);
                 while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", true));
                 row[columns[entry.Key.Text]] = (YamlScalar)entry.Value;
             }

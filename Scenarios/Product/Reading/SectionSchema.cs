@@ -8,7 +8,7 @@ internal static class SectionSchema
     /// <param name="fields">The section's keys.</param>
     /// <param name="others">The keys that it takes beside them.</param>
     /// <param name="isPartial">Whether it may leave out what a lower layer gives.</param>
-    public static JsonObject Of(IReadOnlyList<Field> fields, OtherKeys? others, bool isPartial)
+    public static JsonObject Build(IReadOnlyList<Field> fields, OtherKeys? others, bool isPartial)
     {
         JsonObject properties = [];
         JsonArray required = [];

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Reading;
 internal static class Suggestions
 {
     private const int LongestList = 32;
-    private const int Shown = 8;
+    private const int MaxListed = 8;
     private const int LongestName = 100;
 
     /// <summary>Lists the allowed words, with a suggestion if one is close.</summary>
@@ -17,7 +17,7 @@ internal static class Suggestions
     {
         if (allowed.Count <= LongestList) return All(written, allowed);
         string all = lister is null ? "" : $" ({lister} lists all)";
-        return FormattableString.Invariant($"the {Shown} nearest of {allowed.Count} allowed{all}: ")
+        return FormattableString.Invariant($"the {MaxListed} nearest of {allowed.Count} allowed{all}: ")
             + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
     }
 
@@ -64,13 +64,13 @@ internal static class Suggestions
     internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
-        int least = MostSlips(written.Length) + 1;
+        int least = MaxSlips(written.Length) + 1;
         foreach (string word in words)
         {
             // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
             if (Math.Abs(word.Length - written.Length) >= least) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
-            if (distance >= least || distance > MostSlips(Unshared(written, word))) continue;
+            if (distance >= least || distance > MaxSlips(Unshared(written, word))) continue;
             best = word;
             least = distance;
         }
@@ -78,7 +78,7 @@ internal static class Suggestions
         return best ?? ByWords(written, words);
     }
 
-    private static int MostSlips(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
+    private static int MaxSlips(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
 
     /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
     private static int Unshared(string written, string other) =>
@@ -115,7 +115,7 @@ internal static class Suggestions
     private static IEnumerable<string> NearestOf(string written, IReadOnlyList<string> words)
     {
         string start = written[..Math.Min(written.Length, 100)].ToLowerInvariant();
-        return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(Shown);
+        return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(MaxListed);
     }
 
     /// <summary>The edit distance: insertions, deletions, substitutions and adjacent transpositions.</summary>

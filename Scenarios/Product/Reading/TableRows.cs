@@ -11,7 +11,7 @@ internal sealed class TableRows(int mostColumns)
 
     public void Add(List<YamlScalar> row)
     {
-        RefuseWide(row);
+        RejectWide(row);
         All.Add(row);
     }
 
@@ -22,7 +22,7 @@ internal sealed class TableRows(int mostColumns)
     }
 
     /// <exception cref="ScenarioException">The row has too many cells.</exception>
-    public void RefuseWide(List<YamlScalar> row)
+    public void RejectWide(List<YamlScalar> row)
     {
         if (row.Count <= mostColumns) return;
         throw row[mostColumns].At.Error(FormattableString.Invariant(

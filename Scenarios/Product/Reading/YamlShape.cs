@@ -216,7 +216,7 @@ internal sealed class TableShape<T>(string expected, YamlShape<T> value, ScalarS
     public override IReadOnlyList<(YamlScalar Key, T Value)> Read(YamlNode node)
     {
         if (node is not YamlMapping mapping || mapping.Entries.Count == 0) throw Unexpected(node);
-        mapping.RefuseDuplicates();
+        mapping.RejectDuplicates();
         List<(YamlScalar, T)> rows = [];
         foreach (YamlEntry entry in mapping.Entries)
         {

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Records;
 internal static class BusyFile
 {
     /// <summary>Maximum attempts per move; the pauses add up to one second.</summary>
-    internal const int MostTries = 21;
+    internal const int MaxTries = 21;
 
     /// <summary>ERROR_SHARING_VIOLATION as an HRESULT.</summary>
     internal const int SharingViolation = unchecked((int)0x80070020);
@@ -31,7 +31,7 @@ internal static class BusyFile
                 move();
                 return;
             }
-            catch (Exception e) when (tries < MostTries
+            catch (Exception e) when (tries < MaxTries
                 && e is UnauthorizedAccessException or IOException { HResult: SharingViolation })
             {
                 pause();

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's latency around its change, as positional arrays.</summary>
 internal static class ChangeJson
 {
-    public static JsonArray? Of(LatencyAroundChange? latency) => latency is null ? null : new(
+    public static JsonArray? ToJson(LatencyAroundChange? latency) => latency is null ? null : new(
         new JsonArray([.. latency.Steps.Select(Row)]),
         new JsonArray(Row(latency.Phases.Before), Row(latency.Phases.During), Row(latency.Phases.After)),
         new JsonArray([.. latency.Measures.Select(Row)]), latency.Seconds,
@@ -24,7 +24,7 @@ internal static class ChangeJson
     private static JsonArray Row(PhaseValues one) =>
         new((int)one.Measure, Row(one.Before), Row(one.During), Row(one.Peak), Row(one.After));
 
-    private static JsonArray? Row(CensoredValue? mean) => mean is { } known ? new(known.Value, (int)known.Bound) : null;
+    private static JsonArray? Row(CensoredValue? mean) => mean is { } known ? new(known.Value, (int)known.Censoring) : null;
 
     private static JsonArray Row(MeasureCurve curve) =>
         new((int)curve.Measure, new JsonArray([.. curve.Thousandths.Select(point => (JsonNode?)point)]));

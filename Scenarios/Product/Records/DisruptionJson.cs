@@ -6,12 +6,12 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's disruptions, as positional arrays.</summary>
 internal static class DisruptionJson
 {
-    public static JsonArray? Of(IReadOnlyList<Disruption>? all) => all is null ? null : new([.. all.Select(one =>
-        new JsonArray(one.Of.ToString(), one.During.From.Nanoseconds, one.During.Until?.Nanoseconds, one.View,
+    public static JsonArray? ToJson(IReadOnlyList<Disruption>? all) => all is null ? null : new([.. all.Select(one =>
+        new JsonArray(one.Stage.ToString(), one.During.From.Nanoseconds, one.During.Until?.Nanoseconds, one.View,
             one.Held.Nanoseconds, one.Obstacle.Cause.ToString(), one.Obstacle.Height, one.Obstacle.Index,
             one.Obstacle.Timeout.Nanoseconds, new JsonArray([.. one.Obstacle.Nodes.Select(node =>
                 new JsonArray(node.Name, node.How.ToString(), node.Image))]),
-            one.WasDiagnosed, one.SeenAt.Nanoseconds, one.Obstacle.Faults.ToString(), Of(one.OfExecution),
+            one.WasDiagnosed, one.SeenAt.Nanoseconds, one.Obstacle.Faults.ToString(), ToJson(one.OfExecution),
             one.Obstacle.IsExecuted))]);
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>

@@ -28,7 +28,7 @@ internal static class DivergenceJson
     /// <summary>The length of a JSON array under the member <c>states</c> if it has no idle period.</summary>
     private const int NeverIdle = 3;
 
-    public static JsonObject? Of(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
+    public static JsonObject? ToJson(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
     {
         [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
@@ -109,7 +109,7 @@ internal static class DivergenceJson
             one.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
             divergence?.DetectedAt?.Nanoseconds, (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
             .. divergence?.Trigger is { } bug
-                ? [(int)bug.When, bug.Blocks, bug.Memory, bug.IsByChance ? 1 : 0, bug.IsOfNode ? 1 : 0]
+                ? [(int)bug.When, bug.Blocks, bug.Memory, bug.IsByChance ? 1 : 0, bug.IsNodeSpecific ? 1 : 0]
                 : (JsonNode[])[],
         ];
         return new JsonArray(one is { Exposure: null, Divergence: null } ? row[..Plain] : row);

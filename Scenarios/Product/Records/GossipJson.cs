@@ -12,7 +12,7 @@ internal static class GossipJson
     private const string Exceeded = "uplink";
 
     /// <summary>Returns null if the run had no gossip failure.</summary>
-    public static JsonObject? Of(Measurement run)
+    public static JsonObject? ToJson(Measurement run)
     {
         JsonObject failures = [];
         if (run.SplitMesh is { } mesh) failures[Split] = new JsonArray(mesh.Since.Nanoseconds, mesh.Topic);

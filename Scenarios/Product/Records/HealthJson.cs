@@ -17,7 +17,7 @@ internal static class HealthJson
         WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
         Longest = "longestWaits", ShortStalls = "shortStalls";
 
-    public static JsonObject? Of(Health? health)
+    public static JsonObject? ToJson(Health? health)
     {
         if (health is null) return null;
         (string Name, JsonNode? Value)[] members =
@@ -27,17 +27,17 @@ internal static class HealthJson
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
             (Stalls, Rows(health.Stalls, Row)),
             (ShortStalls, Rows(health.ShortStalls, Row)),
-            (Waits, Rows(health.Waits, one => new JsonArray(one.Of.ToString(), one.Kind.ToString(),
+            (Waits, Rows(health.Waits, one => new JsonArray(one.Stage.ToString(), one.Kind.ToString(),
                 one.Effect.ToString(), one.From.Nanoseconds, one.Until.Nanoseconds))),
-            (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Bound.ToString()) : null),
+            (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Censoring.ToString()) : null),
             (Unsealed, health.UnsealedShare),
             (Late, health.LateShare),
             (Crashes, Rows(health.Crashes, one => new JsonArray(one.Node, one.Cause.ToString(), one.Count))),
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
             (KeylessNames, Rows(health.Keyless?.Each ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
             (Nodes, health.Nodes is { } nodes ? new JsonArray([.. nodes.Select(Row)]) : null),
-            (Overloads, Rows(health.Overloads, LoadJson.Of)),
-            (Load, health.Load is { } load ? LoadJson.Of(load) : null),
+            (Overloads, Rows(health.Overloads, LoadJson.ToJson)),
+            (Load, health.Load is { } load ? LoadJson.ToJson(load) : null),
             (Drops, health.Drops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
@@ -124,7 +124,7 @@ internal static class HealthJson
 
     private static JsonArray Row(Stall stall) => new(
     [
-        stall.Of.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
+        stall.Stage.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
         .. stall.Planned is { } plan
             ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds]
             : [],

@@ -6,11 +6,11 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's overloads and of its course under load steps, as positional arrays.</summary>
 internal static class LoadJson
 {
-    public static JsonArray Of(Overload one) => new(one.Stage.ToString(), one.Cause.ToString(), Row(one.During),
+    public static JsonArray ToJson(Overload one) => new(one.Stage.ToString(), one.Cause.ToString(), Row(one.During),
         one.Offered, one.Capacity, one.Unit.ToString(), one.BacklogSeconds, one.PerChunk.Tick, one.PerChunk.Data,
         one.PerChunk.Work);
 
-    public static JsonArray Of(LoadTimeline load) => new(load.PeakRate, load.Transactions, load.Seconds,
+    public static JsonArray ToJson(LoadTimeline load) => new(load.PeakRate, load.Transactions, load.Seconds,
         new JsonArray([.. load.Lags.Select(lag => (JsonNode)lag)]), new JsonArray([.. load.Steps.Select(Row)]),
         load.PeakSeconds);
 

@@ -47,7 +47,7 @@ internal sealed class NameFiles(string results)
     }
 
     /// <summary>The scenario, set and seed of each of a build's runs, by <see cref="RunId.Short"/>.</summary>
-    public IEnumerable<(UInt128 Id, RunKey Key)> Of(string build) => PathsOf(build).SelectMany(Read);
+    public IEnumerable<(UInt128 Id, RunKey Key)> Parse(string build) => PathsOf(build).SelectMany(Read);
 
     /// <summary>Deletes the name files of a build whose runs are gone.</summary>
     public void Delete(string build)

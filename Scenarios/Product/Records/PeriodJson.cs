@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's periods, as positional arrays.</summary>
 internal static class PeriodJson
 {
-    public static JsonArray? Of(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
+    public static JsonArray? ToJson(RunPeriods? periods, bool hasCurves) => periods is null ? null : new(
         new JsonArray([.. periods.Disturbances.Select(Row)]), periods.End.Nanoseconds, (int)periods.Settling,
         new JsonArray([.. periods.Values.Select(Row)]), periods.AfterFrom?.Nanoseconds, periods.NeededEnd?.Nanoseconds,
         hasCurves && periods.Curves is { } curves ? Convert.ToBase64String(curves) : null, periods.CatchUpSeconds,
@@ -26,9 +26,9 @@ internal static class PeriodJson
     };
 
     private static JsonArray Row(Disturbance one) =>
-        new((int)one.Kind, one.From.Nanoseconds, one.Until.Nanoseconds, one.IsOfConsensus);
+        new((int)one.Kind, one.From.Nanoseconds, one.Until.Nanoseconds, one.AffectsConsensus);
 
-    private static JsonArray Row(MetricValue one) => new(one.Name, one.Value, (int)one.Bound);
+    private static JsonArray Row(MetricValue one) => new(one.Name, one.Value, (int)one.Censoring);
 
     private static Disturbance DisturbanceOf(JsonElement row) => new((DisturbanceKind)row[0].GetByte(),
         new SimTime(row[1].GetInt64()), new SimTime(row[2].GetInt64()), row[3].GetBoolean());

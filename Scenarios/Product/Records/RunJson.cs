@@ -70,12 +70,12 @@ internal sealed class RunJson
                 KeyValuePair.Create(value.Name, Figure(value)))))!.Value,
             Finality = FinalityJson.Of(run.Finality),
             Views = ViewsJson.Of(run.Views),
-            Starts = Element(UpgradeJson.Of(run.Starts)),
-            Upgrade = Element(UpgradeJson.Of(run.Upgrade)),
-            Divergence = Element(DivergenceJson.Of(run.Divergence)),
+            Starts = Element(UpgradeJson.ToJson(run.Starts)),
+            Upgrade = Element(UpgradeJson.ToJson(run.Upgrade)),
+            Divergence = Element(DivergenceJson.ToJson(run.Divergence)),
             Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
-            Disruptions = Element(DisruptionJson.Of(run.Disruptions)),
-            Gossip = Element(GossipJson.Of(run)),
+            Disruptions = Element(DisruptionJson.ToJson(run.Disruptions)),
+            Gossip = Element(GossipJson.ToJson(run)),
             FinalizedBlocks = run.FinalizedBlocks,
             RuleAnswers = run.RuleAnswers,
             Clamps = run.Clamps?.Numbers,
@@ -83,9 +83,9 @@ internal sealed class RunJson
             Budget = run.Budget?.Numbers,
             Gaps = run.ChangeGaps?.Numbers,
             Course = run.Course,
-            Health = Element(HealthJson.Of(run.Health)),
-            Change = Element(ChangeJson.Of(run.Change)),
-            Periods = Element(PeriodJson.Of(run.Periods, hasCurves: true)),
+            Health = Element(HealthJson.ToJson(run.Health)),
+            Change = Element(ChangeJson.ToJson(run.Change)),
+            Periods = Element(PeriodJson.ToJson(run.Periods, hasCurves: true)),
         };
     }
 
@@ -140,8 +140,8 @@ internal sealed class RunJson
     private static JsonElement? Element(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
-    private static JsonNode? Figure(MetricValue value) => value.Bound == CensoringKind.None ? Real(value.Value)
-        : new JsonObject { [JsonNamingPolicy.CamelCase.ConvertName(value.Bound.ToString())] = Real(value.Value) };
+    private static JsonNode? Figure(MetricValue value) => value.Censoring == CensoringKind.None ? Real(value.Value)
+        : new JsonObject { [JsonNamingPolicy.CamelCase.ConvertName(value.Censoring.ToString())] = Real(value.Value) };
 
     private static MetricValue Figure(JsonProperty metric)
     {

@@ -18,17 +18,17 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     public static StoredDesign Of(ScenarioFile file, Scenario scenario)
     {
         PlannedRun[] runs = scenario.DivergenceWindow is null ? Plan.OnePerSet(scenario) : [];
-        IEnumerable<Scenario> joint = file.Scenarios.Where(one => scenario.World is null
+        IEnumerable<Scenario> joint = file.Scenarios.Where(one => scenario.Variant is null
             && one.NameInFile == scenario.Name
-            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.World));
+            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.Variant));
         return new StoredDesign(
             scenario.Strata is { BySeed: var screened } ? [.. scenario.Seeds.Where(screened.ContainsKey)]
                 : scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null,
             scenario.DivergenceWindow is { } window ? Period.Of(window) : null,
             runs.All(run => run.Spec.Upgrade is null) ? [] :
             [
-                Period.Of(PlannedWindow.Of(runs)),
-                Period.Of(PlannedWindow.Of([.. runs, .. joint.SelectMany(Plan.OnePerSet)])),
+                Period.Of(PlannedWindow.Compute(runs)),
+                Period.Of(PlannedWindow.Compute([.. runs, .. joint.SelectMany(Plan.OnePerSet)])),
             ],
             scenario.StudyActivation?.Nanoseconds,
             scenario.Compression is { } time ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,
@@ -100,9 +100,9 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             strata.Screening?.Strategy, [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()],
             [
                 .. strata.All.Where(one => one.Stratum is not null).Select(one => new Part(
-                    one.Stratum!.Value, one.LostNodes, strata.Screening?.Of(one.LostNodes!).Schedules ?? 0,
+                    one.Stratum!.Value, one.LostNodes, strata.Screening?.Find(one.LostNodes!).Schedules ?? 0,
                     [.. strata.BySeed.Keys.Order().Where(seed =>
-                        strata.Of(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes)])),
+                        strata.Find(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes)])),
             ]);
 
         /// <summary>Whether both have the same seeds with the same weights.</summary>

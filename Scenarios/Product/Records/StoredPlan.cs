@@ -22,7 +22,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     public const string Format = "flowsim-plan/2";
 
     /// <summary>A plan for each scenario that has some of the runs.</summary>
-    public static StoredPlan[] Of(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
+    public static StoredPlan[] Create(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
     [
         .. runs.GroupBy(run => run.Scenario.NameInFile)
             .Select(own => Of(file, own.Key, own.Select(run => (run.Id, run.Key)), isSearch)),
@@ -105,7 +105,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     }
 
     /// <summary>Whether a file that has the scenario has it as it was planned, apart from what is not read.</summary>
-    public bool IsOf(ScenarioFile file) => TextOf(file.Files.Root, Name)
+    public bool Matches(ScenarioFile file) => TextOf(file.Files.Root, Name)
             == TextOf(SourceFiles.Unpack(Files).Root, Name)
         && file.Files.Pack().Included.All(one => !Files.Included.TryGetValue(one.Key, out byte[]? stored)
             || stored.SequenceEqual(one.Value) || stored.SequenceEqual(file.Files.Excerpt(one.Key, Name)));
@@ -120,7 +120,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         };
     }
 
-    private static string TextOf(InputFile file, string name) => BlockText.Of(LoneScenario.Of(file, name));
+    private static string TextOf(InputFile file, string name) => BlockText.Format(LoneScenario.Read(file, name));
 
     private static string Hash(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes))[..16];
 

@@ -8,7 +8,7 @@ internal static class UpgradeJson
 {
     private const string Changes = "changes";
 
-    public static JsonArray? Of(IReadOnlyList<ProcessStart> starts) =>
+    public static JsonArray? ToJson(IReadOnlyList<ProcessStart> starts) =>
         starts.Count == 0 ? null : new JsonArray([.. starts.Select(Row)]);
 
     public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } known ? []
@@ -60,7 +60,7 @@ internal static class UpgradeJson
         };
     }
 
-    public static JsonObject? Of(UpgradeTimeline? course) => course is null ? null : new JsonObject(
+    public static JsonObject? ToJson(UpgradeTimeline? course) => course is null ? null : new JsonObject(
         course.Layers.Select(layer => KeyValuePair.Create(layer.Name,
             (JsonNode?)new JsonArray(Times(layer.Standstills), Times(layer.Outages)))).Prepend(
         KeyValuePair.Create(Changes, (JsonNode?)new JsonArray([.. course.Changes.Select(change => new JsonArray(

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Running;
 internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : IRunSource
 {
     /// <summary>The memory limit for stored runs, which each <c>Simulate</c> call applies first.</summary>
-    private const long MostBytes = 256 * 1024 * 1024;
+    private const long MaxBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Entry> entries = new();
     private long uses;
@@ -66,13 +66,13 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         foreach ((string id, Entry entry) in entries.ToArray().OrderByDescending(pair => pair.Value.LastUse))
         {
             bytes += entry.Bytes.Length;
-            if (bytes > MostBytes) entries.TryRemove(id, out _);
+            if (bytes > MaxBytes) entries.TryRemove(id, out _);
         }
     }
 
     private Failure? Simulate(PlannedRun run, CancellationToken cancel)
     {
-        var reply = Reply.Of(new RunWork([run], run.IsWatched), RunWork.Piece(run), cancel);
+        var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.Piece(run), cancel);
         reply.Failure?.ThrowIfOfRule(run.Name);
         Interlocked.Increment(ref simulated);
         // Do not cache a transient failure, such as running out of memory: a retry may succeed.

@@ -242,7 +242,7 @@ internal sealed partial class RunWork(
         ParameterSet set = scenario.Sets.First(one => one.Name == key.Set);
         PlannedRun run = Plan.BySeed(scenario, set, isWatched)(key.Seed);
         // A control has the key of its run.
-        if (run.Id != id) run = Controls.Of(run);
+        if (run.Id != id) run = Controls.Derive(run);
         return run.Id == id
             ? run
             : throw new InvalidOperationException($"a worker planned {run.Name} differently");

@@ -81,7 +81,7 @@ internal sealed record SavedSearch(
 
     /// <summary>The scenarios of a file that have a <c>tune</c> section, excluding their model variants.</summary>
     public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
-        file.Scenarios.Where(scenario => scenario is { Tune: not null, World: null });
+        file.Scenarios.Where(scenario => scenario is { Tune: not null, Variant: null });
 
     /// <summary>The saved <c>tune</c> search for the current scenario text and build; null if there is none.</summary>
     public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
@@ -106,7 +106,7 @@ internal sealed record SavedSearch(
     /// <summary>The message that a scenario has no cached <c>tune</c> search, with the command to run one.</summary>
     public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
         $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
-        + $"included. To search: {CommandHint.Program} run {Quote.Argument(file.Name)}"
+        + $"included. To search: {CommandHint.Executable} run {Quote.Argument(file.Name)}"
         + CommandHint.Options(new Selection(scenario.Name, null, null) { Seeds = file.SeedCount }, results);
 
     /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
@@ -119,7 +119,7 @@ internal sealed record SavedSearch(
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(Build.ProgramHash
-            + BlockText.Of(SeedChoice.WrittenOut(file, LoneScenario.Of(file.Files.Root, scenario.Name)))));
+            + BlockText.Format(SeedChoice.WrittenOut(file, LoneScenario.Read(file.Files.Root, scenario.Name)))));
         foreach (string mention in file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal))
             hash.AppendData(file.Files.Excerpt(mention, scenario.NameInFile));
         return $"{Format} {Convert.ToHexStringLower(hash.GetHashAndReset())}";

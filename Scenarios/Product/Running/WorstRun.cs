@@ -21,7 +21,7 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         Selection asked = options.Selection;
         var file = ScenarioFile.Load(options.File, asked);
         if (Selected(Plan.Sample(file, asked.Seed)) is [var only]) return new(only);
-        RunLimits.RefuseReport(file, asked);
+        RunLimits.ValidateReport(file, asked);
         IReadOnlyList<PlannedRun> runs = Selected(Plan.Of(file));
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
         if (!runs.Any(IsCached) && Selected(Plan.Of(file, isWatched: false)) is var unwatched
@@ -51,8 +51,8 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
 
         // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
         IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => asked is { Set: not null, Seed: not null }
-            ? asked.Of(plan)
-            : [.. asked.Of(plan), .. ScenarioVariants.Of(asked.Of(plan), plan)];
+            ? asked.Filter(plan)
+            : [.. asked.Filter(plan), .. ScenarioVariants.FindAll(asked.Filter(plan), plan)];
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>

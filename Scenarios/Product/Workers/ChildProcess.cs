@@ -21,7 +21,7 @@ internal static class ChildProcess
         bool isItself = !IsHosted && Build.IsRunning;
         return Start(isItself
             ? running
-            : Path.Combine(AppContext.BaseDirectory, $"{Build.Program}.dll"), words, isProfiled);
+            : Path.Combine(AppContext.BaseDirectory, $"{Build.Executable}.dll"), words, isProfiled);
     }
 
     private static bool IsHosted => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is Host;

@@ -38,7 +38,7 @@ public sealed class LimitationsTests
         OrderingArm arm = new(StrategySetup.Hcu) { SwapsVerifiers = true, ForgetsBeacons = true };
         foreach ((Ordering one, string row) in Ordering.All.Zip(rows)
             .Where(pair => pair.First.Event == OrderingEvent.Join))
-            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Of(arm, one))},").And.Contain(one.Name));
+            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, one))},").And.Contain(one.Name));
     }
 
     [Test]

@@ -37,7 +37,7 @@ public sealed class PageInBrowserTests
         foreach ((string name, ShellQuoting shell) in ShellQuotingTests.Shells)
         {
             await report.Page.EvaluateFunctionAsync("rules => { byId('command').dataset.quoting = rules; }",
-                PageJson.Of(shell));
+                PageJson.Serialize(shell));
             Assert.That(await Quoted(), Is.EqualTo(words.Select(shell.Spell)), name);
         }
     }

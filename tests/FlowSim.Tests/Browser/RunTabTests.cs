@@ -94,7 +94,7 @@ public sealed class RunTabTests
         RunSpec spec = Plan.Of(ScenarioFile.Of("s.yaml", Tiny.Text.Replace("seeds: 1..2", "seeds: 1..2\n    faults: "
             + "[ { partition: [ { nodes: [consensus-001] }, { nodes: [consensus-002] } ], during: 5s..9s } ]")))[0]
             .Spec;
-        Assert.That(PartitionPeriod.Of(spec, SimTime.FromSeconds(20)).Single().Names,
+        Assert.That(PartitionPeriod.FindAll(spec, SimTime.FromSeconds(20)).Single().Names,
             Is.EqualTo(["A", "B × C", "C × B"]));
     }
 

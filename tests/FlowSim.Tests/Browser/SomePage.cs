@@ -31,7 +31,7 @@ internal static class SomePage
         Comparison with { Name = "in-parts", Pictures = [] },
         WithOnly("fleet", Upgraded(7)), WithOnly("thousand", Upgraded(200)),
         WithOnly("map", Map.Of(SomeMap(), ["a", "b", "c", "d"])),
-        WithOnly("tables", new Tables([MapTable.Of(SomeMap()), MapTable.Of(SomeMap())])),
+        WithOnly("tables", new Tables([MapTable.Build(SomeMap()), MapTable.Build(SomeMap())])),
     ];
 
     /// <summary>A scenario with one picture and an empty answer.</summary>
@@ -63,14 +63,14 @@ internal static class SomePage
         var judged = StudyComparison.Of(runs,
             new Criteria(["tx-seal-p50"], new Dictionary<string, Margin>(StringComparer.Ordinal)));
         return PageScenario.Of(Hostile, judged, runs, ConditionChart.Of(costs, null),
-            new HashSet<string>(StringComparer.Ordinal), Repeat).With(SetEvaluation.Of(judged), judged);
+            new HashSet<string>(StringComparer.Ordinal), Repeat).With(SetEvaluation.Evaluate(judged), judged);
     }
 
     private static CostStudy SomeCosts(string metric)
     {
         Measurement[] calm = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.8))];
         Measurement[] there = [.. Enumerable.Range(1, 10).Select(seed => Run("base", (ulong)seed, 0.9))];
-        return CostStudy.Of(new VariantRuns(VariantComparison.Calm, calm), [new VariantRuns("behind", there)],
+        return CostStudy.Of(new VariantRuns(VariantComparison.BaseCase, calm), [new VariantRuns("behind", there)],
             MetricCatalogue.Named(metric));
     }
 

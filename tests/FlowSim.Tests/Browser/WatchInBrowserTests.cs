@@ -49,7 +49,7 @@ public sealed class WatchInBrowserTests
         using CancellationTokenSource end = new(TimeSpan.FromMinutes(5));
         using FirstAddress output = new();
         RunOptions options = new(watched.Scenario, new Selection(null, null, null), watched.Results, 1, IsFresh: false,
-            IsWatched: true);
+            ChecksInvariants: true);
         Task<int> watching = Task.Run(() => new WatchCommand(options, null, output, TextWriter.Null).Run(end.Token));
         try
         {

@@ -36,7 +36,7 @@ public sealed class FirstPagesTests
     {
         string[] templates =
         [
-            .. NewVerb.Of(TextWriter.Null).Arguments[0].GetCompletions(CompletionContext.Empty)
+            .. NewVerb.CreateCommand(TextWriter.Null).Arguments[0].GetCompletions(CompletionContext.Empty)
                 .Select(completion => completion.Label),
         ];
         Assert.That(Found(Repository.Text("docs/tutorial.md"), @"\? \| `([a-z-]+)` \|"),

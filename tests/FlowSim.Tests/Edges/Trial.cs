@@ -62,8 +62,8 @@ internal sealed record Trial(int? Code, string Says)
     {
         SummaryTable.Of(Study.Of(measured)).WriteText(TextWriter.Null);
         var judged = StudyComparison.Of(measured, scenario.Criteria);
-        CompareTable.Of(judged, _ => true).WriteText(TextWriter.Null);
-        StackedTable.Of(judged, _ => true).WriteText(TextWriter.Null);
+        CompareTable.Build(judged, _ => true).WriteText(TextWriter.Null);
+        StackedTable.Build(judged, _ => true).WriteText(TextWriter.Null);
         CompareCsv.Write(TextWriter.Null, judged);
         RunsCsv.Write(TextWriter.Null, measured);
         ViewsCsv.Write(TextWriter.Null, measured);

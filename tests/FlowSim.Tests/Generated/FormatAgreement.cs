@@ -127,7 +127,7 @@ internal sealed partial class FormatAgreement
         .. Missing(result.Text("answer")!, terminal,
             ("the HTML report's answer", Flat(string.Join('\n', html.Items("parts.answer"))))),
         .. result.All("claims").Where(claim => claim.Text("section") is not ("details" or "drawbacks" or "notes"))
-            .SelectMany(claim => AnswerLines.Of(claim.Text("sentence")!))
+            .SelectMany(claim => AnswerLines.Split(claim.Text("sentence")!))
             .SelectMany(line => Missing(line, terminal, markdown, report)),
         .. new[] { "parts.errors", "parts.answer", "details.sentences", "details.findings", "details.notes" }
             .SelectMany(path => html.At(path)!.Value.EnumerateArray())

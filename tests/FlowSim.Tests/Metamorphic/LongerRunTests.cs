@@ -35,7 +35,7 @@ public sealed class LongerRunTests
             foreach (MetricDefinition metric in MetricCatalogue.All)
             {
                 bool isSteady = !metric.IsExtreme && Array.TrueForAll(runs, run =>
-                    run.Find(metric.Name) is null or { Bound: CensoringKind.None });
+                    run.Find(metric.Name) is null or { Censoring: CensoringKind.None });
                 if (!isSteady || metric == AskedAgain) continue;
                 Assert.That(claims[metric.Name], Is.Not.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs), metric.Name);
             }

@@ -15,15 +15,15 @@ internal static class MeasuredRuns
     /// <summary>The median of a metric over the runs of a scenario text, or the bound that their ends left.</summary>
     public static CensoredValue Median(string metric, string text)
     {
-        Estimate median = FlowSim.Analysis.Statistics.Median.Of(
+        Estimate median = FlowSim.Analysis.Statistics.Median.Compute(
             [.. Of(text).Select(run => run.Find(metric)).OfType<CensoredValue>()], "s")!;
-        return new CensoredValue(median.Value, median.Bound);
+        return new CensoredValue(median.Value, median.Censoring);
     }
 
     /// <summary>The verdict on every metric of the last set, held against the first.</summary>
     public static Dictionary<string, VerdictKind> Claims(IReadOnlyList<Measurement> runs) =>
-        StudyComparison.Of(runs, Criteria.Usual).Metrics
-            .ToDictionary(metric => metric.Metric.Name, metric => metric.Others[^1].Claim, StringComparer.Ordinal);
+        StudyComparison.Of(runs, Criteria.Default).Metrics
+            .ToDictionary(metric => metric.Metric.Name, metric => metric.Others[^1].Verdict, StringComparer.Ordinal);
 
     private static Measurement Of(PlannedRun run)
     {

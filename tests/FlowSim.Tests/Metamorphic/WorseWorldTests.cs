@@ -100,7 +100,7 @@ public sealed class WorseWorldTests
     private static Limit JustMissed(MetricDefinition metric, Measurement[] runs)
     {
         IEnumerable<double> figures = runs.Select(run => run[metric.Name] ?? 0);
-        return metric.Criterion.Good == PreferredDirection.Higher
+        return metric.Criterion.Preferred == PreferredDirection.Higher
             ? new Limit(metric, 1.01 * figures.Min(), null)
             : new Limit(metric, null, 0.99 * figures.Max());
     }

@@ -38,7 +38,7 @@ public sealed class ExampleRunIdTests
             if (!File.Exists(file)) continue;
             string text = string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith('#')));
             if (!plans.TryGetValue(text, out string[]? planned))
-                plans[text] = planned = StoredReading.Of("", () => LinesOf(file), new Version(0, 12, 0));
+                plans[text] = planned = StoredReading.ReadAs("", () => LinesOf(file), new Version(0, 12, 0));
             string[] released = File.ReadAllLines(PlannedIds.PathOf(file));
             Assert.That(planned, Is.EqualTo(Sizes.AreFull ? released : PlannedIds.Sampled(released)),
                 $"the file in {archive} has no new key, so the planner must give it the same runs");

@@ -67,7 +67,7 @@ public sealed class FilesOf060Tests
     {
         using Release then = new(Release.Eighth);
         BaselineRun[] runs = [.. CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Where(run => run.Key.Scenario is "rates")];
-        Assert.That(runs.Select(run => CountToken.Of(run.CountOf("diverged-per-rejoin"))),
+        Assert.That(runs.Select(run => CountToken.Format(run.CountOf("diverged-per-rejoin"))),
             Is.EqualTo(["0/8", "2/8", "0/10", "0/11"]));
     }
 }

@@ -27,7 +27,7 @@ public sealed class FirstReleasesTests
         Measurement[] halted = Array.FindAll(runs, run => run.Halted is not null);
 
         Assert.That(halted.Select(run => run.Key.Set), Has.Exactly(4).Items.And.All.EndsWith("offline-50"));
-        Assert.That(halted.Select(run => run.Find("finality-p50")?.Bound), Is.All.EqualTo(CensoringKind.AtLeast));
+        Assert.That(halted.Select(run => run.Find("finality-p50")?.Censoring), Is.All.EqualTo(CensoringKind.AtLeast));
     }
 
     [Test]

@@ -25,7 +25,7 @@ internal static class PlannedIds
             .SelectMany(set => set.Select((line, i) => i == 0 ? line : line[..(line.LastIndexOf(' ') + 1)])),
     ];
 
-    private static string LineOf(PlannedRun run) => NameOf(run.Key) + Build.ShortOf(run.Asked);
+    private static string LineOf(PlannedRun run) => NameOf(run.Key) + Build.ShortOf(run.InputHash);
 
     private static string NameOf(RunKey key) => FormattableString.Invariant($"{key.Scenario} {key.Set} {key.Seed} ");
 }

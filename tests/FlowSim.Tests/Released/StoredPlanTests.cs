@@ -47,16 +47,16 @@ public sealed class StoredPlanTests
         string path = then.PathOf($"{name}.yaml");
         RecordStore all = RecordStore.In(then.PathOf("results"), Assert.Fail);
         string build = all.Files().First().Build;
-        ScenarioFile file = StoredReading.Of(build, () => ScenarioFile.Load(path));
-        IReadOnlyList<PlannedRun> planned = StoredReading.Of(build, () => Plan.Of(file));
+        ScenarioFile file = StoredReading.ReadAs(build, () => ScenarioFile.Load(path));
+        IReadOnlyList<PlannedRun> planned = StoredReading.ReadAs(build, () => Plan.Of(file));
         (string Id, RunKey Key)[] runs =
-            [.. planned.Select(run => (RunId.Recorded(build, run.Asked, isWatched: true), run.Key))];
+            [.. planned.Select(run => (RunId.Recorded(build, run.InputHash, isWatched: true), run.Key))];
         foreach ((string id, _) in runs)
             RecordStore.In(then.PathOf("own"), Assert.Fail).Publish(id, File.ReadAllBytes(all.PathOf(id)));
-        var plan = StoredReading.Of(build, () => StoredPlan.Of(file, name, runs, isSearch: false));
+        var plan = StoredReading.ReadAs(build, () => StoredPlan.Of(file, name, runs, isSearch: false));
         Edit(path, old, edited);
-        Assert.That(StoredReading.Of(build, () => Plan.Of(ScenarioFile.Load(path))).Select(run => run.Asked)
-            .Intersect(planned.Select(run => run.Asked)), Is.Empty);
+        Assert.That(StoredReading.ReadAs(build, () => Plan.Of(ScenarioFile.Load(path))).Select(run => run.InputHash)
+            .Intersect(planned.Select(run => run.InputHash)), Is.Empty);
         new PlanFiles(then.PathOf("own"), build)
             .Write(plan with { Files = plan.Files with { Root = File.ReadAllBytes(path) } });
         AssertReleasedReports(then, $"{name}/{name}", Opened(then, "own", Build030, "--file", path));

@@ -86,9 +86,9 @@ public sealed class StoredRunsTests
         using Release then = new(commit);
         bool isThird = commit is "f6adba19";
         IReadOnlyList<PlannedRun> runs =
-            StoredReading.Of("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))), new Version(0, 12, 0));
-        Assert.That(runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.AskedByAnyRelease.Last() : run.Asked))),
-            Is.EqualTo(CheckSnapshots.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.Asked))));
+            StoredReading.ReadAs("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))), new Version(0, 12, 0));
+        Assert.That(runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.InputHashesOfAllReleases.Last() : run.InputHash))),
+            Is.EqualTo(CheckSnapshots.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.InputHash))));
     }
 
     [TestCase("a25a2a3a", 2, 8)]
@@ -209,7 +209,7 @@ public sealed class StoredRunsTests
         tiny.Call("check", "--accept", "first", "--workers", "1");
         string baseline = Baseline.PathOf(tiny.Scenario);
         BaselineRun run = CheckSnapshots.RunsOf(baseline)[0];
-        Edit(baseline, run.Asked, new string('0', run.Asked.Length));
+        Edit(baseline, run.InputHash, new string('0', run.InputHash.Length));
         Edit(baseline, run.Digest, new string('0', run.Digest.Length));
         File.AppendAllText(tiny.Scenario, "\n# a comment\n");
         Assert.That(tiny.Call("check", "--workers", "1").Error,

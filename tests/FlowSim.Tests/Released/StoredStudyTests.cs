@@ -111,13 +111,13 @@ public sealed class StoredStudyTests
     {
         using Release then = new(StudiesOf020);
         string[] expected =
-            StoredReading.Of("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml"))));
+            StoredReading.ReadAs("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied-expanded.yaml"))));
         Assert.That(expected, Has.Length.EqualTo(120));
-        Assert.That(StoredReading.Of("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied.yaml")))),
+        Assert.That(StoredReading.ReadAs("ec39e3", () => Plans(ScenarioFile.Load(then.PathOf("varied.yaml")))),
             Is.EqualTo(expected));
 
         static string[] Plans(ScenarioFile file) => [.. Plan.Of(file).Select(run =>
-            $"{run.Key} {run.Asked} {run.Scenario.DivergenceWindow} {run.Scenario.Compression?.Factor}")];
+            $"{run.Key} {run.InputHash} {run.Scenario.DivergenceWindow} {run.Scenario.Compression?.Factor}")];
     }
 
     [TestCase(null)]

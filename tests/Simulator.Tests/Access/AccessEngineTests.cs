@@ -112,11 +112,11 @@ internal sealed class AccessEngineTests
         Block block = node.Finalize(1);
         var first = new Message.Pipeline.Receipt(AccessNode.ReceiptOf(block, 0));
         var second = new Message.Pipeline.Receipt(AccessNode.ReceiptOf(block, 1));
-        Assert.That(node.Engine.WorthOf(first), Is.EqualTo(FilterResult.Reading));
+        Assert.That(node.Engine.Filter(first), Is.EqualTo(FilterResult.Reading));
         node.Message(2, first);
-        Assert.That(node.Engine.WorthOf(second), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(node.Engine.Filter(second), Is.EqualTo(FilterResult.Nothing));
         node.Finalize(3, seals: [new Seal(block.Id, block.Height, first.Signed.Result)]);
-        Assert.That(node.Engine.WorthOf(second), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(node.Engine.Filter(second), Is.EqualTo(FilterResult.NothingEver));
     }
 
     [Test]

@@ -51,7 +51,7 @@ public sealed class ContractCallTests
     public void A_node_cannot_call_in_the_name_of_another_or_of_the_service_account()
     {
         var node = new AccessNode();
-        Assert.That(node.Engine.WorthOf(new Message.Pipeline.NodeCall(Id, Vote)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(node.Engine.Filter(new Message.Pipeline.NodeCall(Id, Vote)), Is.EqualTo(FilterResult.Reading));
         node.Message(2, new Message.Pipeline.NodeCall(Id, Vote), from: 6);
         node.Message(2, new Message.Pipeline.NodeCall(Id, new ContractCall.SetFreezePeriod(1)), from: 5);
         Assert.That(node.Asked(), Is.Empty);

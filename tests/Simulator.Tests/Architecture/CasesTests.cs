@@ -110,7 +110,7 @@ public sealed class CasesTests
     [Test]
     public void No_two_kinds_of_message_share_a_draw_or_a_key()
     {
-        Assert.That(Messages.Select(m => m.Occasion), Is.Unique);
+        Assert.That(Messages.Select(m => m.RandomKey), Is.Unique);
         Assert.That(Messages.Select(m => m.Key), Is.Unique);
     }
 

@@ -12,7 +12,7 @@ public sealed class AssignmentTests
         Gen.Select(Source, Gen.Int[1, 40], Gen.Int[0, 60], Gen.Int[1, 8]).Where(t => t.Item2 >= t.Item4).Sample(t =>
         {
             var (source, verifiers, chunks, alpha) = t;
-            var assignment = ChunkAssignment.Of(source, verifiers, chunks, alpha);
+            var assignment = ChunkAssignment.Assign(source, verifiers, chunks, alpha);
             int[] load = new int[verifiers];
             foreach (int verifier in assignment.SelectMany(group => group)) load[verifier]++;
             return assignment.Count == chunks
@@ -22,7 +22,7 @@ public sealed class AssignmentTests
 
     [Test]
     public void Fewer_verifiers_than_a_chunk_needs_are_refused() =>
-        Assert.Throws<ArgumentException>(() => ChunkAssignment.Of(new byte[48], 2, 1, 3));
+        Assert.Throws<ArgumentException>(() => ChunkAssignment.Assign(new byte[48], 2, 1, 3));
 
     [Test]
     public void Every_collection_node_is_in_one_cluster_and_clusters_are_about_equally_large() =>
@@ -30,7 +30,7 @@ public sealed class AssignmentTests
             .Sample(t =>
             {
                 var (source, partners, own, clusters) = t;
-                var assignment = ClusterAssignment.Of(source, partners, own, clusters);
+                var assignment = ClusterAssignment.Assign(source, partners, own, clusters);
                 return assignment.Count == clusters
                     && assignment.SelectMany(cluster => cluster).Order()
                         .SequenceEqual(Enumerable.Range(0, partners + own))
@@ -40,5 +40,5 @@ public sealed class AssignmentTests
     [TestCase(0)]
     [TestCase(3)]
     public void Fewer_collection_nodes_than_clusters_are_refused(int clusters) =>
-        Assert.Throws<ArgumentException>(() => ClusterAssignment.Of(new byte[16], 1, 1, clusters));
+        Assert.Throws<ArgumentException>(() => ClusterAssignment.Assign(new byte[16], 1, 1, clusters));
 }

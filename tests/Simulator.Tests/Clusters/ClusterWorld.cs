@@ -32,5 +32,5 @@ internal static class ClusterWorld
 
     public static Roster RosterOf(RunSpec run) => new(run.Nodes, NodeSpec.Keys(run.Nodes));
 
-    public static IEnumerable<NodeId> Collectors(RunSpec run) => RosterOf(run).Of(Role.Collection);
+    public static IEnumerable<NodeId> Collectors(RunSpec run) => RosterOf(run).NodesOf(Role.Collection);
 }

@@ -113,11 +113,11 @@ public sealed class CollectionEngineTests
     public void What_an_old_cluster_says_is_worth_nothing_ever_and_what_a_coming_one_says_nothing_yet()
     {
         Message Of(int epoch) => new Message.OfCluster(Cluster(epoch), new Message.SyncRequest(default, 1));
-        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(FilterResult.Reading));
-        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(engine.Filter(Of(0)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(engine.Filter(Of(1)), Is.EqualTo(FilterResult.Nothing));
         FinalizeUpTo(700);
-        Assert.That(engine.WorthOf(Of(0)), Is.EqualTo(FilterResult.NothingEver));
-        Assert.That(engine.WorthOf(Of(1)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(engine.Filter(Of(0)), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(engine.Filter(Of(1)), Is.EqualTo(FilterResult.Reading));
     }
 
     [Test]
@@ -211,9 +211,9 @@ public sealed class CollectionEngineTests
     }
 
     private IReadOnlyList<ClusterId> SeatsNow() =>
-        [.. ((CollectionDisk)engine.Saved).Seats.Select(seat => seat.Cluster)];
+        [.. ((CollectionDisk)engine.Saved).Replicas.Select(seat => seat.Cluster)];
 
-    private FilterResult WorthOf(Transaction transaction) => engine.WorthOf(new Message.Pipeline.Offer(transaction));
+    private FilterResult WorthOf(Transaction transaction) => engine.Filter(new Message.Pipeline.Offer(transaction));
 
     private IEnumerable<Effect> Of(EffectKind kind) =>
         Enumerable.Range(0, into.Count).Select(i => into[i]).Where(effect => effect.Kind == kind);

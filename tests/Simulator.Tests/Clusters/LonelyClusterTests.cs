@@ -64,7 +64,7 @@ public sealed class LonelyClusterTests
     {
         Transaction once = Main.Transaction(1, 0);
         Collected(once);
-        Assert.That(engine.WorthOf(new Message.Pipeline.Offer(once)), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(engine.Filter(new Message.Pipeline.Offer(once)), Is.EqualTo(FilterResult.Nothing));
         engine.Receive(now, default, new Message.Pipeline.Offer(once), into);
         for (int i = 0; i < 8; i++) Turn();
         Assert.That(Reported<Notice.Pledged>(), Has.Exactly(1).Items);
@@ -117,7 +117,7 @@ public sealed class LonelyClusterTests
         for (ulong height = 1; height <= 1_599; height++) engine.Finalized(now, Main[height], into);
         engine.Finalized(now, Main.Next(Main[1_599], 1_500), into);
         into.Clear();
-        Assert.That(((CollectionDisk)engine.Saved).Seats.Single().History.Count, Is.Zero);
+        Assert.That(((CollectionDisk)engine.Saved).Replicas.Single().History.Count, Is.Zero);
         Assert.That(Request(guarantee), Is.Not.Null);
     }
 

@@ -41,5 +41,5 @@ internal sealed class StubbornOrderer(Func<Block, IReadOnlyList<Guarantee>> orde
     {
     }
 
-    public FilterResult WorthOf(Message message) => FilterResult.Reading;
+    public FilterResult Filter(Message message) => FilterResult.Reading;
 }

@@ -43,10 +43,10 @@ public sealed class ContractPropertyTests
         ServiceEvent.EpochSetup last = RootOf(Planner).Clock.Current;
         foreach (ServiceEvent emitted in events)
         {
-            if (emitted is ServiceEvent.EpochCommit commit && EpochValidity.Of(commit, last) != EpochEventFault.None)
+            if (emitted is ServiceEvent.EpochCommit commit && EpochValidity.Validate(commit, last) != EpochEventFault.None)
                 return false;
             if (emitted is not ServiceEvent.EpochSetup setup) continue;
-            if (EpochValidity.Of(setup) != EpochEventFault.None
+            if (EpochValidity.Validate(setup) != EpochEventFault.None
                 || setup.Views.FirstView != last.Views.FinalView.Next) return false;
             last = setup;
         }

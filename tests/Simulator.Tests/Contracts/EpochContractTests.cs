@@ -27,7 +27,7 @@ public sealed class EpochContractTests
             Assert.That(setup.RandomSource, Has.Count.EqualTo(16).And.EqualTo(Planner.Table[1].RandomSource));
             Assert.That(setup.Participants, Is.EqualTo(Planner.Table[1].Members));
             Assert.That(setup.Clusters, Is.EqualTo(Planner.Table[1].Clusters));
-            Assert.That(EpochValidity.Of(setup), Is.EqualTo(EpochEventFault.None));
+            Assert.That(EpochValidity.Validate(setup), Is.EqualTo(EpochEventFault.None));
         });
     }
 
@@ -45,7 +45,7 @@ public sealed class EpochContractTests
             Assert.That(commit.ShareHolders, Is.EqualTo(Enumerable.Range(0, 4)
                 .Select(i => new ShareHolder(new NodeId(i), i))));
             Assert.That(commit.ParticipantKeys, Is.Unique.And.Exactly(4).Items);
-            Assert.That(EpochValidity.Of(commit, InSetup.Clock.Next!), Is.EqualTo(EpochEventFault.None));
+            Assert.That(EpochValidity.Validate(commit, InSetup.Clock.Next!), Is.EqualTo(EpochEventFault.None));
             Assert.That(next.EventsAt(31, all), Is.Empty, "once");
         });
     }

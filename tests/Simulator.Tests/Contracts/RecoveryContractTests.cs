@@ -33,8 +33,8 @@ public sealed class RecoveryContractTests
         ServiceEvent.EpochRecover recovery = Recovery();
         Assert.Multiple(() =>
         {
-            Assert.That(EpochValidity.Of(recovery.Setup), Is.EqualTo(EpochEventFault.None));
-            Assert.That(EpochValidity.Of(recovery.Commit, recovery.Setup), Is.EqualTo(EpochEventFault.None));
+            Assert.That(EpochValidity.Validate(recovery.Setup), Is.EqualTo(EpochEventFault.None));
+            Assert.That(EpochValidity.Validate(recovery.Commit, recovery.Setup), Is.EqualTo(EpochEventFault.None));
             Assert.That(recovery.Setup.Views.FinalView, Is.EqualTo(new View(399)));
             Assert.That(recovery.Setup.TargetEndTimeSeconds, Is.EqualTo(480));
             Assert.That(recovery.Commit.GroupKey, Is.EqualTo(Keys.GroupKey));
@@ -85,7 +85,7 @@ public sealed class RecoveryContractTests
         ServiceEvent.EpochSetup[] setups = [Recovery(ejected).Setup, Planner.After(Root.Clock.Current, ejected)!];
         foreach (ServiceEvent.EpochSetup setup in setups)
         {
-            Assert.That(EpochValidity.Of(setup), Is.EqualTo(EpochEventFault.None));
+            Assert.That(EpochValidity.Validate(setup), Is.EqualTo(EpochEventFault.None));
             Assert.That(setup.Clusters.Select(cluster => cluster.Count), Is.EquivalentTo([1, 2]));
         }
     }

@@ -23,7 +23,7 @@ public sealed class DkgPropertyTests
             Dkg = DkgSpec.FlowGo with
             {
                 Shares = new Backoff { Retries = 1 },
-                Posting = new SubmissionSpec { Patience = Seconds(8) },
+                Posting = new SubmissionSpec { Timeout = Seconds(8) },
             },
             Down = [.. Enumerable.Range(0, n).Where(i => isDown[i]).Select(i => (i, 0UL, 1_000UL))],
             Loses = (from, to, m) => IsShare(m) && Lost(from.Index, to.Index),

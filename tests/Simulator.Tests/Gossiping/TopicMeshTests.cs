@@ -27,7 +27,7 @@ public sealed class TopicMeshTests
         for (ulong seed = 1; seed <= 3; seed++)
         {
             int[] hops = [.. GossipMesh.HopCounts(nodes, Spec, seed).SelectMany(row => row)];
-            Assert.That((hops.Min(), hops.Max() <= Spec.MostHops(nodes)), Is.EqualTo((0, true)), $"{hops.Max()} hops");
+            Assert.That((hops.Min(), hops.Max() <= Spec.MaxHops(nodes)), Is.EqualTo((0, true)), $"{hops.Max()} hops");
         }
     }
 

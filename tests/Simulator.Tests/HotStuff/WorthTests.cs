@@ -13,45 +13,45 @@ public sealed class WorthTests
 
     [Test]
     public void A_timeout_object_of_a_past_view_is_worth_nothing_ever() =>
-        Assert.That(Replica().WorthOf(Timeout(0)), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(Replica().Filter(Timeout(0)), Is.EqualTo(FilterResult.NothingEver));
 
     /// <remarks>A restart forgets what was counted, so that a repetition may count then.</remarks>
     [Test]
     public void A_repeated_timeout_object_is_worth_nothing_and_another_one_of_its_signer_is()
     {
         Replica replica = Replica();
-        Assert.That(replica.WorthOf(Timeout(1)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(replica.Filter(Timeout(1)), Is.EqualTo(FilterResult.Reading));
         Take(replica, Timeout(1));
-        Assert.That(replica.WorthOf(Timeout(1, tick: 1)), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(replica.Filter(Timeout(1, tick: 1)), Is.EqualTo(FilterResult.Nothing));
         var other = new Message.Timeout(
             new View(1), RootQc, TimeoutCertificate.Trusted(Root.View, RootQc), Signer, 0);
-        Assert.That(replica.WorthOf(other), Is.EqualTo(FilterResult.Reading), "it is evidence against its signer");
+        Assert.That(replica.Filter(other), Is.EqualTo(FilterResult.Reading), "it is evidence against its signer");
     }
 
     [Test]
     public void A_block_is_worth_reading_until_the_tree_has_it()
     {
         Replica replica = Replica();
-        Assert.That(replica.WorthOf(First), Is.EqualTo(FilterResult.Reading));
+        Assert.That(replica.Filter(First), Is.EqualTo(FilterResult.Reading));
         Take(replica, First);
-        Assert.That(replica.WorthOf(First), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(replica.Filter(First), Is.EqualTo(FilterResult.NothingEver));
     }
 
     [Test]
     public void A_vote_for_a_final_view_is_worth_nothing_ever()
     {
-        Assert.That(Replica().WorthOf(Vote(0)), Is.EqualTo(FilterResult.NothingEver));
-        Assert.That(Replica().WorthOf(Vote(1)), Is.EqualTo(FilterResult.Reading));
+        Assert.That(Replica().Filter(Vote(0)), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(Replica().Filter(Vote(1)), Is.EqualTo(FilterResult.Reading));
     }
 
     [Test]
     public void A_follower_reads_each_block_once_and_neither_votes_nor_timeout_objects()
     {
         var follower = new Follower(Disk.Bootstrapped(Root), Members, null, null, ConsensusRules.FlowGo, null);
-        Assert.That(follower.WorthOf(First), Is.EqualTo(FilterResult.Reading));
+        Assert.That(follower.Filter(First), Is.EqualTo(FilterResult.Reading));
         Take(follower, First);
-        Assert.That(follower.WorthOf(First), Is.EqualTo(FilterResult.Nothing));
-        Assert.That(new[] { Vote(1), (Message)Timeout(1) }.Select(follower.WorthOf),
+        Assert.That(follower.Filter(First), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(new[] { Vote(1), (Message)Timeout(1) }.Select(follower.Filter),
             Has.All.EqualTo(FilterResult.NothingEver));
     }
 

@@ -73,7 +73,7 @@ public sealed class AbsenceTests
         CatchUp one = CalmOf(spec).CatchUp!;
         Assert.That(one.Fixed.TotalSeconds, Is.EqualTo(view + attempts).Within(1e-6));
         Assert.That(one.PerHeight.TotalSeconds, Is.EqualTo(perHeight).Within(1e-6));
-        Assert.That(one.MostHeights, Is.EqualTo(600 / 0.125));
+        Assert.That(one.MaxHeights, Is.EqualTo(600 / 0.125));
         Assert.That(one.Longest(750).TotalSeconds, Is.EqualTo(view + attempts + 750 * perHeight).Within(1e-3));
         RunSpec most = spec with
         {

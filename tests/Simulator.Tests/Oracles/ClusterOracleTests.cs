@@ -111,5 +111,5 @@ public sealed class ClusterOracleTests
         };
 
     private static void Watch(RunSpec spec, TestHooks seams) => Simulation.Run(spec,
-        [OracleCatalogue.Watching(spec, OracleCatalogue.Of(spec), oracle => oracle is CollectedOnce)], seams);
+        [OracleCatalogue.Watching(spec, OracleCatalogue.Select(spec), oracle => oracle is CollectedOnce)], seams);
 }

@@ -11,7 +11,7 @@ internal sealed class Planted(
 
     public Disk? Disk => honest.Disk;
 
-    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult Filter(Message message) => honest.Filter(message);
 
     public void Step(SimTime now, in Input input, Effects into)
     {

@@ -10,7 +10,7 @@ internal sealed class PlantedKeeper(IEngine honest, Func<Payload.Main, Payload.M
 
     /// <summary>Every node has the bug.</summary>
     public static TestHooks Everywhere(Func<Payload.Main, Payload.Main> built) =>
-        TestHooks.Default with { Keeper = (_, honest) => new PlantedKeeper(honest, built) };
+        TestHooks.Default with { ProtocolState = (_, honest) => new PlantedKeeper(honest, built) };
 
     public void Start(SimTime now, Effects into) => honest.Start(now, into);
 
@@ -23,7 +23,7 @@ internal sealed class PlantedKeeper(IEngine honest, Func<Payload.Main, Payload.M
 
     public void OnCall(SimTime now, ClientCall call, Effects into) => honest.OnCall(now, call, into);
 
-    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult Filter(Message message) => honest.Filter(message);
 
     public void Incorporated(SimTime now, Block block, Effects into) => honest.Incorporated(now, block, into);
 

@@ -78,7 +78,7 @@ public sealed class SporkOracleTests
         var oracle = new ClusterChains(new CheckedNodes(spec));
         Assert.That(() => oracle.On(At(works)), Throws.TypeOf<InvariantViolation>());
         oracle.On(At(new Notice.Bootstrapped(root)));
-        Assert.That(oracle.Hears, Does.Contain(typeof(Notice.Bootstrapped)));
+        Assert.That(oracle.ObservedNotices, Does.Contain(typeof(Notice.Bootstrapped)));
         Assert.That(() => oracle.On(At(works)), Throws.Nothing);
     }
 

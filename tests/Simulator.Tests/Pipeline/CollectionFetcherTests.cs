@@ -56,7 +56,7 @@ public sealed class CollectionFetcherTests
         Assert.Multiple(() =>
         {
             Assert.That(at, Is.EqualTo(new[] { 8.0, 18, 28, 38 }));
-            Assert.That(Requests(effects).Select(r => r.Request.Occasion).Distinct().Count(), Is.EqualTo(5));
+            Assert.That(Requests(effects).Select(r => r.Request.RandomKey).Distinct().Count(), Is.EqualTo(5));
         });
     }
 

@@ -43,7 +43,7 @@ public sealed class DescendantApprovalTests
         ExecutionResult[] good = Executed(Chain);
         Block one = SomeResults.Bringing(Chain[1], [8, 9], good[0]);
         Block two = SomeResults.Bringing(one, [8, 9], good[1]);
-        NodeId[] late = [.. Assignments.Of(two.Id, good[1])[0].Except(Assignments.Of(one.Id, good[0])[0])];
+        NodeId[] late = [.. Assignments.Get(two.Id, good[1])[0].Except(Assignments.Get(one.Id, good[0])[0])];
         Assert.That(late, Is.Not.Empty, "somebody checks the second block only");
         Driven node = Verifier(late[0], spec: Strict).Finalize([.. Chain, one, two]).Serve();
         Assert.That(node.Said<Notice.Approved>(), Is.Empty);
@@ -58,7 +58,7 @@ public sealed class DescendantApprovalTests
     [Test]
     public void A_fault_of_ones_own_outweighs_a_seal()
     {
-        foreach (NodeId verifier in Assignments.Of(Bringing.Id, Bad)[0])
+        foreach (NodeId verifier in Assignments.Get(Bringing.Id, Bad)[0])
         {
             Driven node = Verifier(verifier, spec: Strict).Finalize([.. Chain, Bringing]).Serve()
                 .Finalize(Sealed(Bringing, Bad));
@@ -72,7 +72,7 @@ public sealed class DescendantApprovalTests
     {
         ExecutionResult[] good = Executed(Chain);
         Block both = SomeResults.Bringing(Chain[1], [8, 9], good);
-        NodeId[] twice = [.. Verifiers.Where(v => good.All(g => Assignments.Of(both.Id, g)[0].Contains(v)))];
+        NodeId[] twice = [.. Verifiers.Where(v => good.All(g => Assignments.Get(both.Id, g)[0].Contains(v)))];
         Assert.That(twice, Is.Not.Empty, "somebody checks both blocks");
         foreach (NodeId verifier in twice)
         {

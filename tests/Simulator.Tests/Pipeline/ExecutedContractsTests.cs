@@ -50,7 +50,7 @@ public sealed class ExecutedContractsTests
         Block block = On(Root, State);
         Driven node = Node();
         var query = new Message.Pipeline.ContractQuery(block.Id, 5);
-        Assert.That(node.Engine.WorthOf(query), Is.EqualTo(FilterResult.Reading));
+        Assert.That(node.Engine.Filter(query), Is.EqualTo(FilterResult.Reading));
         node.Hear(query, 3).Certify(block).FinishAll().Hear(query, 3);
         ExecutionResult result = node.Said<Notice.Executed>().Single().Result;
         Assert.That(node.SentOf<Message.Pipeline.ContractAnswer>().Select(s => (s.To, s.Message)), Is.EqualTo(new[]

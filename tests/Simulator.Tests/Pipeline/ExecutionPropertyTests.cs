@@ -31,7 +31,7 @@ public sealed class ExecutionPropertyTests
                 Block block = course.Blocks.Single(b => b.Id == result.BlockId);
                 ExecutionResult previous = course.Executed.Prepend(RootSeal.Result)
                     .Single(e => e.BlockId == block.ParentId);
-                Assert.That(result.Id, Is.EqualTo(BlockExecution.Of(new PlannedBlock(block, 0), previous, [],
+                Assert.That(result.Id, Is.EqualTo(BlockExecution.Execute(new PlannedBlock(block, 0), previous, [],
                     SomeResults.Machine(Behaviour))!.Id));
             }
         }, iter: 300);

@@ -26,7 +26,7 @@ internal sealed class ExecutionRestartTests
         {
             Assert.That(second.Jobs.Single(), place == LedgerPlace.Service
                 ? Is.TypeOf<Job.ReachLedger>() : Is.TypeOf<Job.LoadState>());
-            Assert.That(second.Engine.WorthOf(script), Is.EqualTo(FilterResult.Nothing));
+            Assert.That(second.Engine.Filter(script), Is.EqualTo(FilterResult.Nothing));
         });
         second.FinishAll().Hear(script);
 
@@ -134,7 +134,7 @@ internal sealed class ExecutionRestartTests
         OpenDatabase open = ((ExecutionEngine)node.Engine).Database;
         Assert.That(Read(open), Is.EqualTo((40UL, matching, agreed < 40)));
         Assert.That(Read(open.Copy()), Is.EqualTo(Read(open)));
-        Assert.That(Read((ExecutionDisk)open.Mended(Remedy.RollBack)), Is.EqualTo((matching, matching, false)));
+        Assert.That(Read((ExecutionDisk)open.Repaired(Remedy.RollBack)), Is.EqualTo((matching, matching, false)));
 
         OpenDatabase unread = ((ExecutionEngine)node.Engine).Database;
         long before = GC.GetAllocatedBytesForCurrentThread();

@@ -38,7 +38,7 @@ internal static class ExecutionWorld
     {
         Engine = (start, engine) => start.Roster.RoleOf(start.Self) switch
         {
-            Role.Consensus => new StubConsensus(start.Roster.Of(Role.Collection)),
+            Role.Consensus => new StubConsensus(start.Roster.NodesOf(Role.Collection)),
             Role.Collection => new StubConsensus.Collector(),
             Role.Execution when planted is not null => planted(engine!),
             _ => engine,

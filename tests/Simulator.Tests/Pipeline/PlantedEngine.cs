@@ -11,7 +11,7 @@ internal sealed class PlantedEngine(
 
     public object? Saved => honest.Saved;
 
-    public FilterResult WorthOf(Message message) => honest.WorthOf(message);
+    public FilterResult Filter(Message message) => honest.Filter(message);
 
     public void Start(SimTime now, Effects into)
     {

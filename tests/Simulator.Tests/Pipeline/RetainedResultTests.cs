@@ -9,7 +9,7 @@ public sealed class RetainedResultTests
     public void Nodes_share_a_result_only_if_they_computed_the_same()
     {
         SharedResults shared = new();
-        ExecutionResult Execute(Behaviour behaviour) => BlockExecution.Of(
+        ExecutionResult Execute(Behaviour behaviour) => BlockExecution.Execute(
             new PlannedBlock(First, 0), SomeChain.RootSeal.Result, [], SomeResults.Machine(behaviour), shared)!;
 
         ExecutionResult right = Execute(default);

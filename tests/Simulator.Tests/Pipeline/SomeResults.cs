@@ -11,14 +11,14 @@ internal static class SomeResults
 
     public static readonly ChunkAssignments Assignments = new(SomeChain.Roster, 3);
 
-    public static readonly NodeId[] Verifiers = [.. SomeChain.Roster.Of(Role.Verification)];
+    public static readonly NodeId[] Verifiers = [.. SomeChain.Roster.NodesOf(Role.Verification)];
 
     /// <summary>What blocks come to, each on the one before.</summary>
     public static ExecutionResult[] Executed(IEnumerable<Block> chain, Behaviour behaviour = default)
     {
         var results = new List<ExecutionResult> { SomeChain.RootSeal.Result };
         foreach (Block block in chain)
-            results.Add(BlockExecution.Of(new PlannedBlock(block, 0), results[^1], [], Machine(behaviour))!);
+            results.Add(BlockExecution.Execute(new PlannedBlock(block, 0), results[^1], [], Machine(behaviour))!);
         return [.. results.Skip(1)];
     }
 

@@ -53,7 +53,7 @@ internal sealed class StubConsensus(IReadOnlyList<NodeId> guarantors) : IEngine,
     {
     }
 
-    public FilterResult WorthOf(Message message) =>
+    public FilterResult Filter(Message message) =>
         message is Message.Pipeline.Receipt ? FilterResult.Reading : FilterResult.NothingEver;
 
     /// <summary>A collection of one transaction.</summary>
@@ -96,7 +96,7 @@ internal sealed class StubConsensus(IReadOnlyList<NodeId> guarantors) : IEngine,
         {
         }
 
-        public FilterResult WorthOf(Message message) =>
+        public FilterResult Filter(Message message) =>
             message is Message.Pipeline.CollectionRequest ? FilterResult.Reading : FilterResult.NothingEver;
     }
 }

@@ -16,7 +16,7 @@ public sealed class VerificationEngineTests
         Assert.That(nodes.SelectMany(n => n.Notices), Is.Empty, "nothing is final");
         foreach (Driven node in nodes) node.Finalize(Executing, First).Serve();
 
-        IReadOnlyList<IReadOnlyList<NodeId>> assigned = Assignments.Of(First.Id, Result);
+        IReadOnlyList<IReadOnlyList<NodeId>> assigned = Assignments.Get(First.Id, Result);
         ResultApproval[] approvals = [.. nodes.SelectMany(n => n.Said<Notice.Approved>()).Select(a => a.Approval)];
         Assert.Multiple(() =>
         {
@@ -47,7 +47,7 @@ public sealed class VerificationEngineTests
         foreach (NodeId verifier in Verifiers)
         {
             Driven node = Verifier(verifier).Finalize(Executing, wrong).Serve(100);
-            Assert.That(node.Said<Notice.ChunkFault>().Count(), Is.EqualTo(Assignments.Of(wrong.Id,
+            Assert.That(node.Said<Notice.ChunkFault>().Count(), Is.EqualTo(Assignments.Get(wrong.Id,
                 Executed([Executing], Wrong)[0]).Count(chunk => chunk.Contains(verifier))));
             Assert.That(node.Multicasts, Is.Empty);
             Assert.That(node.Said<Notice.Approved>(), Is.Empty);
@@ -102,10 +102,10 @@ public sealed class VerificationEngineTests
         Driven node = Verifier(Busy).Finalize(Executing, First).PassTo(SimTime.FromSeconds(1));
         (_, Message.Pipeline.ChunkDataRequest asked) = node.SentOf<Message.Pipeline.ChunkDataRequest>().First();
         var response = new Message.Pipeline.ChunkDataResponse(asked.ResultId, asked.Chunk, 1, asked.Nonce);
-        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(FilterResult.Reading));
+        Assert.That(node.Engine.Filter(response), Is.EqualTo(FilterResult.Reading));
         node.Hear(response).Hear(response);
         Assert.That(node.Jobs, Is.EqualTo(new[] { new Job.Verify(Result, asked.Chunk) }));
-        Assert.That(node.Engine.WorthOf(response), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(node.Engine.Filter(response), Is.EqualTo(FilterResult.Nothing));
         node.FinishAll().Hear(response);
         Assert.That(node.Jobs, Is.Empty);
     }
@@ -183,5 +183,5 @@ public sealed class VerificationEngineTests
     }
 
     /// <summary>The first verifier with a chunk of the first block.</summary>
-    private static NodeId Busy => Assignments.Of(First.Id, Result)[0][0];
+    private static NodeId Busy => Assignments.Get(First.Id, Result)[0][0];
 }

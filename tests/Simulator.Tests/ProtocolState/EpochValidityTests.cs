@@ -46,7 +46,7 @@ internal sealed class EpochValidityTests
 
     [TestCaseSource(nameof(Setups))]
     public void Setup_is(EpochEventFault fault, ServiceEvent.EpochSetup setup) =>
-        Assert.That(EpochValidity.Of(setup), Is.EqualTo(fault));
+        Assert.That(EpochValidity.Validate(setup), Is.EqualTo(fault));
 
     private static IEnumerable<TestCaseData> Commits()
     {
@@ -69,7 +69,7 @@ internal sealed class EpochValidityTests
 
     [TestCaseSource(nameof(Commits))]
     public void Commit_is(EpochEventFault fault, ServiceEvent.EpochCommit commit) =>
-        Assert.That(EpochValidity.Of(commit, Setup), Is.EqualTo(fault));
+        Assert.That(EpochValidity.Validate(commit, Setup), Is.EqualTo(fault));
 
     [TestCase(1, 0)]
     [TestCase(2, 1)]

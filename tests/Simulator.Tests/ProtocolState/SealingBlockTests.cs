@@ -58,7 +58,7 @@ public sealed class SealingBlockTests
             Is.EqualTo((2_000, 6_000)));
     }
 
-    private static EpochState Epochs(Snapshots snapshots, BlockId block) => snapshots.Of(block)!.Epochs;
+    private static EpochState Epochs(Snapshots snapshots, BlockId block) => snapshots.Find(block)!.Epochs;
 
     /// <summary>A chain of blocks, the last of which seals an event.</summary>
     private static Snapshots Chain(out List<BlockId> blocks, int length, ServiceEvent sealedLast)

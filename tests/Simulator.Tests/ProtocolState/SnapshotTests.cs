@@ -107,7 +107,7 @@ public sealed class SnapshotTests
     public void An_unknown_block_has_no_children()
     {
         var snapshots = new Snapshots(new BlockId(1), Root, VersionSupport.FlowGo);
-        Assert.That(snapshots.Of(new BlockId(2)), Is.Null);
+        Assert.That(snapshots.Find(new BlockId(2)), Is.Null);
         Assert.That(() => snapshots.Add(new BlockId(3), new BlockId(2), new View(201), []),
             Fails(ProtocolStateFault.ParentNotFound));
         var seal = new SealedEvents(new Height(1), []);

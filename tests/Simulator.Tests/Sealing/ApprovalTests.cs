@@ -54,7 +54,7 @@ public sealed class ApprovalTests
         {
             bench.Tell(new Message.Pipeline.Approval(
                 new ResultApproval(a.Id, new ResultId(i), 0, bench.Verifiers[0])));
-            Assert.That(bench.Engine.WorthOf(new Message.Pipeline.Approval(first)),
+            Assert.That(bench.Engine.Filter(new Message.Pipeline.Approval(first)),
                 Is.EqualTo(i < 1_000 ? FilterResult.Nothing : FilterResult.Reading));
         }
     }
@@ -105,13 +105,13 @@ public sealed class ApprovalTests
         bench.Join(b);
         Block c = bench.Join(Bench.On(b));
         var message = new Message.Pipeline.Approval(Approval(0, 0));
-        Assert.That(bench.Engine.WorthOf(message), Is.EqualTo(FilterResult.Reading));
+        Assert.That(bench.Engine.Filter(message), Is.EqualTo(FilterResult.Reading));
         bench.Tell(message);
-        Assert.That(bench.Engine.WorthOf(message), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(bench.Engine.Filter(message), Is.EqualTo(FilterResult.Nothing));
         Block d = bench.Join(Bench.On(c, seals: [Bench.SealOf(ofA)]));
         bench.Finalize(d);
-        Assert.That(bench.Engine.WorthOf(message), Is.EqualTo(FilterResult.NothingEver));
-        Assert.That(bench.Engine.WorthOf(new Message.Pipeline.Approval(Approval(1, 5))),
+        Assert.That(bench.Engine.Filter(message), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(bench.Engine.Filter(new Message.Pipeline.Approval(Approval(1, 5))),
             Is.EqualTo(FilterResult.NothingEver));
     }
 

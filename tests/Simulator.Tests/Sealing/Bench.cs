@@ -38,9 +38,9 @@ internal sealed class Bench
 
     public SimTime Now { get; set; } = SimTime.Zero;
 
-    public IReadOnlyList<NodeId> Executors => roster.Of(Role.Execution);
+    public IReadOnlyList<NodeId> Executors => roster.NodesOf(Role.Execution);
 
-    public IReadOnlyList<NodeId> Verifiers => roster.Of(Role.Verification);
+    public IReadOnlyList<NodeId> Verifiers => roster.NodesOf(Role.Verification);
 
     /// <summary>A block with what is given, its last seal in order.</summary>
     public static Block On(Block parent, IReadOnlyList<Guarantee>? guarantees = null,
@@ -108,7 +108,7 @@ internal sealed class Bench
 
     /// <summary>Whom a block assigns to a chunk of a result that it incorporates.</summary>
     public IReadOnlyList<NodeId> Assigned(Block block, ExecutionResult result, int chunk) =>
-        assignments.Of(block.Id, result)[chunk];
+        assignments.Get(block.Id, result)[chunk];
 
     /// <summary>An assigned verifier approves each chunk.</summary>
     public void Approve(Block incorporatedIn, ExecutionResult result)

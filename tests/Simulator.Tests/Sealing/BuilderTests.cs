@@ -233,7 +233,7 @@ public sealed class BuilderTests
         bench.Restart();
         bench.Tell(2, Bench.Execute(c, ofB));
         Assert.That(bench.Build(c)!.Receipts, Has.Count.EqualTo(1));
-        Assert.That(bench.Engine.WorthOf(new Message.Pipeline.Receipt(bench.Receipt(0, ofB))),
+        Assert.That(bench.Engine.Filter(new Message.Pipeline.Receipt(bench.Receipt(0, ofB))),
             Is.EqualTo(FilterResult.Nothing));
     }
 }

@@ -17,13 +17,13 @@ public sealed class PoolTests
         var bench = new Bench();
         Guarantee guarantee = Bench.Guarantee(1, Bench.Root);
         var pledge = new Message.Pipeline.GuaranteeMessage(guarantee);
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.Reading));
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.Reading));
         bench.Tell(pledge);
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.Nothing));
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.Nothing));
         Block a = bench.Join(Bench.On(Bench.Root, guarantees: [guarantee]));
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.Nothing), "a may be orphaned yet");
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.Nothing), "a may be orphaned yet");
         bench.Finalize(a);
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.NothingEver));
     }
 
     [Test]
@@ -33,9 +33,9 @@ public sealed class PoolTests
         var pledge = new Message.Pipeline.GuaranteeMessage(Bench.Guarantee(1, Bench.Root));
         Block tip = bench.Lengthen(Bench.Root, 599);
         bench.Finalize(tip);
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.Reading), "block 600 may have it");
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.Reading), "block 600 may have it");
         bench.Finalize(bench.Join(Bench.On(tip)));
-        Assert.That(bench.Engine.WorthOf(pledge), Is.EqualTo(FilterResult.NothingEver));
+        Assert.That(bench.Engine.Filter(pledge), Is.EqualTo(FilterResult.NothingEver));
     }
 
     [Test]

@@ -201,5 +201,5 @@ public sealed class ReceiptTests
         .Where(effect => effect.Kind == EffectKind.SetEngineTimer);
 
     private FilterResult WorthOf(ExecutionResult result) =>
-        bench.Engine.WorthOf(new Message.Pipeline.Receipt(bench.Receipt(0, result)));
+        bench.Engine.Filter(new Message.Pipeline.Receipt(bench.Receipt(0, result)));
 }

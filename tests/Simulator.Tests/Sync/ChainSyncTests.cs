@@ -113,7 +113,7 @@ public sealed class ChainSyncTests
             given =>
             {
                 Height[] sorted = [.. given.heights.Order().Select(At)];
-                List<HeightRange> ranges = HeightRange.Of(sorted, given.max);
+                List<HeightRange> ranges = HeightRange.Split(sorted, given.max);
                 Height[] back = [.. ranges.SelectMany(r => Enumerable.Range((int)r.From.Value,
                     (int)(r.To.Value - r.From.Value) + 1).Select(At))];
                 if (!back.SequenceEqual(sorted)) throw new InvalidOperationException("other heights");

@@ -25,7 +25,7 @@ internal sealed record Adversary(
     {
         if (delivery.Departure >= CalmFrom) return delivery.Arrival;
         ulong spell = (ulong)(delivery.Departure.Nanoseconds / SimDuration.NanosecondsPerMillisecond / SpellMs);
-        ulong message = delivery.Message.Occasion;
+        ulong message = delivery.Message.RandomKey;
         if (SideOf(delivery.From, spell) != SideOf(delivery.To, spell)) return SimTime.Never;
         if (KeyedRandom.Below(loss.Draw((ulong)delivery.From, (ulong)delivery.To, message), 100) < LossPercent)
             return SimTime.Never;

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="name">The log's name, for messages.</param>
 internal sealed partial class ReplayCrashes(string name)
 {
-    private const int MostNamed = 5;
+    private const int MaxNamed = 5;
 
     private readonly SortedSet<long> failed = [];
 
@@ -85,8 +85,8 @@ internal sealed partial class ReplayCrashes(string name)
 
     private static string Named(long[] blocks, string last)
     {
-        string[] names = [.. blocks.Take(MostNamed).Select(height => Invariant($"{height}"))];
-        if (blocks.Length > MostNamed) names = [.. names, Invariant($"{blocks.Length - MostNamed} more")];
+        string[] names = [.. blocks.Take(MaxNamed).Select(height => Invariant($"{height}"))];
+        if (blocks.Length > MaxNamed) names = [.. names, Invariant($"{blocks.Length - MaxNamed} more")];
         return names.Length == 1 ? $"block {names[0]}"
             : $"block{(last is "and" ? "s" : "")} {string.Join(", ", names[..^1])} {last} {names[^1]}";
     }

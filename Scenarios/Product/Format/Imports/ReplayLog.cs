@@ -30,7 +30,7 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
         if (changed == 0) return new(0, total, 0, some.Length < 3 ? All : ((3 * All) + some.Length - 1) / some.Length);
         (int Changed, int Total)[] batches = [.. some.Chunk((some.Length + Batches - 1) / Batches)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
-        Estimate rate = ClusteredRate.Of(Scatter(batches) > Overdispersion * Scatter(some) ? batches : some)!;
+        Estimate rate = ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(some) ? batches : some)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
 
         double Scatter((int Changed, int Total)[] units) =>

@@ -156,6 +156,6 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         _ when IsBoolean && Scalars.Truth.Takes(value) => Scalars.Truth.Read(value),
         YamlShape<long> whole when whole.Takes(value) => whole.Read(value),
         YamlShape<SimDuration> time when time.Takes(value) => time.Read(value),
-        _ => FlowText.Of(value),
+        _ => FlowText.Format(value),
     };
 }

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Format;
 /// those that have nodes.</remarks>
 internal sealed class RttTable
 {
-    private const int MostRegions = 1_000;
+    private const int MaxRegions = 1_000;
     private const long Millisecond = 1_000_000;
     private const long Longest = 1_000_000 * Millisecond;
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
@@ -141,7 +141,7 @@ internal sealed class RttTable
             if (RttPairs.NamesBothEnds(cells)) break;
             if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
                 continue;
-            if (names is not null) RefuseWider(cells, names.Count);
+            if (names is not null) RejectWider(cells, names.Count);
             if (value >= cells.Count || RepeatsHeader(cells)) continue;
             if (Nanoseconds(cells[value], size) is { } time) Add(Region(cells[from]), Region(cells[to]), time);
         }
@@ -199,7 +199,7 @@ internal sealed class RttTable
         IReadOnlyList<YamlScalar>[] rows =
         [
             .. sheet.Rows.Skip(header + 1).Take(end - header - 1).Where(row => row.Count > first
-                && (columns.Contains(KeyOf(row[first])) || IsOfOtherGroup(row) || !IsRemark(row, names.Count))),
+                && (columns.Contains(KeyOf(row[first])) || BelongsToOtherGroup(row) || !IsRemark(row, names.Count))),
         ];
         HashSet<string> begun = [.. rows.Select(row => KeyOf(row[first]))];
         // If the label column is not first, the columns were rearranged, so number the regions in row order.
@@ -220,7 +220,7 @@ internal sealed class RttTable
         bool isFromBelow = FromBelow.IsMatch(names[first].Text);
         foreach (IReadOnlyList<YamlScalar> row in rows)
         {
-            RefuseWider(row, names.Count);
+            RejectWider(row, names.Count);
             int from = Region(row[first]);
             if (!seen.Add(from)) throw row[first].At.Error($"region '{row[first].Text}' is listed twice");
             for (int i = 0; i < Math.Min(row.Count, names.Count); i++)
@@ -239,7 +239,7 @@ internal sealed class RttTable
         bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => first == 0 && row is [var corner, var only]
             && KeyOf(corner) == KeyOf(names[0]) && Sources.Contains(KeyOf(only));
 
-        bool IsOfOtherGroup(IReadOnlyList<YamlScalar> row) =>
+        bool BelongsToOtherGroup(IReadOnlyList<YamlScalar> row) =>
             first == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
     }
 
@@ -251,7 +251,7 @@ internal sealed class RttTable
     /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
     public static bool IsPlaceholder(YamlScalar cell) => Nothing.IsMatch(cell.Text);
 
-    private static void RefuseWider(IReadOnlyList<YamlScalar> row, int width)
+    private static void RejectWider(IReadOnlyList<YamlScalar> row, int width)
     {
         if (row.Skip(width).Any(IsNumber))
             throw row[0].At.Error(FormattableString.Invariant(
@@ -272,7 +272,7 @@ internal sealed class RttTable
         if (known.TryGetValue(key, out int index)) return index;
         if (name.Text.Length == 0) throw name.At.Error("a region has no name");
         Scalars.Label.Read(name);
-        if (regions.Count == MostRegions)
+        if (regions.Count == MaxRegions)
             throw name.At.Error("this is the 1,001st region; a matrix has 1,000 at most");
         known.Add(key, regions.Count);
         regions.Add(name);

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Format;
 /// </remarks>
 internal static class SnapshotReader
 {
-    private const ulong MostViews = 1_000_000_000_000;
+    private const ulong MaxViews = 1_000_000_000_000;
     private const ulong LongestEpoch = 100_000_000;
     private const ulong ShortestEpoch = 20;
     private const ulong Year = 366 * 86_400;
@@ -66,7 +66,7 @@ internal static class SnapshotReader
             ? MembersOf(setup.Items("Participants"), entry["CurrentEpoch"].Items("ActiveIdentities"))
             : MembersOf(setup.Items("InitialIdentities"), root.Items("Identities"));
         return members.Count > 0
-            ? (setup["Counter"].Whole(0, MostViews), members)
+            ? (setup["Counter"].Whole(0, MaxViews), members)
             : throw new FormatException($"{setup.Path} lists no participants");
     }
 
@@ -160,7 +160,7 @@ internal static class SnapshotReader
         SnapshotJson segment = root["SealingSegment"];
         SnapshotJson[] blocks = [.. segment.Items("Blocks").Select(item => item.Find("Block") ?? item)];
         if (blocks.Length == 0) throw new FormatException("SealingSegment.Blocks is empty");
-        SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].Whole(0, MostViews));
+        SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].Whole(0, MaxViews));
         SnapshotJson id = newest["Payload"]["ProtocolStateID"];
         return (HeaderOf(newest), (segment["ProtocolStateEntries"].Find(id.Text())
             ?? throw id.Invalid("a key of ProtocolStateEntries")).Named("ProtocolStateEntries[…]"));
@@ -172,14 +172,14 @@ internal static class SnapshotReader
 
     private static SnapshotEpoch EpochOf(SnapshotJson setup)
     {
-        ulong first = setup["FirstView"].Whole(0, MostViews);
+        ulong first = setup["FirstView"].Whole(0, MaxViews);
         ulong final = setup["FinalView"].Whole(first + ShortestEpoch - 1, first + LongestEpoch - 1);
         ulong phase1 = setup["DKGPhase1FinalView"].Whole(first + 1, final - 1);
         ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
         // The target view time must be at least a millisecond.
         ulong duration = setup["TargetDuration"].Whole((final - first) / 1000 + 1, Year);
         // The EpochSetup event lacks the end of the staking phase. Derive it, as DKG phases have equal lengths.
-        return new SnapshotEpoch(setup["Counter"].Whole(0, MostViews), new EpochTiming(new View(first), new View(final),
+        return new SnapshotEpoch(setup["Counter"].Whole(0, MaxViews), new EpochTiming(new View(first), new View(final),
                 duration, setup["TargetEndTime"].Whole(0, LatestTime)),
             phase1 - ulong.Min(phase, phase1 - first), phase);
     }
@@ -190,7 +190,7 @@ internal static class SnapshotReader
         (ulong final, ulong? length) = (epoch.Timing.FinalView.Value, null);
         foreach (SnapshotJson extension in current.Items("EpochExtensions"))
         {
-            if (extension["FirstView"].Whole(0, 2 * MostViews) != final + 1)
+            if (extension["FirstView"].Whole(0, 2 * MaxViews) != final + 1)
                 throw extension["FirstView"].Invalid(FormattableString.Invariant($"{final + 1}, the next view"));
             length = extension["FinalView"].Whole(final + 1, final + LongestEpoch) - final;
             finals.Add(final += length.Value);

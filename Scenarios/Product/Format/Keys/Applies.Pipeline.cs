@@ -40,8 +40,8 @@ internal static partial class Applies
         use => use.Run.AnyNode(own => own.Access.Scripts != ScriptExecution.LocalOnly) || use.Run.MayHaveDkg));
 
     public static RunCondition BelowClientCap => new("it is below 2s", "flow-go caps this timeout at 2s",
-        "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.Patience)
-            || use.Run.AnyNode(own => own.Access.Patience != use.Spec.Pipeline!.Access.Patience));
+        "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.NodeTimeout)
+            || use.Run.AnyNode(own => own.Access.NodeTimeout != use.Spec.Pipeline!.Access.NodeTimeout));
 
     public static RunCondition WithClusterPeers => new("a cluster has several nodes",
         "no cluster has a second collection node", "add collection nodes, or write fewer 'clusters'",

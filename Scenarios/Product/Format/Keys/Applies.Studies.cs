@@ -90,5 +90,5 @@ internal static partial class Applies
     /// <c>upgrade</c>.</summary>
     private static RunCondition InStudy(
         string onlyIf, string reason, string remedy, Func<WrittenStudy, KeyUse, bool> holds) =>
-        new(onlyIf, reason, remedy, use => !use.IsOfStudy || use.Run.Study is not { } study || holds(study, use));
+        new(onlyIf, reason, remedy, use => !use.BelongsToStudy || use.Run.Study is not { } study || holds(study, use));
 }

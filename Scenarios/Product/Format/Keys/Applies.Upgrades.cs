@@ -30,7 +30,7 @@ internal static partial class Applies
         "no node that executes or verifies gets that image", "roll it out to execution or verification nodes",
         use => RunsOn(use, Role.Execution) || RunsOn(use, Role.Verification)
             || (use.Run.HasLocalScripts && RunsOn(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
-            || (use.IsOfStudy && use.Run.Study is not { Change.Bug.IsInBoth: false }));
+            || (use.BelongsToStudy && use.Run.Study is not { Change.Bug.IsInBoth: false }));
 
     public static RunCondition WithVersionControl => new(
         "an access node with the image executes scripts, or has 'stop-control-enabled'",

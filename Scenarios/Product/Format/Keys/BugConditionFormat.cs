@@ -5,25 +5,25 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A bug's conditions as written.</summary>
 /// <param name="Spec">The conditions without their nodes, which depend on the seed; null if there are none.</param>
-/// <param name="Of">Selects the nodes that can have the bug; null for all.</param>
+/// <param name="Selector">Selects the nodes that can have the bug; null for all.</param>
 /// <param name="Keys">The source YAML.</param>
-internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector? Of, YamlMapping Keys)
+internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector? Selector, YamlMapping Keys)
 {
     /// <summary>The conditions in words, to follow "of chunks"; empty for none.</summary>
     public string Text => TextOf([this]);
 
     /// <summary>The selected nodes in words; null for all nodes.</summary>
-    public string? Nodes => Of is null ? null : SelectorPhrase.Of(Of);
+    public string? Nodes => Selector is null ? null : SelectorPhrase.Describe(Selector);
 
     /// <summary>The conditions of several bugs in one phrase, which has each key once.</summary>
     public static string TextOf(IReadOnlyList<WrittenBugConditions> all)
     {
-        string ages = Alternatives.Of(all.GroupBy(one => one.Spec?.When ?? ProcessAge.Any, AgeText));
-        string nodes = Alternatives.Of(all.Select(one => one.Nodes ?? "all nodes"));
-        string chances = Alternatives.Of(
+        string ages = Alternatives.Format(all.GroupBy(one => one.Spec?.When ?? ProcessAge.Any, AgeText));
+        string nodes = Alternatives.Format(all.Select(one => one.Nodes ?? "all nodes"));
+        string chances = Alternatives.Format(
             all.Select(one => one.Spec?.SharePerMillion ?? StudyFormat.Everything), Scalars.Percent.TextOf);
         return (all.Any(one => one.Spec?.When is ProcessAge.Cold or ProcessAge.Warm) ? $" {ages}" : "")
-            + (all.Any(one => one.Of is not null) ? $" on {nodes}" : "")
+            + (all.Any(one => one.Selector is not null) ? $" on {nodes}" : "")
             + (all.Any(one => one.Spec?.SharePerMillion is not null)
                 ? $", with a {chances} chance per node and chunk"
                 : "");
@@ -32,7 +32,7 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
     private static string AgeText(ProcessAge age, IEnumerable<WrittenBugConditions> same)
     {
         if (age is ProcessAge.Any) return "at any time";
-        string count = Alternatives.Of(
+        string count = Alternatives.Format(
             same.Select(one => (long)one.Spec!.Memory), memory => FormattableString.Invariant($"{memory}"));
         string blocks = count is "1" ? "1 block" : $"{count} blocks";
         return age is ProcessAge.Cold ? $"for {blocks} after a start" : $"once a process has run for {blocks}";
@@ -44,15 +44,15 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
         NodeSpec[] all = [.. nodes.Where(node => node.Role == Role.Verification)];
         int selected = Spec?.When is ProcessAge.Warm ? 0 : all.Count(MayHave);
         if (selected == 0) return "verifiers do not share it";
-        return selected == all.Length && Of is null or { IsDrawn: false, Region: null }
+        return selected == all.Length && Selector is null or { IsDrawn: false, Region: null }
             ? "verifiers share it"
             : "some verifiers may share it";
     }
 
-    private bool MayHave(NodeSpec node) => Of is null || (node.Role == (Of.Role ?? node.Role)
-        && node.Operator == (Of.Operator?.Text ?? node.Operator)
-        && Of.Names?.Any(name => Suggestions.IsSame(name.Text, node.Name)) is not false
-        && !Of.Except.Any(name => Suggestions.IsSame(name.Text, node.Name)));
+    private bool MayHave(NodeSpec node) => Selector is null || (node.Role == (Selector.Role ?? node.Role)
+        && node.Operator == (Selector.Operator?.Text ?? node.Operator)
+        && Selector.Names?.Any(name => Suggestions.IsSame(name.Text, node.Name)) is not false
+        && !Selector.Except.Any(name => Suggestions.IsSame(name.Text, node.Name)));
 }
 
 /// <summary>The keys that limit a bug to some processes, in an image's <c>bugs</c> and in a study's <c>bug</c>.
@@ -61,9 +61,9 @@ internal static class BugConditionFormat
 {
     public const long LongestMemory = 1_000_000;
 
-    private const long Million = 1_000_000, UsualMemory = 100;
+    private const long Million = 1_000_000, DefaultMemory = 100;
 
-    public static readonly Field<ProcessAge> When = new("when", Applies.Always, Choices.Of("a process's age",
+    public static readonly Field<ProcessAge> When = new("when", Applies.Always, Choices.Define("a process's age",
             [("always", ProcessAge.Any), ("cold", ProcessAge.Cold), ("warm", ProcessAge.Warm)]),
         "cold: only within 'memory' blocks of a restart or join, in every role that executes. warm: only in older "
             + "processes, and never in verifiers, which keep no cache. The processes with which a run begins are old.",
@@ -72,7 +72,7 @@ internal static class BugConditionFormat
 
     public static readonly Field<long> Memory = new("memory", Applies.Always, Scalars.Whole(1, LongestMemory),
         "With 'when': the number of blocks for which a process is cold, from the first that it works on.",
-        FormattableString.Invariant($"{UsualMemory}"))
+        FormattableString.Invariant($"{DefaultMemory}"))
     {
         Label = "Bug's memory [blocks]",
         Stops = "1 2 5 10 20 50 100 150 200 500 1000 2000",
@@ -90,11 +90,11 @@ internal static class BugConditionFormat
         IsOnlyIfWritten = true,
     };
 
-    public static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Replaced,
+    public static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that can have the bug, such as those with one platform or flag. A set's selector replaces the "
             + "scenario's, unless it has only 'count' or 'share'.", "all nodes");
 
-    public static readonly Field[] Keys = [When, Memory, Share, Of];
+    public static readonly Field[] Keys = [When, Memory, Share, OfKey];
 
     public static WrittenBugConditions Read(SectionReader at)
     {
@@ -102,8 +102,8 @@ internal static class BugConditionFormat
             throw at.Error("'memory' says how long a process is cold; add 'when: cold' or 'when: warm'", Memory);
         ProcessAge when = at.Or(When, ProcessAge.Any);
         long? share = at.Or(Share, Million) < Million ? at.Get(Share) : null;
-        BugConditions spec = new(when, when is ProcessAge.Any ? 0 : (ulong)at.Or(Memory, UsualMemory), share);
-        bool hasAny = when is not ProcessAge.Any || share is not null || at.Has(Of);
-        return new WrittenBugConditions(hasAny ? spec : null, at.Has(Of) ? at.Get(Of) : null, at.Only(Keys));
+        BugConditions spec = new(when, when is ProcessAge.Any ? 0 : (ulong)at.Or(Memory, DefaultMemory), share);
+        bool hasAny = when is not ProcessAge.Any || share is not null || at.Has(OfKey);
+        return new WrittenBugConditions(hasAny ? spec : null, at.Has(OfKey) ? at.Get(OfKey) : null, at.Only(Keys));
     }
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A Byzantine behaviour: an entry of <c>liars</c>.</summary>
 internal static class ByzantineFormat
 {
-    private static readonly SimDuration Least = SimDuration.FromMilliseconds(1);
+    private static readonly SimDuration Min = SimDuration.FromMilliseconds(1);
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<WrittenSelector> To = new("to", Applies.Always, SelectorFormat.Section,
@@ -17,7 +17,7 @@ internal static class ByzantineFormat
         Scalars.Duration(SimDuration.Zero, Hour),
         "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
 
-    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(Least, Hour),
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(Min, Hour),
         "For timeout-spammer: the interval between its timeout objects. Default 1s.");
 
     private static readonly Field<YamlScalar> TwinRegion = new("twin-region", Applies.Always,
@@ -52,7 +52,7 @@ internal static class ByzantineFormat
 
     public static YamlShape<WrittenByzantine> ShapeOf(IReadOnlyList<Kind<WrittenByzantine>> kinds) =>
         new MappedShape<WrittenByzantine, WrittenByzantine>(Kind<WrittenByzantine>.SectionOf("a Byzantine behaviour", kinds),
-            (liar, node) => liar with { Written = FlowText.Of(node) });
+            (liar, node) => liar with { Written = FlowText.Format(node) });
 
     /// <summary>Defines a Byzantine behaviour.</summary>
     /// <param name="key">The key that holds its node selector.</param>

@@ -59,15 +59,15 @@ internal static class CanaryFormat
     private static StudyCanary? Build(SectionReader at) => at.Has(Count) && at.Has(Share)
         ? throw at.Error("'count' and 'share' are mutually exclusive; keep one, also between a set and its study",
             Share)
-        : Of(at.Or(Count, at.Has(Share) ? 0 : 1), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
+        : Read(at.Or(Count, at.Has(Share) ? 0 : 1), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
 
     private static StudyCanary? Parse(string text) =>
         Suggestions.Same(text, ["none", "false", "no", "off"]) is not null ? null
-        : Suggestions.Same(text, ["true", "yes", "on"]) is not null ? Of(1, 0, null)
+        : Suggestions.Same(text, ["true", "yes", "on"]) is not null ? Read(1, 0, null)
         : !text.Any(char.IsDigit) || char.IsLetter(text[^1]) ? throw new FormatException($"'{text}' is not {Expected}")
-        : text.All(char.IsAsciiDigit) ? Of(Whole.Parse(text), 0, null)
-        : Of(0, ShareFormat.Share.Parse(text), null);
+        : text.All(char.IsAsciiDigit) ? Read(Whole.Parse(text), 0, null)
+        : Read(0, ShareFormat.Share.Parse(text), null);
 
-    private static StudyCanary? Of(long count, long share, SimDuration? soak) =>
+    private static StudyCanary? Read(long count, long share, SimDuration? soak) =>
         count + share == 0 ? null : new StudyCanary((int)count, share, soak);
 }

@@ -21,21 +21,21 @@ internal static class CommitteeFormat
         nodes with { Counts = [.. nodes.Counts.Select(one => (one.Role, CountOf(one.Role, set, nodes)))] };
 
     /// <summary>The node counts of each parameter set; empty if they are equal in all.</summary>
-    public static CommitteeSize[] Of(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
+    public static CommitteeSize[] List(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
     {
         NetworkSize[] sizes = [.. written.Select(set => NetworkSize.From(role => CountOf(role, set, nodes)))];
         CountKey[] varied = [.. NetworkSize.VariedIn(sizes).Select(CountKey.For)];
         if (varied is []) return [];
 
         // A sweep's first factor is the axis of its plot.
-        CountKey? first = written[^1].Levels is [var level, ..] ? InputList.Called(level.Key.Text)!.Count : null;
+        CountKey? first = written[^1].Levels is [var level, ..] ? InputList.FindByName(level.Key.Text)!.Count : null;
         CountKey axis = varied.FirstOrDefault(one => one == first, varied[0]);
         ILookup<string, WrittenSet> alike = written.ToLookup(LineOf);
         return [.. written.Zip(sizes, (set, size) =>
             new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
             { Nodes = size, Varied = axis.Role })];
 
-        string LineOf(WrittenSet set) => FlowText.Of(Others(set, axis));
+        string LineOf(WrittenSet set) => FlowText.Format(Others(set, axis));
     }
 
     /// <summary>Rejects scenario keys that conflict with node counts per set.</summary>
@@ -51,7 +51,7 @@ internal static class CommitteeFormat
     }
 
     /// <summary>Refuses a command that needs paired runs if the node counts differ.</summary>
-    public static void RefuseFor(string command, Scenario scenario)
+    public static void ValidateFor(string command, Scenario scenario)
     {
         if (scenario.Criteria.Committees is not [var first, ..]) return;
         throw new ScenarioException($"scenario {scenario.Name} varies '{CountKey.For(first.Varied).Key}'. {command} "
@@ -67,7 +67,7 @@ internal static class CommitteeFormat
             throw at.Error($"'{key}' cannot resize the node list {nodes.List.Text}; write counts under 'nodes'");
         if (scenario.Tune is not null)
             throw at.Error($"'tune' searches with one network; write its size under 'nodes', and remove '{key}'");
-        foreach (YamlMapping keys in scenario.Conditions.Select(condition => condition.World))
+        foreach (YamlMapping keys in scenario.Conditions.Select(condition => condition.Model))
         {
             if ((keys.Find(ModelFormat.Nodes.Key) as YamlScalar ?? count.UnderNodes(keys)) is { } size)
                 throw size.At.Error($"'{key}' sets this count under every condition; remove one of the two");
@@ -87,6 +87,6 @@ internal static class CommitteeFormat
     /// </summary>
     private static string SettingsOf(WrittenSet first, CountKey axis) => Others(first, axis).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name
-        : string.Join('+', first.Levels.Where(level => InputList.Called(level.Key.Text)!.Count != axis)
-            .Select(level => $"{level.Key.Text}={FlowText.Of(level.Value)}").Prepend(first.Series).OfType<string>());
+        : string.Join('+', first.Levels.Where(level => InputList.FindByName(level.Key.Text)!.Count != axis)
+            .Select(level => $"{level.Key.Text}={FlowText.Format(level.Value)}").Prepend(first.Series).OfType<string>());
 }

@@ -12,11 +12,11 @@ namespace FlowSim.Scenarios.Format;
 internal static class DecimalCommas
 {
     /// <summary>The maximum number of lists examined, since each one reparses the scenario.</summary>
-    private const int MostLists = 20;
+    private const int MaxLists = 20;
 
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .DistinctBy(one => one.Kind).Take(MostLists)
+            .DistinctBy(one => one.Kind).Take(MaxLists)
         where IsValid(doubt.Pointed)
         from pair in doubt.Pairs
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
@@ -37,11 +37,11 @@ internal static class DecimalCommas
 
     private static IEnumerable<Doubt> In(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
-        YamlScalar scalar => Of(Split(scalar), path),
+        YamlScalar scalar => FindAll(Split(scalar), path),
         _ when !seen.Add(node) => [],
         YamlMapping mapping => mapping.Entries.SelectMany(entry => In(entry.Value, $"{path}/{entry.Key.Text}", seen)
             .Select(doubt => doubt with { Pointed = mapping.With(entry.Key.Text, doubt.Pointed) })),
-        YamlList list => Of(list, path).Concat(list.Items.Index().Where(one => one.Item is not YamlScalar)
+        YamlList list => FindAll(list, path).Concat(list.Items.Index().Where(one => one.Item is not YamlScalar)
             .SelectMany(one => In(one.Item, path, seen).Select(doubt => doubt with
             {
                 Pointed = new YamlList(list.At,
@@ -59,7 +59,7 @@ internal static class DecimalCommas
         : [.. Regex.Matches(scalar.Text, "[^, ][^,]*")
             .Select(part => new YamlScalar(scalar.At.Right(part.Index), part.Value, false, IsVerbatim: true))]);
 
-    private static IEnumerable<Doubt> Of(YamlList list, string path)
+    private static IEnumerable<Doubt> FindAll(YamlList list, string path)
     {
         List<(YamlScalar, YamlScalar)> pairs = [];
         List<YamlNode> pointed = [];

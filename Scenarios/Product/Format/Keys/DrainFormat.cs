@@ -72,7 +72,7 @@ internal static class DrainFormat
     { NoEstimateIf = drain => drain is not null };
 
     /// <summary>The drain at the first boundary that governance sets; null without a drain.</summary>
-    public static Drain? Of(WrittenUpgrade upgrade, WrittenProtocol? protocol) =>
+    public static Drain? Find(WrittenUpgrade upgrade, WrittenProtocol? protocol) =>
         upgrade.Drain is { Spec: var drain } ? drain with { Boundary = Boundaries(protocol).FirstOrDefault() } : null;
 
     /// <summary>The heights of the boundaries that governance sets and does not delete.</summary>
@@ -94,16 +94,16 @@ internal static class DrainFormat
 
     private static WrittenDrain Build(SectionReader at)
     {
-        T Of<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
+        T Find<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
         return new WrittenDrain(at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default)),
-            new Drain(Of(Window), Of(Deadline), Of(Grace))
+            new Drain(Find(Window), Find(Deadline), Find(Grace))
             {
-                LostStops = (int)Of(LostStops),
-                AutoUpgrades = (int)Of(AutoUpgrades),
-                Absent = (int)Of(Absent),
-                AbsentFor = Of(AbsentFor),
-                RestartsOnChange = (int)Of(RestartsOnChange),
-                MissedChanges = (int)Of(MissedChanges),
+                LostStops = (int)Find(LostStops),
+                AutoUpgrades = (int)Find(AutoUpgrades),
+                Absent = (int)Find(Absent),
+                AbsentFor = Find(AbsentFor),
+                RestartsOnChange = (int)Find(RestartsOnChange),
+                MissedChanges = (int)Find(MissedChanges),
             });
     }
 }

@@ -8,7 +8,7 @@ internal static class HaltRiskFormat
     public const string Word = "by-critical-chunks";
 
     public static readonly Field<bool> Key = new("halt-risk", Applies.Always,
-        Choices.Of("a way to find the halt risk", [("by-direct-runs", false), (Word, true)]),
+        Choices.Define("a way to find the halt risk", [("by-direct-runs", false), (Word, true)]),
         "by-direct-runs: count the runs that halt. by-critical-chunks: under hcu, also count the chunks that would "
             + "halt sealing if they changed, and estimate the risk and the downtime at every share of changed chunks.",
         "by-direct-runs")

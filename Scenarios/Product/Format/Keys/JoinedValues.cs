@@ -7,12 +7,12 @@ namespace FlowSim.Scenarios.Format;
 internal static class JoinedValues
 {
     /// <summary>The maximum number of values examined, since each one reparses the scenario.</summary>
-    private const int Most = 20;
+    private const int Max = 20;
 
     /// <remarks>A value gets no note if its key takes any text, or splits it into a list.</remarks>
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, false, node => node, new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .Take(Most)
+            .Take(Max)
         where !DecimalCommas.IsValid(doubt.Replaced(doubt.Value with { Text = "1 word" }))
             && !(doubt.Value.Text.Contains(", ")
                 && DecimalCommas.IsValid(doubt.Replaced(Yaml.List(doubt.Value.Text.Split(", ")))))

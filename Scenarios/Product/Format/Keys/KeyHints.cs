@@ -18,7 +18,7 @@ internal static class KeyHints
         if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
         YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
             .LastOrDefault(one => (one.At.Line, one.At.Column).CompareTo((line, column)) <= 0);
-        return KeyLocator.Of(ScenarioFormat.Section, unknown.Key,
+        return KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
             (above, key) => scenario is null || StudyConflicts.Allows(scenario, above, key)) is { } home
             ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
                 + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
@@ -42,7 +42,7 @@ internal static class KeyHints
         if (InInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{ModelFormat.Parameters.Key}.", "");
-        if (IsOfQuestion(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
+        if (IsQuestionKey(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
         InputPath[] meant = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
             || input.Field.Synonyms.Contains(key))
@@ -62,7 +62,7 @@ internal static class KeyHints
         string[] tails = [.. list.EntryKeys.Select(key => key.Path.Split('.'))
             .SelectMany(words => (string[])[words[^1], $"{words[^2]}.{words[^1]}"]).Distinct()
             .Where(tail => !tail.Contains('.') || tail.EndsWith($".{last}", StringComparison.Ordinal))
-            .Where(tail => EntryPaths.Called(entry + tail) is not null)];
+            .Where(tail => EntryPaths.FindByName(entry + tail) is not null)];
         if ((Array.Find(tails, tail => tail.Contains('.')) ?? Suggestions.Closest(last, tails)) is { } meant)
             return $"did you mean '{entry}{meant}'?";
         return $"after '{list.Path}' come an entry's name, kind or number, and then one of its keys: "
@@ -73,7 +73,7 @@ internal static class KeyHints
     private static EntryKey? InInnerList(string path) => InputList.All
         .Where(list => list.IsScripted && list.Field.Shape.EntryForm?.Fields.Any(inner =>
             inner.Shape.EntryForm is not null && path.StartsWith($"{inner.Key}.", StringComparison.Ordinal)) is true)
-        .Select(list => EntryPaths.Called($"{list.Path}.{path}")).OfType<EntryKey>().FirstOrDefault();
+        .Select(list => EntryPaths.FindByName($"{list.Path}.{path}")).OfType<EntryKey>().FirstOrDefault();
 
     /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
     private static string OfCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
@@ -84,7 +84,7 @@ internal static class KeyHints
         InputList.All.LastOrDefault(input => path.StartsWith($"{input.Path}.", StringComparison.Ordinal));
 
     /// <summary>Whether a scenario has a key that holds no input.</summary>
-    private static bool IsOfQuestion(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
+    private static bool IsQuestionKey(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
         .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key))
         .Contains(key);
 
@@ -155,8 +155,8 @@ internal static class KeyHints
     public static string? InLayer(YamlEntry entry)
     {
         string key = entry.Key.Text;
-        if ((InputList.WhyShared(key) ?? InputList.Called(key)?.Refusal) is { } why) return why;
-        if (InputList.Spelt(key) is { } name) return InputList.Called(name)!.Depth > 1 ? $"write '{name}'" : null;
+        if ((InputList.WhyShared(key) ?? InputList.FindByName(key)?.Refusal) is { } why) return why;
+        if (InputList.Spelt(key) is { } name) return InputList.FindByName(name)!.Depth > 1 ? $"write '{name}'" : null;
         bool isShared = InputList.All.Count(input => input.Endings.Contains(key)) > 1;
         return key.Contains('.') || (isShared && key is not "chance") ? InSweep(key) : null;
     }

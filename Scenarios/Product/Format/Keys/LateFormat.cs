@@ -8,16 +8,16 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record LateSelector(WrittenSelector Choice, YamlNode Written);
 
 /// <summary>The late operators of a study.</summary>
-/// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
+/// <param name="Share">Their share, in millionths, unless <paramref name="Selector"/> selects their nodes.</param>
 /// <param name="By">How long after the activation they act.</param>
-internal sealed record StudyLate(SourcePosition At, long Share, SimDuration By, LateSelector? Of = null);
+internal sealed record StudyLate(SourcePosition At, long Share, SimDuration By, LateSelector? Selector = null);
 
 /// <summary>The late operators of an <c>upgrade</c>, before a seed has chosen them.</summary>
-/// <param name="Share">Their share, in millionths, unless <paramref name="Of"/> selects their nodes.</param>
+/// <param name="Share">Their share, in millionths, unless <paramref name="Selector"/> selects their nodes.</param>
 /// <param name="Roles">The roles whose nodes are concerned.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenLate(
-    SourcePosition At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Of = null);
+    SourcePosition At, long Share, IReadOnlyList<Role> Roles, Lateness Plan, LateSelector? Selector = null);
 
 /// <summary>The key <c>late</c> of a study's rollout, and the key of <c>upgrade</c> that it expands to.</summary>
 internal static class LateFormat
@@ -36,7 +36,7 @@ internal static class LateFormat
         + "share of each role.", "25%")
     { Alias = Name, Label = "Late operators", Stops = "none 5..50/5%" };
 
-    private static readonly Field<LateSelector> Of = new("of", Applies.Always,
+    private static readonly Field<LateSelector> OfKey = new("of", Applies.Always,
         new MappedShape<WrittenSelector, LateSelector>(
             SelectorFormat.Replaced, (choice, node) => new LateSelector(choice, node)),
         "Instead of 'share': the nodes whose operators are late, such as { operator: big }. Only these nodes wait.");
@@ -53,7 +53,7 @@ internal static class LateFormat
 
     public static readonly Field<StudyLate?> InStudy = new(Name, Applies.Always,
             StudyFormat.OrNone("{ share: 25%, by: 1d }",
-            new Section<StudyLate?>("the late operators of a study", [Share, Of, By], BuildInStudy, Share, Of)
+            new Section<StudyLate?>("the late operators of a study", [Share, OfKey, By], BuildInStudy, Share, OfKey)
             { IsChoiceOptional = true }, Meant),
         "Operators who do nothing until some time after the activation; under rolling and when-ready, after the "
         + $"rollout's end. {Meaning}", Field.None)
@@ -75,8 +75,8 @@ internal static class LateFormat
 
     public static readonly Field<WrittenLate?> Key = new(Name, Applies.Always,
             StudyFormat.OrNone("{ share: 25%, by: 10m }",
-            new Section<WrittenLate?>("the late operators", [Share, Of, Roles, By, After, AfterHeight, AfterView],
-                Build, Share, Of)
+            new Section<WrittenLate?>("the late operators", [Share, OfKey, Roles, By, After, AfterHeight, AfterView],
+                Build, Share, OfKey)
             { IsChoiceOptional = true }, Meant),
         $"Operators who do nothing until 'by' has passed. {Meaning} Entries of 'mistakes' still take place.",
         Field.None);
@@ -94,8 +94,8 @@ internal static class LateFormat
             ActivationPoint.Time => (After, change.Time),
             _ => ((Field)After, (object)rolloutEnd),
         };
-        return Yaml.Mapping((Share.Key, late.Of is null ? Scalars.Percent.TextOf(late.Share) : null),
-            (Of.Key, late.Of?.Written),
+        return Yaml.Mapping((Share.Key, late.Selector is null ? Scalars.Percent.TextOf(late.Share) : null),
+            (OfKey.Key, late.Selector?.Written),
             (Roles.Key, roles.Length < NodesFormat.Roles.Count ? Yaml.List(roles.Select(NodesFormat.NameOf)) : null),
             (By.Key, late.By), (key.Key, value));
     }
@@ -112,7 +112,7 @@ internal static class LateFormat
     private static SimDuration DelayOf(SectionReader at) => at.Or(By, SimDuration.FromSeconds(86_400));
 
     private static StudyLate? BuildInStudy(SectionReader at) =>
-        ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at), at.Or(Of, null!)) : null;
+        ShareOf(at) > 0 ? new StudyLate(at.At, ShareOf(at), DelayOf(at), at.Or(OfKey, null!)) : null;
 
     private static WrittenLate? Build(SectionReader at)
     {
@@ -124,6 +124,6 @@ internal static class LateFormat
                 After = SimTime.Zero + at.Or(After, SimDuration.Zero),
                 AfterHeight = at.Has(AfterHeight) ? new Height((ulong)at.Get(AfterHeight)) : null,
                 AfterView = at.Has(AfterView) ? new View((ulong)at.Get(AfterView)) : null,
-            }, at.Or(Of, null!));
+            }, at.Or(OfKey, null!));
     }
 }

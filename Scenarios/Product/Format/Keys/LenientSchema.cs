@@ -22,7 +22,7 @@ internal sealed class LenientSchema
     private LenientSchema(JsonObject usual) => this.usual = usual;
 
     /// <param name="document">The usual forms, with repeated parts in <c>$defs</c>.</param>
-    public static JsonObject Of(JsonObject document)
+    public static JsonObject Widen(JsonObject document)
     {
         LenientSchema lenient = new(document[Definitions]!.AsObject());
         JsonObject root = lenient.Widened(Without(document, Definitions), "");
@@ -92,7 +92,7 @@ internal sealed class LenientSchema
     /// <summary>A list, and what <see cref="ListShape{T}"/> reads without brackets.</summary>
     private JsonObject[] ListForms(JsonObject list, JsonObject written, string key)
     {
-        JsonObject item = written[Reference] is null ? written : UsualOf(written);
+        JsonObject item = written[Reference] is null ? written : CanonicalOf(written);
         bool isNamed = item["properties"]?[Name] is not null;
         JsonObject unnamed = Defined($"{key}-entry", Widened(isNamed ? NameOptional(item) : written, key));
         JsonObject entry = Requires(item, Name)
@@ -125,7 +125,7 @@ internal sealed class LenientSchema
     private JsonObject Spelling(JsonObject form, string key) =>
         Defined($"{key}-also", form["enum"] is null ? Widened(form, key) : Without(form));
 
-    private JsonObject UsualOf(JsonObject reference) => usual[NameIn(reference)]!.AsObject();
+    private JsonObject CanonicalOf(JsonObject reference) => usual[NameIn(reference)]!.AsObject();
 
     private static string NameIn(JsonObject reference) => reference[Reference]!.ToString().Split('/')[^1];
 
@@ -133,7 +133,7 @@ internal sealed class LenientSchema
     private JsonObject Shared(JsonObject reference)
     {
         string name = NameIn(reference);
-        if (!definitions.ContainsKey(name)) definitions[name] = Widened(UsualOf(reference), name);
+        if (!definitions.ContainsKey(name)) definitions[name] = Widened(CanonicalOf(reference), name);
         return ReferenceTo(name);
     }
 

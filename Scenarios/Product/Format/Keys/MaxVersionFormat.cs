@@ -75,7 +75,7 @@ internal static class MaxVersionFormat
     };
 
     /// <summary>Resolves a boundary's <c>max-version</c> against its minimum version; null if unset.</summary>
-    public static string? Of(SectionReader boundary, SemanticVersion minimum)
+    public static string? Resolve(SectionReader boundary, SemanticVersion minimum)
     {
         string? maximum = boundary.Or(OfBoundary, null);
         if (maximum is Own) return minimum.ToMaximum();

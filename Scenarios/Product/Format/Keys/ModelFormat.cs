@@ -40,10 +40,10 @@ internal static class ModelFormat
 }
 
 /// <summary>A named network model, kept as YAML so that scenarios can override its keys.</summary>
-/// <param name="World">The model's sections.</param>
+/// <param name="Model">The model's sections.</param>
 /// <param name="Calibrations">The processing costs that were fitted.</param>
 /// <param name="Assumed">The uncertain assumptions.</param>
-internal sealed record Profile(string Name, YamlMapping World, IReadOnlyList<ProfileCalibration> Calibrations,
+internal sealed record Profile(string Name, YamlMapping Model, IReadOnlyList<ProfileCalibration> Calibrations,
     IReadOnlyList<Assumption> Assumed)
 {
     /// <summary>The outages of a typical week; null if unknown.</summary>
@@ -89,7 +89,7 @@ internal static class ProfileFormat
         "The outages of a typical week, used by scenarios with 'outages: ordinary'.");
 
     private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts", Applies.Always,
-        new ListShape<Role>("a list of roles", Choices.Of("a role", NodesFormat.Roles), 0, NodesFormat.Roles.Count),
+        new ListShape<Role>("a list of roles", Choices.Define("a role", NodesFormat.Roles), 0, NodesFormat.Roles.Count),
         "The roles whose number of nodes is an assumption. Upgrade studies say so.");
 
     public static readonly Section<Profile> Section = new("a profile",
@@ -164,7 +164,7 @@ internal sealed record ProfileCalibration(YamlScalar Constant, YamlNode Cost, st
     /// </summary>
     public YamlMapping Layer => new(Constant.At, [new YamlEntry(Constant, Cost)]);
 
-    public string Written => FlowText.Of(Cost);
+    public string Written => FlowText.Format(Cost);
 }
 
 /// <summary>The <c>calibration</c> section of a profile.</summary>
@@ -200,7 +200,7 @@ internal static class CalibrationFormat
 internal sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList<ModelVariant> Instead)
 {
     /// <summary>The assumption's name in sentences.</summary>
-    internal string Called { get; init; } = Name.Text;
+    internal string Label { get; init; } = Name.Text;
 
     /// <summary>Variants that are not tested, but can be selected by name.</summary>
     internal IReadOnlyList<ModelVariant> Unlisted { get; init; } = [];
@@ -228,7 +228,7 @@ internal static class AssumptionFormat
     {
         Assumption assumption = new(at.Get(Name), at.Get(Because), [.. at.Get(Instead).Select(other =>
             at.Or(VariantFormat.OverridesSets, false) ? other with { OverridesSets = true } : other)]);
-        ScenarioFormat.RefuseSameNames("variant", assumption.Instead, other => other.Name);
+        ScenarioFormat.RejectSameNames("variant", assumption.Instead, other => other.Name);
         if (assumption.Instead.FirstOrDefault(other => other.Chance is not null) is { Chance.At: var chance })
             throw chance.Error("only a condition has a 'chance'; remove it, or move this entry under 'conditions'");
         return assumption;
@@ -238,7 +238,7 @@ internal static class AssumptionFormat
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
             new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
             {
-                ScenarioFormat.RefuseSameNames("assumption", all, one => one.Name);
+                ScenarioFormat.RejectSameNames("assumption", all, one => one.Name);
                 return all;
             }),
         "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
@@ -246,17 +246,17 @@ internal static class AssumptionFormat
 
 /// <summary>A model variant: a varied assumption, or an entry of <c>conditions</c>.</summary>
 /// <param name="Name">Unique within its list.</param>
-/// <param name="World">Overrides of the model's sections.</param>
+/// <param name="Model">Overrides of the model's sections.</param>
 /// <param name="Faults">Faults in addition to the scenario's.</param>
 /// <param name="Liars">Byzantine nodes in addition to the scenario's.</param>
 internal sealed record ModelVariant(
-    YamlScalar Name, YamlMapping World, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars)
+    YamlScalar Name, YamlMapping Model, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars)
 {
     /// <summary>Overrides of the scenario's <c>upgrade-study</c>, or null.</summary>
     internal YamlNode? Study { get; init; }
 
     /// <summary>All overrides, as keys of a scenario.</summary>
-    internal YamlMapping Keys => World.With(StudyFormat.Key.Key, Study);
+    internal YamlMapping Keys => Model.With(StudyFormat.Key.Key, Study);
 
     /// <summary>Whether the variant's values take precedence over those of the sets.</summary>
     internal bool OverridesSets { get; init; }
@@ -273,7 +273,7 @@ internal sealed record ModelVariant(
     /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
     internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower) =>
         Cleared.Contains(key) ? []
-            : lower.Concat((World with { Entries = Additions }).Find(key)?.Each.OfType<YamlMapping>() ?? []);
+            : lower.Concat((Model with { Entries = Additions }).Find(key)?.Each.OfType<YamlMapping>() ?? []);
 
     /// <summary>The same for live changes.</summary>
     internal IReadOnlyList<WrittenLiveChange> Over(IReadOnlyList<WrittenLiveChange> lower) =>

@@ -14,7 +14,7 @@ internal static class OrderingFormat
     private const string Expected = "'all', or a mapping such as { verifiers: by-operator }";
 
     private static readonly Field<bool> Knowledge = new("knowledge", Applies.Always,
-        Choices.Of("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
+        Choices.Define("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
             + "(memory-only, which is hypothetical).", "snapshot")
     { AppliesToOrderings = true };

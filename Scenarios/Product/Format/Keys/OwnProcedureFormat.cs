@@ -75,14 +75,14 @@ internal static class OwnProcedureFormat
     private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys).Distinct();
 
     private static IEnumerable<ProcedureHost> Hosts =>
-        RuleRegistry.Of<IUpgradeProcedure>().Select(own => (ProcedureHost)own.Create());
+        RuleRegistry.Select<IUpgradeProcedure>().Select(own => (ProcedureHost)own.Create());
 
     /// <summary>Whether a scenario selects a procedure anywhere, also in a set or a variant.</summary>
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
     {
         YamlMapping keys => keys.Find(Word) is YamlMapping or YamlScalar { SaysNothing: false, Text: not Field.None }
             || keys.Entries.Any(entry => MayBeIn(entry.Value)
-                || EntryPaths.Called(entry.Key.Text)?.Steps.Any(step => step.Field == InRollout) is true),
+                || EntryPaths.FindByName(entry.Key.Text)?.Steps.Any(step => step.Field == InRollout) is true),
         YamlList list => list.Items.Any(MayBeIn),
         _ => false,
     };
@@ -107,7 +107,7 @@ internal static class OwnProcedureFormat
 
     private static UserRule? Find(string text)
     {
-        UserRule[] known = [.. RuleRegistry.Of<IUpgradeProcedure>()];
+        UserRule[] known = [.. RuleRegistry.Select<IUpgradeProcedure>()];
         string[] names = [.. known.Select(own => own.Name)];
         if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
         if (Suggestions.IsSame(text, Field.None)) return null;

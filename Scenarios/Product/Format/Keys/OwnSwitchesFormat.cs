@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed entry of <c>node-switches</c>.</summary>
 /// <param name="Written">The selector's source YAML.</param>
-internal sealed record WrittenNodeSwitches(WrittenSelector Of, YamlMapping Switches, YamlNode Written);
+internal sealed record WrittenNodeSwitches(WrittenSelector Nodes, YamlMapping Switches, YamlNode Written);
 
 /// <summary>The pipeline switches that single nodes and images override.</summary>
 internal static class OwnSwitchesFormat
@@ -23,7 +23,7 @@ internal static class OwnSwitchesFormat
         ["reference-block"] = "clients choose it, not nodes",
     };
 
-    private static readonly Setting<PipelineSpec> Emergency = new Settings<PipelineSpec>(RoleSettings.Usual).Of(
+    private static readonly Setting<PipelineSpec> Emergency = new Settings<PipelineSpec>(RoleSettings.Default).Get(
         "emergency-sealing", Applies.WithApprovals, Scalars.Truth,
         "Whether these consensus nodes seal old results without approvals when sealing lags by 100 blocks.",
         spec => spec.Sealing.EmergencySealing,
@@ -51,7 +51,7 @@ internal static class OwnSwitchesFormat
         "Flags of the nodes that run this image, of any role: --name=value, separated by spaces.")
     { NoEstimateIf = _ => true };
 
-    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes. If one role reads all the switches, 'role' defaults to it.", true);
 
     private static readonly Field<YamlMapping> OfNodes = new("switches", Applies.Always, Section,
@@ -59,7 +59,7 @@ internal static class OwnSwitchesFormat
 
     public static readonly Field<IReadOnlyList<WrittenNodeSwitches>> Key = new("node-switches", Applies.Always,
         new ListShape<WrittenNodeSwitches>("a list of nodes with their switches",
-            new Section<WrittenNodeSwitches>("an entry of node-switches", [Of, OfNodes], Entry)
+            new Section<WrittenNodeSwitches>("an entry of node-switches", [OfKey, OfNodes], Entry)
             {
                 KeyAdvice = entry => entry.Key.Text is "flags" || Readers.ContainsKey(entry.Key.Text)
                     ? "write each as a key under this entry's 'switches', as in 'switches: { chunk-workers: 5 }'"
@@ -92,13 +92,13 @@ internal static class OwnSwitchesFormat
         ];
         if (parts.Length == 0) return null;
         YamlMapping all = parts[0] with { Entries = [.. parts.SelectMany(part => part.Entries)] };
-        all.RefuseDuplicates();
+        all.RejectDuplicates();
         return all;
     }
 
     /// <summary>Switches in one line, for plans.</summary>
     public static string TextOf(YamlMapping switches) => string.Join(", ", switches.Entries.Select(entry =>
-        $"{entry.Key.Text}: {FlowText.Of(entry.Value)}" + (IsProposal(entry) ? " (not in flow-go)" : "")));
+        $"{entry.Key.Text}: {FlowText.Format(entry.Value)}" + (IsProposal(entry) ? " (not in flow-go)" : "")));
 
     private static bool IsProposal(YamlEntry entry) =>
         entry.Key.Text is PipelineSwitches.WhenCertified && Scalars.Truth.Read(entry.Value);
@@ -106,7 +106,7 @@ internal static class OwnSwitchesFormat
     /// <summary>The role whose part of the pipeline a setting replaces.</summary>
     private static Role ReaderOf(Setting<PipelineSpec> setting)
     {
-        PipelineSpec usual = RoleSettings.Usual, copy = setting.Copy(usual, usual);
+        PipelineSpec usual = RoleSettings.Default, copy = setting.Copy(usual, usual);
         if (!ReferenceEquals(copy.Sealing, usual.Sealing)) return Role.Consensus;
         if (!ReferenceEquals(copy.Clusters, usual.Clusters)) return Role.Collection;
         if (!ReferenceEquals(copy.Execution, usual.Execution)) return Role.Execution;
@@ -116,22 +116,22 @@ internal static class OwnSwitchesFormat
     /// <summary>Checks each value. Their combinations depend on the other layers.</summary>
     private static YamlMapping Checked(SectionReader at)
     {
-        Settings.Read(at, RoleSettings.Usual);
+        Settings.Read(at, RoleSettings.Default);
         return at.Only(Settings.Fields());
     }
 
     private static WrittenNodeSwitches Entry(SectionReader at)
     {
-        (WrittenSelector of, YamlMapping switches) = (at.Get(Of), at.Get(OfNodes));
+        (WrittenSelector of, YamlMapping switches) = (at.Get(OfKey), at.Get(OfNodes));
         Role[] readers = [.. switches.Entries.Select(ReaderOf).Distinct()];
         if (of is { Names: null, Role: null } && readers is [var only]) of = of with { Role = only };
-        return new WrittenNodeSwitches(of, switches, at.Node(Of)!);
+        return new WrittenNodeSwitches(of, switches, at.Node(OfKey)!);
     }
 
     /// <summary>The switches that a line of flags stands for.</summary>
     private static YamlMapping SwitchesIn(YamlNode line)
     {
-        RefuseKeysWithoutFlag(line);
+        RejectKeysWithoutFlag(line);
         List<YamlEntry> entries = [];
         foreach ((RoleFlag flag, YamlScalar value) in Flags.OfRoles(Yaml.Mapping(("flags", line))))
         {
@@ -146,9 +146,9 @@ internal static class OwnSwitchesFormat
         return new YamlMapping(line.At, entries);
     }
 
-    private static void RefuseKeysWithoutFlag(YamlNode line)
+    private static void RejectKeysWithoutFlag(YamlNode line)
     {
-        foreach (Match name in Regex.Matches(FlowText.Of(line), "(?<=--)[a-z][a-z-]*"))
+        foreach (Match name in Regex.Matches(FlowText.Format(line), "(?<=--)[a-z][a-z-]*"))
         {
             if (!Readers.ContainsKey(name.Value) || RoleFlag.Meant(name.Value) is not null) continue;
             bool isLive = RoleSettings.Throttle.Any(one => one.Field.Key == name.Value);

@@ -42,7 +42,7 @@ internal sealed record NodeCounts(int Execution, int Verification, SourcePositio
 {
     public static readonly IReadOnlyList<Role> Roles = [Role.Execution, Role.Verification];
 
-    public int Of(Role role) => role == Role.Execution ? Execution : role == Role.Verification ? Verification : 0;
+    public int Get(Role role) => role == Role.Execution ? Execution : role == Role.Verification ? Verification : 0;
 }
 
 /// <summary>The keys <c>verifiers</c>, <c>verifier-restarts</c>, <c>early</c> and <c>outdated</c> of a study.</summary>
@@ -50,7 +50,7 @@ internal static class ProcedureFormat
 {
     /// <summary>Parses <c>verifiers</c>; true means that operators restart verification nodes.</summary>
     public static readonly MappedShape<string, bool> Ways =
-        Choices.Of("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]);
+        Choices.Define("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]);
 
     public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, Ways,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
@@ -58,7 +58,7 @@ internal static class ProcedureFormat
             + "That is the default only with 'max-version', which needs one too.", "by-operator")
     { AppliesToOrderings = true };
 
-    private static readonly SimDuration UsualLead = SimDuration.FromSeconds(300);
+    private static readonly SimDuration DefaultLead = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly Field<SimDuration> Before = new("before", Applies.Always,
@@ -72,7 +72,7 @@ internal static class ProcedureFormat
     private static readonly Field<(SimDuration, SimDuration?)> Restarts = new("verifier-restarts",
         Applies.WithTimedVerifiers,
         new Section<(SimDuration, SimDuration?)>("the restarts of verification nodes", [Before, After],
-            at => (at.Or(Before, UsualRestarts.Before), at.Has(After) ? at.Get(After) : UsualRestarts.After))
+            at => (at.Or(Before, DefaultRestarts.Before), at.Has(After) ? at.Get(After) : DefaultRestarts.After))
         {
             Advice = node => node is YamlScalar time && Before.Shape.Takes(time)
                 && Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text))) is var length
@@ -99,7 +99,7 @@ internal static class ProcedureFormat
 
     private static readonly Field<(NodeCounts? Nodes, SimDuration)> Early = new("early", Applies.UnderHcu,
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
-            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, UsualLead)))),
+            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, DefaultLead)))),
         "Under hcu, nodes that run the new image before the upgrade height.", "none")
     { NoEstimateIf = early => early.Nodes is not null };
 
@@ -115,10 +115,10 @@ internal static class ProcedureFormat
         Verifiers, Restarts, DrainFormat.Key, OwnProcedureFormat.InStudy, OwnProcedureFormat.Settings, Early, Outdated,
     ];
 
-    private static (SimDuration Before, SimDuration? After) UsualRestarts =>
+    private static (SimDuration Before, SimDuration? After) DefaultRestarts =>
         (OldPlanning.VerifierRestarts ?? SimDuration.Zero, OldPlanning.VerifierRestarts);
 
-    public static StudyProcedure Of(SectionReader study)
+    public static StudyProcedure Read(SectionReader study)
     {
         (NodeCounts? early, SimDuration by) = study.Or(Early, default);
         if (study.Or(DrainFormat.Key, null) is not null && !study.Or(Verifiers, true))
@@ -132,7 +132,7 @@ internal static class ProcedureFormat
             IsByOperator = study.Or(Verifiers,
                 study.Or(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None && !OldPlanning.StopsVerifiers),
             ByOperatorAt = study.Or(Verifiers, false) ? study.Node(Verifiers)!.At : null,
-            Restarts = study.Or(Restarts, UsualRestarts),
+            Restarts = study.Or(Restarts, DefaultRestarts),
             Drain = study.Or(DrainFormat.Key, null),
             Own = study.Or(OwnProcedureFormat.InStudy, null),
             OwnSettings = study.Or(OwnProcedureFormat.Settings, []).Count > 0

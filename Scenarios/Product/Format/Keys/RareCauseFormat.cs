@@ -49,7 +49,7 @@ internal sealed record SeedStrata(
         : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];
 
     /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
-    public Stratum? Of(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
+    public Stratum? Find(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
 }
 
 /// <summary>The <c>rare-cause</c> key of an <c>upgrade-study</c>.</summary>

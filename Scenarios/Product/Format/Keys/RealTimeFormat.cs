@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class RealTimeFormat
 {
     public static readonly Field<bool> InStudy = new("real-time", Applies.WithCompressedRestarts,
-        Choices.Of("a period", [("throughout", false), ("around-height", true)]),
+        Choices.Define("a period", [("throughout", false), ("around-height", true)]),
         "If operators restart verification nodes. throughout: time is not compressed. around-height: a long rollout is "
             + "compressed, but not these restarts, nor downtimes and swap delays.", "around-height")
     { SharedBecause = "it decides the compression factor, which all sets share" };
@@ -30,7 +30,7 @@ internal static class RealTimeFormat
 
     /// <summary>Completes an upgrade's blocks with its rules. A scenario that is not compressed raises no share.
     /// </summary>
-    public static RealTimeHeights? Of(WrittenUpgrade upgrade) => upgrade.RealTime is not { } heights ? null
+    public static RealTimeHeights? Resolve(WrittenUpgrade upgrade) => upgrade.RealTime is not { } heights ? null
         : upgrade is { Strategy: HeightCoordinatedUpgrade, Images: [{ Behaviours.Count: 0 }, var raised, ..] }
             ? heights with { Real = (upgrade.RealImages?[1] ?? raised).ForEveryBlock, Raised = raised.ForEveryBlock }
             : throw upgrade.At.Error($"'{Key.Key}' needs the strategy hcu, from a first image without 'behaviours' to "

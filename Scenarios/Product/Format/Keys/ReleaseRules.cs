@@ -11,11 +11,11 @@ internal static class ReleaseRules
         + "rolling and protocol-version.")
     { NoEstimateIf = rules => rules is YamlMapping { Entries.Count: > 0 } };
 
-    public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
+    public static readonly IReadOnlyList<StrategySetup> DefaultStrategies =
         [StrategySetup.Rolling, StrategySetup.ProtocolVersion];
 
     /// <summary>The rules as written; null for none.</summary>
-    public static YamlMapping? Of(SectionReader change) =>
+    public static YamlMapping? Read(SectionReader change) =>
         change.Layer(Key) is YamlMapping { Entries.Count: > 0 } rules ? rules : null;
 
     /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>

@@ -8,9 +8,9 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>restarts</c> of a study.</summary>
 /// <param name="Every">A node's mean time online between two restarts; null for once, up to the activation.</param>
 /// <param name="For">The time offline; null for the downtime.</param>
-/// <param name="Of">The selector, parsed and as written; null for all nodes.</param>
+/// <param name="Nodes">The selector, parsed and as written; null for all nodes.</param>
 internal sealed record StudyRestarts(
-    SourcePosition At, SimDuration? Every, SimDuration? For, (WrittenSelector Choice, YamlNode Text)? Of)
+    SourcePosition At, SimDuration? Every, SimDuration? For, (WrittenSelector Choice, YamlNode Text)? Nodes)
 {
     /// <summary>Whether <c>returns-with</c> is written without <c>every</c> and <c>for</c>, so that nodes restart
     /// at the default rate.</summary>
@@ -21,14 +21,14 @@ internal sealed record StudyRestarts(
 
     /// <summary>Whether all nodes restart at random after an ordinary downtime, as <c>crash-every</c> has them do.
     /// </summary>
-    public bool IsOrdinary => this is { Every: not null, For: null, Of: null };
+    public bool IsOrdinary => this is { Every: not null, For: null, Nodes: null };
 }
 
 /// <summary>Parsed <c>operators.restarts</c> whose names are not yet resolved.</summary>
-/// <param name="Of">The selector; null for all nodes.</param>
+/// <param name="Nodes">The selector; null for all nodes.</param>
 /// <param name="Image">The image that operators install; null for none.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Of, YamlScalar? Image, RestartPlan Plan);
+internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Nodes, YamlScalar? Image, RestartPlan Plan);
 
 /// <summary>The key <c>restarts</c> of a study, and the key of <c>operators</c> that it expands to.</summary>
 internal static class RestartFormat
@@ -44,7 +44,7 @@ internal static class RestartFormat
 
     private const string Name = "restarts", NewImage = "new-image", ImageOnDisk = "image-on-disk";
 
-    private static readonly SimDuration UsualInterval = SimDuration.FromSeconds(1_800);
+    private static readonly SimDuration DefaultInterval = SimDuration.FromSeconds(1_800);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly ScalarShape<SimDuration?> Interval = new(
@@ -87,7 +87,7 @@ internal static class RestartFormat
         Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
     };
 
-    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Replaced,
+    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Replaced,
         "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
         "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
@@ -104,7 +104,7 @@ internal static class RestartFormat
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
         StudyFormat.OrNone("{ every: 30m }",
-        new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, Of, ReturnsWith], OfStudy)),
+        new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, OfKey, ReturnsWith], OfStudy)),
         "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.", Field.None);
 
     private static readonly Field<SimDuration?> Every = new("every", Applies.Always, Interval,
@@ -132,7 +132,7 @@ internal static class RestartFormat
 
     public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",
-            [Every, For, Of, During, UpgradeHeight, UpgradeTime, Install], Build),
+            [Every, For, OfKey, During, UpgradeHeight, UpgradeTime, Install], Build),
         "Restarts of selected nodes, which may stay offline for a set time. Without 'for', offline nodes are "
             + "skipped.",
         Field.None);
@@ -152,7 +152,7 @@ internal static class RestartFormat
         bool isOnce = restarts.Every is null;
         bool hasHeight = installs || (isOnce && strategy.ActivatesAt == ActivationPoint.Height);
         return Yaml.Mapping((Every.Key, (object?)restarts.Every ?? OncePerUpgrade), (For.Key, restarts.For),
-            (Of.Key, restarts.Of?.Text), (During.Key, isOnce ? null : during),
+            (OfKey.Key, restarts.Nodes?.Text), (During.Key, isOnce ? null : during),
             (UpgradeHeight.Key, hasHeight ? activation.Height : null),
             (UpgradeTime.Key, isOnce && !hasHeight ? activation.Time : null), (Install.Key, installs ? "new" : null));
     }
@@ -164,8 +164,8 @@ internal static class RestartFormat
             $"'{text}' is no time between restarts; write a duration such as 30m, or '{OncePerUpgrade}'");
     }
 
-    private static StudyRestarts OfStudy(SectionReader at) => new(at.At, at.Or(StudyEvery, UsualInterval),
-        at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(Of) is { } text ? (at.Get(Of), text) : null)
+    private static StudyRestarts OfStudy(SectionReader at) => new(at.At, at.Or(StudyEvery, DefaultInterval),
+        at.Has(StudyFor) ? at.Get(StudyFor) : null, at.Node(OfKey) is { } text ? (at.Get(OfKey), text) : null)
     {
         ReturnsWithNewImage = at.Or(ReturnsWith, OldPlanning.ReturnsWithNewImage),
         IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),
@@ -191,6 +191,6 @@ internal static class RestartFormat
             UpgradeTime = SimTime.Zero + at.Or(UpgradeTime, SimDuration.Zero),
         };
         return new WrittenRestarts(
-            at.At, at.Or(Of, null!), at.Or(Install, null!), plan with { During = at.Or(During, plan.During) });
+            at.At, at.Or(OfKey, null!), at.Or(Install, null!), plan with { During = at.Or(During, plan.During) });
     }
 }

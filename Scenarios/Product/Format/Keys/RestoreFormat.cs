@@ -6,16 +6,16 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>Parsed random restores whose node selector is not yet resolved.</summary>
-/// <param name="Of">The selector; null for all restorable nodes.</param>
+/// <param name="Nodes">The selector; null for all restorable nodes.</param>
 /// <param name="DuringAt">The period's source position; null for the whole run.</param>
 /// <param name="Rate">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenRestores(SourcePosition At, WrittenSelector? Of, SourcePosition? DuringAt, RestoreRate Rate);
+internal sealed record WrittenRestores(SourcePosition At, WrittenSelector? Nodes, SourcePosition? DuringAt, RestoreRate Rate);
 
 /// <summary>Parses <c>operators.restores</c>: random restores from backups.</summary>
 internal static class RestoreFormat
 {
     /// <summary>The maximum ratio of backup age to restore interval, which bounds the backups kept per node.</summary>
-    private const long MostBackups = 1_000;
+    private const long MaxBackups = 1_000;
 
     private const string Expected = "a duration such as 5m, or a range such as 1m..6m";
 
@@ -40,23 +40,23 @@ internal static class RestoreFormat
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
             + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.", true);
 
-    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When restores occur. Default the whole run.");
 
-    public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, Of, During], Build);
+    public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, OfKey, During], Build);
 
     private static WrittenRestores Build(SectionReader at)
     {
         (SimDuration youngest, SimDuration oldest) = at.Get(Age);
         SimDuration every = at.Get(Every);
-        if (oldest.Nanoseconds / every.Nanoseconds > MostBackups)
-            throw at.Error(FormattableString.Invariant($"'backup-age' can be at most {MostBackups} times 'every'; ")
+        if (oldest.Nanoseconds / every.Nanoseconds > MaxBackups)
+            throw at.Error(FormattableString.Invariant($"'backup-age' can be at most {MaxBackups} times 'every'; ")
                 + "write a shorter age (any age beyond the length of the run means the earliest state)", Age);
         var rate = new RestoreRate(new NodeSet(0, []), every, youngest, oldest);
-        return new WrittenRestores(at.At, at.Or(Of, null!), at.Node(During)?.At,
+        return new WrittenRestores(at.At, at.Or(OfKey, null!), at.Node(During)?.At,
             rate with { During = at.Or(During, rate.During) });
     }
 

@@ -20,9 +20,9 @@ internal static class RoleSettings
     private static readonly YamlShape<long> Amount = Scalars.Whole(1, 1_000_000_000_000);
     private static readonly YamlShape<long> Buffer = Scalars.Whole(0, (long)ClusterSpec.FlowGo.TransactionExpiry - 1);
 
-    public static readonly PipelineSpec Usual = new() { Workload = new Workload { CallsPerThousandSeconds = 0 } };
+    public static readonly PipelineSpec Default = new() { Workload = new Workload { CallsPerThousandSeconds = 0 } };
 
-    private static readonly Settings<PipelineSpec> Settings = new(Usual);
+    private static readonly Settings<PipelineSpec> Settings = new(Default);
 
     /// <summary>The pipeline's switches that have the name of their flag.</summary>
     public static readonly IReadOnlyList<Setting<PipelineSpec>> Switches =
@@ -85,12 +85,12 @@ internal static class RoleSettings
             spec => spec.MaxCollectionGas, (spec, value) => spec with { MaxCollectionGas = value }),
         OfAccess("execution-client-timeout", Applies.WithRemoteScripts, Interval,
             "An access node's timeout for a script, per execution node.",
-            spec => spec.ScriptPatience, (spec, value) => spec with { ScriptPatience = value }),
+            spec => spec.ScriptTimeout, (spec, value) => spec with { ScriptTimeout = value }),
         OfAccess("collection-client-timeout", Applies.BelowClientCap, Interval,
             "An access node's timeout for submitting a transaction. As in flow-go, more than 2s has no effect.",
-            spec => spec.Patience,
-            (spec, value) => spec with { Patience = SimDuration.Min(value, AccessSpec.FlowGo.Patience) }),
-        Settings.Of("request-interval", Applies.Always, Interval,
+            spec => spec.NodeTimeout,
+            (spec, value) => spec with { NodeTimeout = SimDuration.Min(value, AccessSpec.FlowGo.NodeTimeout) }),
+        Settings.Get("request-interval", Applies.Always, Interval,
             "Longest delay before an execution node requests a collection again.",
             spec => spec.Execution.RequestInterval,
             (spec, value) => spec with { Execution = spec.Execution with { RequestInterval = value } }),
@@ -119,17 +119,17 @@ internal static class RoleSettings
 
     public static readonly IReadOnlyList<Setting<SyncConfig>> SyncSettings =
     [
-        OfSync.Of("retry-interval", Applies.Always, Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
+        OfSync.Get("retry-interval", Applies.Always, Scalars.Duration(Millisecond, SimDuration.FromSeconds(60)),
             "Base retry delay of a block request.",
             spec => spec.RetryInterval, (spec, value) => spec with { RetryInterval = value }),
-        OfSync.Of("tolerance", Applies.Always, Scalars.Whole(0, 1_000),
+        OfSync.Get("tolerance", Applies.Always, Scalars.Whole(0, 1_000),
             "Largest height difference that triggers no request.",
             spec => spec.Tolerance, (spec, value) => spec with { Tolerance = (int)value }),
-        OfSync.Of("max-attempts", Applies.Always, Scalars.Whole(1, 20), "Attempts after which a request is dropped.",
+        OfSync.Get("max-attempts", Applies.Always, Scalars.Whole(1, 20), "Attempts after which a request is dropped.",
             spec => spec.MaxAttempts, (spec, value) => spec with { MaxAttempts = (int)value }),
-        OfSync.Of("max-size", Applies.Always, Scalars.Whole(1, 10_000), "Blocks per request.",
+        OfSync.Get("max-size", Applies.Always, Scalars.Whole(1, 10_000), "Blocks per request.",
             spec => spec.MaxSize, (spec, value) => spec with { MaxSize = (int)value }),
-        OfSync.Of("max-requests", Applies.Always, Scalars.Whole(1, 1_000), "Requests per scan.",
+        OfSync.Get("max-requests", Applies.Always, Scalars.Whole(1, 1_000), "Requests per scan.",
             spec => spec.MaxRequests, (spec, value) => spec with { MaxRequests = (int)value }),
     ];
 
@@ -138,7 +138,7 @@ internal static class RoleSettings
 
     /// <summary>The settings that differ from their defaults, as flags.</summary>
     public static string Changed(PipelineSpec? pipeline, Parameters parameters) => string.Join(' ',
-        Changed(Switches, pipeline ?? Usual, Usual, "")
+        Changed(Switches, pipeline ?? Default, Default, "")
             .Concat(Changed(SyncSettings, parameters.Sync ?? SyncConfig.FlowGo, SyncConfig.FlowGo, "sync-")));
 
     /// <summary>Applies a <c>switches</c> section.</summary>
@@ -168,17 +168,17 @@ internal static class RoleSettings
 
     private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
-        Settings.Of(key, applies, shape, description, spec => get(spec.Sealing),
+        Settings.Get(key, applies, shape, description, spec => get(spec.Sealing),
             (spec, value) => spec with { Sealing = set(spec.Sealing, value) });
 
     private static Setting<PipelineSpec, T> OfVerifiers<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<VerificationSpec, T> get, Func<VerificationSpec, T, VerificationSpec> set) =>
-        Settings.Of(key, applies, shape, description, spec => get(spec.Verification),
+        Settings.Get(key, applies, shape, description, spec => get(spec.Verification),
             (spec, value) => spec with { Verification = set(spec.Verification, value) });
 
     private static Setting<PipelineSpec, T> OfClusters<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ClusterSpec, T> get, Func<ClusterSpec, T, ClusterSpec> set) =>
-        Settings.Of(key, applies, shape, description, spec => get(spec.Clusters),
+        Settings.Get(key, applies, shape, description, spec => get(spec.Clusters),
             (spec, value) => spec with { Clusters = set(spec.Clusters, value) });
 
     private static Setting<PipelineSpec, long> OfThrottle(string key, long least, string description,
@@ -188,6 +188,6 @@ internal static class RoleSettings
 
     private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<AccessSpec, T> get, Func<AccessSpec, T, AccessSpec> set) =>
-        Settings.Of(key, applies, shape, description, spec => get(spec.Access),
+        Settings.Get(key, applies, shape, description, spec => get(spec.Access),
             (spec, value) => spec with { Access = set(spec.Access, value) });
 }

@@ -20,12 +20,12 @@ internal static class RolesFormat
 
     /// <summary>A list of distinct roles, read in the usual order.</summary>
     public static readonly YamlShape<IReadOnlyList<Role>> List = new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
-        new ListShape<Role>("a list of at least one role", Choices.Of("a role", NodesFormat.Roles), 1, 100), Distinct);
+        new ListShape<Role>("a list of at least one role", Choices.Define("a role", NodesFormat.Roles), 1, 100), Distinct);
 
     public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,
         new MappedShape<StudyRoles, StudyRoles>(
             new EitherShape<StudyRoles>("a list of roles such as [consensus], 'all' or 'execution-and-verification'",
-                Choices.Of<StudyRoles>("the roles to upgrade",
+                Choices.Define<StudyRoles>("the roles to upgrade",
                 [
                     ("all", Everybody), ("execution-and-verification", new(All, SparesOthersUnderHcu: true)),
                     .. NodesFormat.Roles.Select(role => (role.Name, new StudyRoles([role.Role]))),
@@ -39,7 +39,7 @@ internal static class RolesFormat
     { Alias = "roles", Label = "Roles" };
 
     /// <summary>Rejects roles without which a strategy of the study cannot work.</summary>
-    public static void RefuseMissing(WrittenStudy study)
+    public static void RejectMissing(WrittenStudy study)
     {
         StudyRoles roles = study.Rollout.Roles;
         foreach (StrategySetup strategy in study.Strategies)

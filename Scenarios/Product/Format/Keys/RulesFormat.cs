@@ -8,32 +8,32 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>rules</c> section: consensus rules that flow-go does not have.</summary>
 internal static class RulesFormat
 {
-    private const long UsualPenalty = 500;
-    private const string UsualLead = "50ms";
+    private const long DefaultPenalty = 500;
+    private const string DefaultLead = "50ms";
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
     private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
         "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
-        (Reputation, new LeaderRule(null, UsualPenalty)));
+        (Reputation, new LeaderRule(null, DefaultPenalty)));
 
     private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.", Reputation);
 
     private static readonly Field<long> PenaltyKey = new("penalty", Applies.Always, Scalars.Whole(0, 1_000_000),
         "For how many views 'reputation' skips a failed leader; 0 gives flow-go's leaders.",
-        FormattableString.Invariant($"{UsualPenalty}"));
+        FormattableString.Invariant($"{DefaultPenalty}"));
 
     private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
-        parameters => (long)Of(parameters).LeaderPenalty,
-        (parameters, views) => With(parameters, Of(parameters) with { LeaderPenalty = (ulong)views }));
+        parameters => (long)Resolve(parameters).LeaderPenalty,
+        (parameters, views) => With(parameters, Resolve(parameters) with { LeaderPenalty = (ulong)views }));
 
     private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Applies.Always, Scalars.Truth,
         "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
         "true");
 
     private static readonly Setting<Parameters> Forgive = new Setting<Parameters, bool>(ForgiveKey,
-        parameters => !Of(parameters).PenaltyOutlastsVotes,
-        (parameters, forgives) => With(parameters, Of(parameters) with { PenaltyOutlastsVotes = !forgives }));
+        parameters => !Resolve(parameters).PenaltyOutlastsVotes,
+        (parameters, forgives) => With(parameters, Resolve(parameters) with { PenaltyOutlastsVotes = !forgives }));
 
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
         Applies.Always,
@@ -42,8 +42,8 @@ internal static class RulesFormat
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         FlowGo)
     { OnWord = Reputation },
-        all => new LeaderRule(Of(all).Leaders, Of(all).LeaderPenalty, Of(all).PenaltyOutlastsVotes),
-        (all, chosen) => With(all, Of(all) with
+        all => new LeaderRule(Resolve(all).Leaders, Resolve(all).LeaderPenalty, Resolve(all).PenaltyOutlastsVotes),
+        (all, chosen) => With(all, Resolve(all) with
         {
             Leaders = chosen.Own,
             LeaderPenalty = chosen.Penalty,
@@ -60,7 +60,7 @@ internal static class RulesFormat
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
         Setting("build-late", Applies.InConsensusImage, LeadTime(),
             "The leader starts to build its block this long before the publication time, instead of on entering the "
-            + $"view; true is {UsualLead}. Building that takes longer delays the block.",
+            + $"view; true is {DefaultLead}. Building that takes longer delays the block.",
             rules => rules.BuildLead, (rules, value) => rules with { BuildLead = value }),
         Leaders,
         Setting("controller", Applies.InConsensusImage,
@@ -88,7 +88,7 @@ internal static class RulesFormat
         {
             Parameters after = Direct.Read(at, before);
             return !at.Has(From) ? after
-                : With(after, Of(after) with { Activation = new RuleActivation((ulong)at.Get(From), Of(before)) });
+                : With(after, Resolve(after) with { Activation = new RuleActivation((ulong)at.Get(From), Resolve(before)) });
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
@@ -116,7 +116,7 @@ internal static class RulesFormat
 
     private static bool Is(Setting<Parameters> setting, string key) => setting.Field.Key == key;
 
-    private static ConsensusRules Of(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
+    private static ConsensusRules Resolve(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
     /// <summary>
     /// Sets the consensus rules. flow-go's rules become null, so writing them explicitly does not change the run's
@@ -130,14 +130,14 @@ internal static class RulesFormat
 
     private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
-        Settings.Of(key, applies, shape, description, parameters => get(Of(parameters)),
-            (parameters, value) => With(parameters, set(Of(parameters), value)));
+        Settings.Get(key, applies, shape, description, parameters => get(Resolve(parameters)),
+            (parameters, value) => With(parameters, set(Resolve(parameters), value)));
 
     private static LeaderRule LeaderRuleOf(SectionReader at)
     {
         LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
         if (rule.Name is Reputation)
-            return new LeaderRule(null, (ulong)at.Or(PenaltyKey, UsualPenalty), !at.Or(ForgiveKey, true));
+            return new LeaderRule(null, (ulong)at.Or(PenaltyKey, DefaultPenalty), !at.Or(ForgiveKey, true));
         return Array.Find<Field>([PenaltyKey, ForgiveKey], at.Has) is { } key
             ? throw at.Error($"'{key.Key}' applies only to '{Reputation}', not to '{rule.Name}'; remove it", key)
             : rule;
@@ -147,9 +147,9 @@ internal static class RulesFormat
     private static ScalarShape<SimDuration> LeadTime()
     {
         ScalarShape<SimDuration> time = Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(60));
-        return new ScalarShape<SimDuration>($"true, false or a lead time such as {UsualLead}",
+        return new ScalarShape<SimDuration>($"true, false or a lead time such as {DefaultLead}",
             text => !Scalars.Truth.Takes(Yaml.Word(text)) ? time.Parse(text)
-                : Scalars.Truth.Parse(text) ? time.Parse(UsualLead) : SimDuration.Zero,
+                : Scalars.Truth.Parse(text) ? time.Parse(DefaultLead) : SimDuration.Zero,
             () => new() { ["anyOf"] = new JsonArray(Scalars.Truth.Schema(false), time.Schema(false)) },
             "true, false or a duration, 1ms to 1m", lead => lead == SimDuration.Zero ? "false" : time.TextOf(lead));
     }
@@ -176,7 +176,7 @@ internal static class RulesFormat
 
         T Parse(string text)
         {
-            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Of<TKind>().Select(own => (own.Name, of(own)))];
+            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Select<TKind>().Select(own => (own.Name, of(own)))];
             string[] names = [.. known.Select(one => one.Name)];
             return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
                 : StoredReading.IsActive ? of(Absent(text))

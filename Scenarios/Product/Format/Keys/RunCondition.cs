@@ -45,7 +45,7 @@ internal sealed record KeyUse(PlannedFacts Run, Field Field, YamlNode Value)
     public string? Row { get; init; }
 
     /// <summary>Whether the key is a study's own, and not one of the scenario that it expands to.</summary>
-    public bool IsOfStudy { get; init; }
+    public bool BelongsToStudy { get; init; }
 
     /// <summary>Whether a set, sweep or variant writes the key.</summary>
     public bool IsCompared { get; init; }

@@ -60,11 +60,11 @@ internal static class RunbookFormat
         YamlShape<IReadOnlyList<WrittenRecovery>> scripted)
     {
         return new EitherShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
-            $"'runbook', 'none' or {scripted.Expected}", Of(Words),
+            $"'runbook', 'none' or {scripted.Expected}", ShapeOf(Words),
             new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
-                scripted, (list, _) => (list, null)), Of(Times));
+                scripted, (list, _) => (list, null)), ShapeOf(Times));
 
-        static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Of(YamlShape<WrittenRunbook?> shape) =>
+        static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> ShapeOf(YamlShape<WrittenRunbook?> shape) =>
             new MappedShape<WrittenRunbook?, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 shape, (runbook, _) => (null, runbook));
     }

@@ -4,17 +4,17 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed entry of <c>set-config</c> whose node selector is not yet resolved.</summary>
-/// <param name="Of">Null for all nodes.</param>
+/// <param name="Nodes">Null for all nodes.</param>
 /// <param name="Source">The entry as written.</param>
 internal sealed record WrittenLiveChange(
-    SimTime At, SimDuration Over, WrittenSelector? Of, IReadOnlyList<LiveValue> Values, YamlMapping Source)
+    SimTime At, SimDuration Over, WrittenSelector? Nodes, IReadOnlyList<LiveValue> Values, YamlMapping Source)
 {
     /// <summary>The change's name in messages.</summary>
     public string Name => FormattableString.Invariant($"live change in line {Source.At.Line}");
 
     /// <summary>The selector of the nodes that get a role's settings.</summary>
     public WrittenSelector NodesOf(Role role) =>
-        (Of ?? new WrittenSelector(Source.At, null, null, null, null, null, null)) with { Role = role };
+        (Nodes ?? new WrittenSelector(Source.At, null, null, null, null, null, null)) with { Role = role };
 
     public SourcePosition PlaceOf(LiveSetting setting) =>
         ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;
@@ -26,8 +26,8 @@ internal static class SetConfigFormat
     public const string Name = "set-config";
 
     private const string SomeValues = "{ cruise-ctl-max-view-duration: 700ms }";
-    private const int MostChanges = 1_000;
-    private const long MostBlocks = 1_000_000_000;
+    private const int MaxChanges = 1_000;
+    private const long MaxBlocks = 1_000_000_000;
 
     private static readonly YamlShape<SimDuration> Time =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400));
@@ -44,13 +44,13 @@ internal static class SetConfigFormat
         OfTime(LiveSetting.MinViewDuration, Applies.WithCruiseControl,
             "The new lower limit on the view duration. If it exceeds the upper limit, that one prevails."),
         OfTime(LiveSetting.MaxViewDuration, Applies.WithCruiseControl, "The new upper limit on the view duration."),
-        OfPipeline(LiveSetting.MinSealingLag, 0, MostBlocks,
+        OfPipeline(LiveSetting.MinSealingLag, 0, MaxBlocks,
             "The new sealing lag up to which collections have their full size; at most the maximum lag."),
-        OfPipeline(LiveSetting.MaxSealingLag, 0, MostBlocks,
+        OfPipeline(LiveSetting.MaxSealingLag, 0, MaxBlocks,
             "The new sealing lag from which collections have their minimum size."),
-        OfPipeline(LiveSetting.HalvingInterval, 1, MostBlocks,
+        OfPipeline(LiveSetting.HalvingInterval, 1, MaxBlocks,
             "The new number of blocks of sealing lag that halve the collection size."),
-        OfPipeline(LiveSetting.MinCollectionSize, 0, MostBlocks,
+        OfPipeline(LiveSetting.MinCollectionSize, 0, MaxBlocks,
             "The new limit on a collection's transactions at the maximum sealing lag."),
         OfPipeline(LiveSetting.RequiredApprovals, 0, 1_000,
             "Approvals that each chunk of a new result needs; at most chunk-alpha. At 0, the node drops the approvals "
@@ -64,7 +64,7 @@ internal static class SetConfigFormat
     private static readonly Field<SimDuration> Over = new("over", Applies.Always, Time,
         "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.", "0s");
 
-    private static readonly Field<WrittenSelector> Of = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes, among those of each setting's role. Entries with the same selector get the same nodes.",
         "all nodes")
     { Synonyms = ["nodes", "on"] };
@@ -78,14 +78,14 @@ internal static class SetConfigFormat
         "The settings, by the names that flow-go's admin command takes.", true)
     { Example = SomeValues, Synonyms = ["data", "set", "parameters", "switches"] };
 
-    private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, Of, NewValues], Build)
+    private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, OfKey, NewValues], Build)
     {
         KeyAdvice = entry => Keys.Contains(entry.Key.Text)
-            ? $"write 'values: {{ {entry.Key.Text}: {FlowText.Of(entry.Value)} }}'"
+            ? $"write 'values: {{ {entry.Key.Text}: {FlowText.Format(entry.Value)} }}'"
             : null,
     };
 
-    private static readonly ListShape<WrittenLiveChange> Entries = new("a list of live changes", Entry, 0, MostChanges);
+    private static readonly ListShape<WrittenLiveChange> Entries = new("a list of live changes", Entry, 0, MaxChanges);
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> Key = new(Name, Applies.Always, Entries,
         "Settings that operators change on running nodes, as with flow-go's admin command. An offline node misses a "
@@ -114,14 +114,14 @@ internal static class SetConfigFormat
 
     private static WrittenLiveChange Build(SectionReader at)
     {
-        WrittenLiveChange change = new(SimTime.Zero + at.Get(At), at.Or(Over, SimDuration.Zero), at.Or(Of, null!),
+        WrittenLiveChange change = new(SimTime.Zero + at.Get(At), at.Or(Over, SimDuration.Zero), at.Or(OfKey, null!),
             at.Get(NewValues), at.Only(Entry.Fields));
         foreach (LiveValue value in change.Values)
         {
-            if (change.Of?.Role is { } role && role != value.Role)
-                throw change.Of.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
+            if (change.Nodes?.Role is { } role && role != value.Role)
+                throw change.Nodes.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "
                     + $"'{LiveText.NameOf(value.Setting)}'; remove "
-                    + $"'{(change.Of.Cluster is null ? "role" : "cluster")}', or give that setting an entry of "
+                    + $"'{(change.Nodes.Cluster is null ? "role" : "cluster")}', or give that setting an entry of "
                     + "its own");
         }
 

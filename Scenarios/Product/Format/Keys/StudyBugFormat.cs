@@ -41,7 +41,7 @@ internal static class StudyBugFormat
             + "node. crash: the process exits.", "wrong-result");
 
     private static readonly Field<bool> In = new("in", Applies.Always,
-        Choices.Of("the images", [("new", false), ("both", true)]),
+        Choices.Define("the images", [("new", false), ("both", true)]),
         "The images that have the bug. both: the old image has it too, and the window begins with the run.", "new")
     { Alias = "bug-in", Label = "Images with the bug" };
 

@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
 /// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
-/// <param name="Details">What it assumes beyond its <see cref="Premises"/>, in paragraphs.</param>
+/// <param name="Details">What it assumes beyond its <see cref="Assumptions"/>, in paragraphs.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(
@@ -22,8 +22,8 @@ internal sealed record ExpandedStudy(
     /// <inheritdoc cref="Scenario.Clocks"/>
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
-    /// <inheritdoc cref="Scenario.StudyPremises"/>
-    public IReadOnlyList<Analysis.Result.AssumptionRow> Premises { get; init; } = [];
+    /// <inheritdoc cref="Scenario.StudyAssumptionRows"/>
+    public IReadOnlyList<Analysis.Result.AssumptionRow> Assumptions { get; init; } = [];
 
     /// <inheritdoc cref="Scenario.ChangesOnlyRules"/>
     public bool ChangesOnlyRules { get; init; }
@@ -112,34 +112,34 @@ internal static class StudyConflicts
 
     /// <summary>Rejects scenario keys that conflict with its <c>upgrade-study</c>.</summary>
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
-    public static void Refuse(YamlMapping scenario)
+    public static void Validate(YamlMapping scenario)
     {
-        Refuse(scenario, Derived.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
-        Refuse(scenario, OtherQuestions.Contains, key => "'upgrade-study' compares strategies by how often nodes "
+        Validate(scenario, Derived.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
+        Validate(scenario, OtherQuestions.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
-        Refuse(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
+        Validate(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
             + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
-        RefuseDerivedProtocol(scenario.Find("protocol"));
-        Refuse(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
+        RejectDerivedProtocol(scenario.Find("protocol"));
+        Validate(scenario.Find(DivergenceWindowFormat.Key.Key), _ => true,
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
-        RefuseBehaviours(scenario);
+        ValidateBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
-            Refuse(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
+            Validate(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
-        foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) RefuseInSet(set);
+        foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) ValidateInSet(set);
         foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
         {
             if (input.Root == ModelFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
-            if (input.Refusal is null) RefuseInSet(input.Put(Yaml.Mapping(), entry.Key));
+            if (input.Refusal is null) ValidateInSet(input.Put(Yaml.Mapping(), entry.Key));
         }
 
         foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
-            RefuseInCondition(condition);
+            ValidateInCondition(condition);
 
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
             foreach (YamlNode other in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
-                Refuse(other is YamlMapping keys ? WithEditedLists(keys) : other,
+                Validate(other is YamlMapping keys ? WithEditedLists(keys) : other,
                     key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
@@ -147,25 +147,25 @@ internal static class StudyConflicts
     }
 
     /// <summary>Rejects the keys that a condition of a study cannot have.</summary>
-    public static void RefuseInCondition(YamlMapping condition)
+    public static void ValidateInCondition(YamlMapping condition)
     {
         condition = WithEditedLists(condition);
-        Refuse(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
+        Validate(condition, key => key is "nodes" or "epoch", key => "'upgrade-study' derives one plan for all "
             + $"conditions from '{key}', so a condition cannot vary it; write a second scenario");
-        Refuse(condition, key => key is "upgrade",
+        Validate(condition, key => key is "upgrade",
             key => $"'upgrade-study' derives '{key}'; in a condition, write what differs under 'upgrade-study'");
-        RefuseDerivedProtocol(condition.Find("protocol"));
+        RejectDerivedProtocol(condition.Find("protocol"));
     }
 
     /// <summary>
     /// Rejects sets and sweeps that override <c>upgrade-study</c> keys in a scenario without a study.
     /// </summary>
-    public static void RefuseOverrides(IEnumerable<WrittenSet> sets)
+    public static void ValidateOverrides(IEnumerable<WrittenSet> sets)
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
-        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.Called(level.Key.Text)!.IsOfStudy)?.Key;
-        InputPath? meant = factor is not null ? InputList.Called(factor.Text)
-            : InputList.All.FirstOrDefault(input => input.IsOfStudy && input.WrittenIn(first.Sections) is YamlScalar);
+        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.FindByName(level.Key.Text)!.BelongsToStudy)?.Key;
+        InputPath? meant = factor is not null ? InputList.FindByName(factor.Text)
+            : InputList.All.FirstOrDefault(input => input.BelongsToStudy && input.WrittenIn(first.Sections) is YamlScalar);
         string? samePath = meant?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
         InputPath? scripted = InputList.All
             .FirstOrDefault(input => input.IsScripted && (input.Field == meant?.Field || input.Path == samePath));
@@ -175,21 +175,21 @@ internal static class StudyConflicts
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
-    public static void RefuseInVariants(WrittenScenario scenario)
+    public static void ValidateInVariants(WrittenScenario scenario)
     {
         foreach (ModelVariant other in scenario.StudyOverrides)
         {
             if (scenario.Study is null)
                 throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
                     + "scenario has none; " + WithoutStudy);
-            Refuse(other.Study, key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
+            Validate(other.Study, key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
         }
     }
 
     /// <summary>Rejects combining <c>verifiers: by-operator</c> with <c>max-version</c>.</summary>
-    public static void RefuseCappedSwaps(WrittenStudy study)
+    public static void RejectCappedSwaps(WrittenStudy study)
     {
         if (study is { IsCapped: true, Procedure.ByOperatorAt: { } at })
             throw at.Error("under a maximum version, verification nodes stop by themselves; write 'verifiers: "
@@ -197,7 +197,7 @@ internal static class StudyConflicts
     }
 
     /// <summary>Rejects a control under a strategy that activates the release even if no node has it.</summary>
-    public static void RefuseActivatedControl(WrittenStudy study)
+    public static void RejectActivatedControl(WrittenStudy study)
     {
         if (study.Rollout.Never == StudyFormat.Everything
             && study.Strategies.FirstOrDefault(strategy => strategy != StrategySetup.Rolling) is { } other)
@@ -207,7 +207,7 @@ internal static class StudyConflicts
 
     /// <summary>Rejects screening for orderings with late operators, whose steps the screening cannot predict.
     /// </summary>
-    public static void RefuseScreenedLateness(WrittenStudy study)
+    public static void RejectScreenedLateness(WrittenStudy study)
     {
         if (study is { RareCause.IsOrderings: true, Rollout.Late.At: var at })
             throw at.Error("'rare-cause' predicts when each node is upgraded, and cannot with late operators; remove "
@@ -233,27 +233,27 @@ internal static class StudyConflicts
     private static YamlMapping WithEditedLists(YamlMapping layer) =>
         ListEdits.In(layer).Aggregate(layer, (all, edit) => edit.Key.List.Put(all, edit.Value));
 
-    private static void RefuseInSet(YamlMapping set)
+    private static void ValidateInSet(YamlMapping set)
     {
         set = WithEditedLists(set);
-        Refuse(set, Derived.Contains,
+        Validate(set, Derived.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
-        Refuse(set, key => key is "epoch", OneSchedule);
-        RefuseCounts(set);
-        RefuseBehaviours(set);
-        RefuseDerivedProtocol(set.Find("protocol"));
-        Refuse(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
+        Validate(set, key => key is "epoch", OneSchedule);
+        ValidateCounts(set);
+        ValidateBehaviours(set);
+        RejectDerivedProtocol(set.Find("protocol"));
+        Validate(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
             key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the "
                 + "scenario's 'upgrade-study'");
     }
 
-    private static Field? FindStudyField(string key) => InputList.Called($"{StudyFormat.Key.Key}.{key}")?.Field;
+    private static Field? FindStudyField(string key) => InputList.FindByName($"{StudyFormat.Key.Key}.{key}")?.Field;
 
-    private static void RefuseBehaviours(YamlMapping keys) => Refuse(keys.Find("pipeline"), key => key is "behaviours",
+    private static void ValidateBehaviours(YamlMapping keys) => Validate(keys.Find("pipeline"), key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
             + "share of chunks under 'change'");
 
-    private static void RefuseCounts(YamlNode? section) => Refuse(section, IsCount, CommitteeFormat.NotInStudy);
+    private static void ValidateCounts(YamlNode? section) => Validate(section, IsCount, CommitteeFormat.NotInStudy);
 
     private static bool IsCount(string key) => CountKey.All.Any(count => Suggestions.IsSame(count.Key, key));
 
@@ -261,11 +261,11 @@ internal static class StudyConflicts
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "
         + "and a second scenario for another value";
 
-    private static void RefuseDerivedProtocol(YamlNode? section) => Refuse(section,
+    private static void RejectDerivedProtocol(YamlNode? section) => Validate(section,
         key => DerivedProtocol.Any(derived => Suggestions.IsSame(derived, key)),
         key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
-    private static void Refuse(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
+    private static void Validate(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry =>
             isRefused(entry.Key.Text) && !entry.Value.SaysNothing) is { Key: var key })

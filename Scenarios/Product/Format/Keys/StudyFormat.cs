@@ -7,7 +7,7 @@ internal static class StudyFormat
 {
     public const long Everything = 1_000_000;
 
-    public static readonly IReadOnlyList<StrategySetup> UsualStrategies =
+    public static readonly IReadOnlyList<StrategySetup> DefaultStrategies =
         [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling];
 
     internal const string Intervals = "1m 2m 3m 5m 10m 15m 20m 30m 1h 2h 4h 8h 24h 168h 720h none";
@@ -44,7 +44,7 @@ internal static class StudyFormat
     { NoEstimateIf = bug => bug is not null };
 
     private static readonly Field<bool> Release = new("release", Applies.UnderBeacons,
-        Choices.Of("a kind of release", [("minor", false), ("patch", true)]),
+        Choices.Define("a kind of release", [("minor", false), ("patch", true)]),
         "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.", "minor")
     { AppliesToOrderings = true };
 
@@ -52,9 +52,9 @@ internal static class StudyFormat
         new Section<StudyChange>("the change",
         [Changed, ImageFormat.SystemChunk, ReplayLog.Key, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys,
             ReleaseRules.Key],
-        at => new StudyChange(at.Or(Changed, UsualShare(at)), at.Or(Bug, null))
+        at => new StudyChange(at.Or(Changed, DefaultShare(at)), at.Or(Bug, null))
         {
-            Rules = ReleaseRules.Of(at),
+            Rules = ReleaseRules.Read(at),
             Costs = ReleaseCosts.Of(at),
             Difference = at.Or(DifferenceFormat.Key, default),
             IsPatch = at.Or(Release, false),
@@ -150,7 +150,7 @@ internal static class StudyFormat
         "Operator response times.");
 
     private static readonly Field<bool> OldImageStops = new("old-image-stops", Applies.UnderProtocolVersion,
-        Choices.Of("a stop", [("at-activation", false), ("one-block-later", true)]),
+        Choices.Define("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
             + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
             + "that can create the version but not decode it.", "at-activation")
@@ -181,14 +181,14 @@ internal static class StudyFormat
             + "'overrides-sets' is true.");
 
     /// <summary>A release with consensus rules, switches or flags changes no chunks by default.</summary>
-    private static long UsualShare(SectionReader change) =>
-        ReleaseRules.Of(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : Percent;
+    private static long DefaultShare(SectionReader change) =>
+        ReleaseRules.Read(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : Percent;
 
-    private static IReadOnlyList<StrategySetup> UsualStrategiesFor(StudyChange change) => change switch
+    private static IReadOnlyList<StrategySetup> DefaultStrategiesFor(StudyChange change) => change switch
     {
-        { Rules: not null } => ReleaseRules.UsualStrategies,
+        { Rules: not null } => ReleaseRules.DefaultStrategies,
         { Costs.Switches: not null } => [StrategySetup.Rolling],
-        _ => UsualStrategies,
+        _ => DefaultStrategies,
     };
 
     private static WrittenStudy Build(SectionReader at)
@@ -198,7 +198,7 @@ internal static class StudyFormat
         OperatorFormat.Section.Read(operators);
         StudyChange change = at.Or(Change, Change.Read(nothing));
         return ReleaseRules.Checked(new WrittenStudy(at.At,
-            at.Or(Strategies, UsualStrategiesFor(change)),
+            at.Or(Strategies, DefaultStrategiesFor(change)),
             change, at.Or(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(nothing)),
             at.Or(RestartFormat.InStudy, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
@@ -207,8 +207,8 @@ internal static class StudyFormat
             RareCause = at.Or(RareCauseFormat.Key, null!),
             Orderings = at.Or(OrderingFormat.Key, null!),
             Observe = at.Has(Observe) ? at.Get(Observe) : null,
-            Procedure = ProcedureFormat.Of(at),
-            SporkPreparation = at.Or(SporkFormat.InStudy, Upgrades.SporkPlan.UsualPreparation),
+            Procedure = ProcedureFormat.Read(at),
+            SporkPreparation = at.Or(SporkFormat.InStudy, Upgrades.SporkPlan.DefaultPreparation),
             Runbook = at.Or(RunbookFormat.InStudy, null),
             CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
             IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, !OldPlanning.HasRealTimeThroughout),

@@ -49,7 +49,7 @@ internal static class StudyRolloutFormat
         Synonyms = ["lead", "stage", "staging"],
     };
 
-    private static readonly Field<RolloutPhase> Phase = new("phase", Applies.Always, Choices.Of("a phase of the epoch",
+    private static readonly Field<RolloutPhase> Phase = new("phase", Applies.Always, Choices.Define("a phase of the epoch",
         [
             (Field.None, RolloutPhase.None), ("staking", RolloutPhase.Staking), ("dkg", RolloutPhase.Dkg),
             ("committed", RolloutPhase.Committed),
@@ -82,7 +82,7 @@ internal static class StudyRolloutFormat
     { Alias = "together", Label = "Upgraded together", Stops = "1 2" };
 
     private static readonly Field<VerifierOrder> Order = new("order", Applies.WithVerifierWaves,
-        Choices.Of("one of alongside, verifiers-first and verifiers-last",
+        Choices.Define("one of alongside, verifiers-first and verifiers-last",
         [
             ("alongside", VerifierOrder.Alongside), ("verifiers-first", VerifierOrder.First),
             ("verifiers-last", VerifierOrder.Last),
@@ -108,7 +108,7 @@ internal static class StudyRolloutFormat
         if (crosses && at.Or(Phase, RolloutPhase.None) != RolloutPhase.None)
             throw at.Error("'phase' keeps the waves within one phase, and 'across' puts a switchover among them; "
                 + "remove one, or in a set write 'none' for it", Phase, Across);
-        WrittenWaves waves = at.Or(Waves, WrittenWaves.Usual);
+        WrittenWaves waves = at.Or(Waves, WrittenWaves.Default);
         StudyCanary? canary = at.Or(CanaryFormat.Key, null);
         if (waves.IsOneByOne && canary is not null)
             throw at.Error("with 'waves: one-by-one' every execution node is a canary, and 'soak' and 'gate' follow "

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="IsOneByOne">Whether execution nodes have one wave each instead.</param>
 internal sealed record WrittenWaves(IReadOnlyList<long> Due, bool IsOneByOne = false)
 {
-    public static readonly WrittenWaves Usual = new([250_000, 650_000, StudyFormat.Everything]);
+    public static readonly WrittenWaves Default = new([250_000, 650_000, StudyFormat.Everything]);
 }
 
 /// <summary>The <c>waves</c> of a study, read as the cumulative share after each wave.</summary>
@@ -17,7 +17,7 @@ internal static class StudyWaveFormat
 {
     public const string OneByOne = "one-by-one";
 
-    private const int Most = 100;
+    private const int Max = 100;
     private const long Everything = StudyFormat.Everything;
 
     private const string Expected = $"a list such as [25%, 40%, rest], a number of waves, or {OneByOne}";
@@ -34,24 +34,24 @@ internal static class StudyWaveFormat
         });
 
     private static readonly MappedShape<IReadOnlyList<long?>, WrittenWaves> List =
-        new(new ListShape<long?>(Expected, Wave, 1, Most), (waves, node) => new WrittenWaves(Cumulative(waves, node)));
+        new(new ListShape<long?>(Expected, Wave, 1, Max), (waves, node) => new WrittenWaves(Cumulative(waves, node)));
 
     public static readonly YamlShape<WrittenWaves> Shape = new EitherShape<WrittenWaves>(Expected,
         new MappedShape<string, WrittenWaves>(new ScalarShape<string>(Expected, text => text, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
-                Scalars.Whole(1, Most).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
+                Scalars.Whole(1, Max).Schema(isPartial: false), new JsonObject { ["const"] = OneByOne }),
         }.Also(Wave.Schema(isPartial: false)).Also(".+,.+")), Unbracketed), List, null);
 
     private static WrittenWaves Unbracketed(string text, YamlNode node)
     {
-        if (Suggestions.IsSame(text, OneByOne)) return WrittenWaves.Usual with { IsOneByOne = true };
+        if (Suggestions.IsSame(text, OneByOne)) return WrittenWaves.Default with { IsOneByOne = true };
         if (!text.Any(char.IsDigit) && !Suggestions.IsSame(text, "rest"))
             throw node.At.Error($"'{text}' names no waves; write {Expected}");
         if (!Regex.IsMatch(text, @"^[0-9]+\z"))
             return List.Read(new YamlList(node.At, [.. text.Split(',', StringSplitOptions.TrimEntries)
                 .Select(part => (YamlScalar)node with { Text = part })]));
-        int count = (int)Scalars.Whole(1, Most).Read(node);
+        int count = (int)Scalars.Whole(1, Max).Read(node);
         return new WrittenWaves([.. Enumerable.Range(1, count).Select(wave => wave * Everything / count)]);
     }
 

@@ -51,7 +51,7 @@ internal static class VariantFormat
         new MappedShape<IReadOnlyList<ModelVariant>, IReadOnlyList<ModelVariant>>(
             new ListShape<ModelVariant>("a list of conditions", Section, 0, 100), (all, _) =>
             {
-                ScenarioFormat.RefuseSameNames("condition", all, one => one.Name);
+                ScenarioFormat.RejectSameNames("condition", all, one => one.Name);
                 if (all.Sum(one => one.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
                     throw all.Last(one => one.Chance is not null).Chance!.Value.At.Error("the chances add up to "
                         + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
@@ -76,7 +76,7 @@ internal static class VariantFormat
             Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             OverridesSets = at.Or(OverridesSets, false),
         };
-        return other.Study is not null || other.World.Entries.Count + other.Additions.Count > 0
+        return other.Study is not null || other.Model.Entries.Count + other.Additions.Count > 0
             ? other
             : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
                 + "it, as all sets also run in the base case");

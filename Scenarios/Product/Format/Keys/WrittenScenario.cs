@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>A parsed scenario, validated section by section but not yet merged with its profile.</summary>
 internal sealed record WrittenScenario(
-    YamlScalar NameAt, SourcePosition At, string Question, YamlScalar Profile, YamlMapping World,
+    YamlScalar NameAt, SourcePosition At, string Question, YamlScalar Profile, YamlMapping Model,
         IReadOnlyList<ulong> Seeds,
     RunLength Length, ulong? WarmupViews, SourcePosition WarmupAt, IReadOnlyList<WrittenSet> Sets,
     IReadOnlyList<Expectation> Expectations, IReadOnlyList<WrittenFault> Faults, IReadOnlyList<WrittenByzantine> Liars)

@@ -21,7 +21,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
 
     /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
     public string? TextOf(string condition) => All.Count == 0 ? null
-        : condition is VariantComparison.Calm ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
+        : condition is VariantComparison.BaseCase ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
         : All.Where(one => one.Condition == condition)
             .Select(one => $"{Scalars.Percent.TextOf(one.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
@@ -31,7 +31,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     /// needed to compute the expected downtime in <c>variant</c>. Empty if <c>variant</c> already has a condition.
     /// </summary>
     /// <param name="variant">The model variant; null for the assumed model.</param>
-    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is VariantComparison.Calm
+    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is VariantComparison.BaseCase
         ? All.Select(one => variant is null ? one.Condition : $"{one.Condition},{variant}")
         : [];
 }

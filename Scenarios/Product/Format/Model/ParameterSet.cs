@@ -43,7 +43,7 @@ internal sealed record ParameterSet(
     internal IReadOnlyList<YamlEntry> Swept => Written?.Levels ?? [];
 
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
-    internal InjectedFaults? Troubles { get; init; }
+    internal InjectedFaults? InjectedFaults { get; init; }
 
     /// <inheritdoc cref="ListEdits.InSections"/>
     internal YamlMapping? EditedLists { get; init; }

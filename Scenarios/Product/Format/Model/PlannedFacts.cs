@@ -43,12 +43,12 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>Whether the run may reach an epoch's setup phase, with its DKG and root QC votes.</summary>
     public bool MayHaveDkg => spec.Protocol is { } protocol
         && (protocol.BeginsInFallback || protocol.BeginsCommitted || spec.Upgrade?.MaySpork == true
-            || Governance.Any(call => call is ContractCall.Recover) || MostViews >= protocol.StakingViewsOf(0));
+            || Governance.Any(call => call is ContractCall.Recover) || MaxViews >= protocol.StakingViewsOf(0));
 
-    public bool MayEndEpoch => MostViews >= spec.Epochs[0].FinalView.Value;
+    public bool MayEndEpoch => MaxViews >= spec.Epochs[0].FinalView.Value;
 
     /// <summary>An upper bound on the run's last view.</summary>
-    private ulong MostViews
+    private ulong MaxViews
     {
         get
         {
@@ -88,8 +88,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>Whether some node may have another value than a live one, from its flags or the protocol.</summary>
     public bool DiffersFromFlags(LiveValue value)
     {
-        if (value.IsOfThrottle) return AnyNode(own => own.Clusters.Throttle.With(value) != own.Clusters.Throttle);
-        if (!value.IsOfCruiseControl) return AnyNode(own => own.Sealing.RequiredApprovals != value.Value);
+        if (value.IsThrottle) return AnyNode(own => own.Clusters.Throttle.With(value) != own.Clusters.Throttle);
+        if (!value.IsCruiseControl) return AnyNode(own => own.Sealing.RequiredApprovals != value.Value);
         return AllParameters.Any(one => one.CruiseControl.With(value) != one.CruiseControl);
     }
 

@@ -97,7 +97,7 @@ internal sealed class PlannedOperations(PlannedFacts run)
             node => run.Spec.Nodes[node].Role == role);
         // A random entry of 'initial' has all its candidates here, so it hides the images that they have otherwise.
         IReadOnlyList<WrittenInitial> initial = run.Scenario.Upgrade?.Initial ?? [];
-        if (initial.Any(entry => Selectors.Vary(entry.Of, run.Scenario) || entry.ChancePerMillion is not null))
+        if (initial.Any(entry => Selectors.Vary(entry.Nodes, run.Scenario) || entry.ChancePerMillion is not null))
             given.UnionWith(initial.Select(entry => ImageName.IndexOf(entry.Image, upgrade.Images)).Append(0));
         return given;
     }

@@ -74,7 +74,7 @@ public sealed record Scenario
     internal Lazy<IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>?>? DifferingValues { get; init; }
 
     /// <summary>What the study assumes in this model variant, sentence by sentence; empty without a study.</summary>
-    internal IReadOnlyList<Analysis.Result.AssumptionRow> StudyPremises { get; init; } = [];
+    internal IReadOnlyList<Analysis.Result.AssumptionRow> StudyAssumptionRows { get; init; } = [];
 
     /// <summary>The <c>upgrade-study</c>'s assumptions and schedule, in paragraphs; empty without a study.</summary>
     internal IReadOnlyList<string> StudyAssumptions { get; init; } = [];
@@ -112,10 +112,10 @@ public sealed record Scenario
     internal WrittenExpansion? ExpandedFrom { get; init; }
 
     /// <summary>The arms by which its result is told: those of its study, or of the one that it expands.</summary>
-    internal IReadOnlyList<Analysis.Result.StudyArm> ToldArms => ExpandedFrom?.Arms ?? Arms;
+    internal IReadOnlyList<Analysis.Result.StudyArm> ReportedArms => ExpandedFrom?.Arms ?? Arms;
 
     /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
-    internal bool HasStudyDefaults => ToldArms is not [] && Limits is []
+    internal bool HasStudyDefaults => ReportedArms is not [] && Limits is []
         && Criteria.Written.SequenceEqual(ExpandedFrom?.DefaultMetrics ?? []);
 
     /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
@@ -189,7 +189,7 @@ public sealed record Scenario
     /// Whether downtime is reported as a probability-weighted mean over the base case and the conditions that have a
     /// <c>chance</c>. True only for the base case.
     /// </summary>
-    internal bool IsWeighted => Chances.All.Count > 0 && Condition is VariantComparison.Calm;
+    internal bool IsWeighted => Chances.All.Count > 0 && Condition is VariantComparison.BaseCase;
 
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
     internal bool HasChance => Chances.All.Any(one => one.Condition == Condition);
@@ -200,17 +200,17 @@ public sealed record Scenario
     internal IReadOnlyList<string> Challenge { get; init; } = [];
 
     /// <summary>The name of this model variant; null for the scenario as written.</summary>
-    internal string? World { get; init; }
+    internal string? Variant { get; init; }
 
     /// <summary>
     /// The names of this variant's <c>conditions</c>, comma-separated, or <c>calm</c> (the base case). Varied
     /// assumptions are not listed.
     /// </summary>
-    internal string Condition => ConditionOf(World);
+    internal string Condition => ConditionOf(Variant);
 
     internal static string ConditionOf(string? variant) =>
         VariantPart.Decode(variant).Where(part => part.IsCondition).Select(part => part.Name).ToArray()
-            is { Length: > 0 } conditions ? string.Join(',', conditions) : VariantComparison.Calm;
+            is { Length: > 0 } conditions ? string.Join(',', conditions) : VariantComparison.BaseCase;
 
     /// <summary>The name in the file, without the variant suffix.</summary>
     internal string NameInFile => Origin.InFile;
@@ -222,10 +222,10 @@ public sealed record Scenario
     internal Lazy<string?>? OwnCell { get; init; }
 
     /// <summary>The inputs that the sweep varies; none in an upgrade study, whose arms have them.</summary>
-    internal IEnumerable<InputPath> Factors => Sets[^1].Swept.Select(level => InputList.Called(level.Key.Text)!);
+    internal IEnumerable<InputPath> Factors => Sets[^1].Swept.Select(level => InputList.FindByName(level.Key.Text)!);
 
     /// <summary>The source of <see cref="Faults"/>, <see cref="Liars"/> and <see cref="Outages"/>.</summary>
-    internal InjectedFaults? Troubles { get; init; }
+    internal InjectedFaults? InjectedFaults { get; init; }
 
     /// <summary>The faults of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenFault> Faults { get; init; } = [];
@@ -291,13 +291,13 @@ public sealed record Scenario
     /// <summary>The scenario with a set's overrides applied.</summary>
     internal Scenario In(ParameterSet set) =>
         set is { Faults.Count: 0, Liars.Count: 0, Processing: null, Protocol: null, Upgrade: null, Population: null }
-            and { Pipeline: null, LiveChanges.Count: 0, Troubles: null }
+            and { Pipeline: null, LiveChanges.Count: 0, InjectedFaults: null }
             ? this
             : this with
             {
-                Faults = [.. set.Troubles?.Faults ?? Faults, .. set.Faults],
-                Liars = [.. set.Troubles?.Liars ?? Liars, .. set.Liars],
-                Outages = set.Troubles is { } own ? own.Outages : Outages,
+                Faults = [.. set.InjectedFaults?.Faults ?? Faults, .. set.Faults],
+                Liars = [.. set.InjectedFaults?.Liars ?? Liars, .. set.Liars],
+                Outages = set.InjectedFaults is { } own ? own.Outages : Outages,
                 RegionsAt = set.Population?.RegionsAt ?? RegionsAt,
                 LiveChanges = set.LiveChanges,
                 Processing = set.Processing ?? Processing,
@@ -324,10 +324,10 @@ public sealed record Scenario
     internal Criteria Criteria
     {
         get => Deciding(Arms.Count > 0 && field.Decides.Count == 0
-            ? field with { Decides = UsualDecides(HasRunbook, StudyDecides) }
+            ? field with { Decides = DefaultDecides(HasRunbook, StudyDecides) }
             : field);
         init;
-    } = Criteria.Usual;
+    } = Criteria.Default;
 
     /// <summary>Replaces primary metrics by their expected values, where the scenario has those.</summary>
     private Criteria Deciding(Criteria written)
@@ -357,7 +357,7 @@ public sealed record Scenario
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 
     /// <summary>The default primary metrics of a study.</summary>
-    internal static IReadOnlyList<string> UsualDecides(bool hasRunbook, IReadOnlyList<string>? own) =>
+    internal static IReadOnlyList<string> DefaultDecides(bool hasRunbook, IReadOnlyList<string>? own) =>
         hasRunbook ? [WindowMetrics.Downtime.Name] : own ?? WindowMetrics.Primary;
 
     internal bool MeasuresLiveness => TestsLiveness || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class SelectorPhrase
 {
     /// <param name="taken">What its share selects; null to give the share as written.</param>
-    public static string Of(WrittenSelector choice, NodeShare? taken = null)
+    public static string Describe(WrittenSelector choice, NodeShare? taken = null)
     {
         string?[] parts =
         [

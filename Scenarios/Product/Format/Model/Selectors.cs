@@ -12,11 +12,11 @@ internal static class Selectors
     /// <summary>The selectors of what operators do in an upgrade.</summary>
     public static IEnumerable<WrittenSelector> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : Written(
     [
-        .. upgrade.Initial.Select(entry => entry.Of),
-        .. upgrade.Rollouts.Select(entry => entry.Of),
-        .. upgrade.Acts.Select(entry => entry.Of),
-        .. upgrade.Recoveries.SelectMany(entry => entry.Steps).Select(step => step.Of),
-        upgrade.Late?.Of?.Choice, upgrade.WrittenOperator.Restores?.Of, upgrade.WrittenOperator.Restarts?.Of,
+        .. upgrade.Initial.Select(entry => entry.Nodes),
+        .. upgrade.Rollouts.Select(entry => entry.Nodes),
+        .. upgrade.Acts.Select(entry => entry.Nodes),
+        .. upgrade.Recoveries.SelectMany(entry => entry.Steps).Select(step => step.Nodes),
+        upgrade.Late?.Selector?.Choice, upgrade.WrittenOperator.Restores?.Nodes, upgrade.WrittenOperator.Restarts?.Nodes,
     ]);
 
     /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
@@ -27,18 +27,18 @@ internal static class Selectors
         In(scenario).Any(one => one.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
     private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
-        Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Of) ?? []);
+        Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
 
     private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => Written(
     [
         .. scenario.Faults.SelectMany(OfFault),
-        .. scenario.Liars.SelectMany(OfLiar),
-        .. scenario.LiveChanges.Select(change => change.Of),
-        .. scenario.Pipeline?.Behaviours.Select(entry => entry.Of) ?? [],
-        .. scenario.Pipeline?.NodeSwitches.Select(entry => entry.Of) ?? [],
-        .. scenario.Protocol?.Members.Select(entry => entry.Of) ?? [],
+        .. scenario.Liars.SelectMany(OfByzantine),
+        .. scenario.LiveChanges.Select(change => change.Nodes),
+        .. scenario.Pipeline?.Behaviours.Select(entry => entry.Nodes) ?? [],
+        .. scenario.Pipeline?.NodeSwitches.Select(entry => entry.Nodes) ?? [],
+        .. scenario.Protocol?.Members.Select(entry => entry.Selector) ?? [],
         .. scenario.Protocol?.Governance.Select(act => act.Ejects) ?? [],
-        scenario.Pipeline?.EmergencySealers, scenario.Outages?.Of,
+        scenario.Pipeline?.EmergencySealers, scenario.Outages?.Nodes,
     ]);
 
     /// <summary>A fault's selectors; null stands for all nodes, or the rest.</summary>
@@ -51,7 +51,7 @@ internal static class Selectors
     };
 
     /// <remarks>A behaviour reveals its further selectors only when it asks for their nodes.</remarks>
-    private static List<WrittenSelector> OfLiar(WrittenByzantine liar)
+    private static List<WrittenSelector> OfByzantine(WrittenByzantine liar)
     {
         List<WrittenSelector> all = [liar.Who];
         NodeSet nobody = new(0, []);

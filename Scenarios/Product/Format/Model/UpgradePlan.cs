@@ -68,13 +68,13 @@ internal sealed record UpgradePlan(string Strategy)
 
 /// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>
 /// <param name="Image">The image's name.</param>
-/// <param name="Of">A node selector.</param>
+/// <param name="Nodes">A node selector.</param>
 /// <param name="From">When it begins.</param>
 /// <param name="Window">The period over which a wave's nodes restart; null if the image is only staged.</param>
 /// <param name="MaxOffline">The share of a role's weight that may be offline; null for no limit.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
 /// <param name="WaveTime">The minimum duration of a wave; null for none.</param>
-internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration From, SimDuration? Window,
+internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDuration From, SimDuration? Window,
     long? MaxOffline = null, long Never = 0, SimDuration? WaveTime = null)
 {
     /// <summary>The waves; empty for one unlisted wave with all nodes.</summary>
@@ -114,7 +114,7 @@ internal sealed record PlannedRollout(string Image, YamlMapping Of, SimDuration 
             _ => throw new ArgumentOutOfRangeException(nameof(wave)),
         }, ("soak", wave.Soak > SimDuration.Zero ? time(wave.Soak) : null));
 
-        return Mapping(("image", Image), ("of", Of), ("from", time(From)), ("not-before-height", NotBefore),
+        return Mapping(("image", Image), ("of", Nodes), ("from", time(From)), ("not-before-height", NotBefore),
             ("after-previous", AwaitsPrevious ? true : null), ("window", Time(Window)), ("procedure", Procedure),
             (RolloutFormat.AddSwapDelay.Key, AddsSwapDelay ? true : null),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)),

@@ -99,7 +99,7 @@ internal sealed record WrittenStudy(
 
     /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
     public bool ChoosesImage => Strategies.Contains(StrategySetup.Hcu) && Restarts is { For: not null } restarts
-        && restarts.Of?.Choice.Role is null or Role.Execution or Role.Verification;
+        && restarts.Nodes?.Choice.Role is null or Role.Execution or Role.Verification;
 
     /// <summary>Whether the release can make a node diverge.</summary>
     public bool MayDiverge => Change.Bug is not null || ChangesResults;

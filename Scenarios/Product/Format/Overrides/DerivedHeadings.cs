@@ -21,7 +21,7 @@ internal static class DerivedHeadings
         + @"(values?|allowed|size)?\W*((in )?([nuµm]?s|sec|seconds)\W*|[(\[].*)?\z", AnyCase);
 
     /// <exception cref="ScenarioException">The heading seems to name no set.</exception>
-    public static void Refuse(YamlScalar heading, IReadOnlyList<YamlScalar> header)
+    public static void Validate(YamlScalar heading, IReadOnlyList<YamlScalar> header)
     {
         const string Remedy = "remove this column, or rename it if it is a set";
         string text = Keyboard.Typed(heading.Text).Replace('_', ' ');

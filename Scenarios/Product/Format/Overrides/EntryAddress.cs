@@ -35,7 +35,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
         .Where(index => items[index] is YamlMapping keys && (Kind is null || keys.Find(Kind.Key) is not null))];
 
     /// <summary>The simplest address of one entry of this kind.</summary>
-    public EntryAddress Of(IReadOnlyList<YamlNode> items, int index)
+    public EntryAddress Resolve(IReadOnlyList<YamlNode> items, int index)
     {
         string number = FormattableString.Invariant($"{Array.IndexOf(Counted(items), index) + 1}");
         return NamesOf(items[index]).Prepend("").Select(text => this with { Text = text })

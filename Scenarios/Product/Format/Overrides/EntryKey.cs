@@ -39,7 +39,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     public Field? Kind => steps[Outermost].Entry!.Kind ?? steps[Outermost].Field.Shape.EntryForm!.Kinds
         .Select(one => one.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
 
-    public bool IsOfTrouble => InjectedFaults.Lists.Contains(Root);
+    public bool IsFault => InjectedFaults.Lists.Contains(Root);
 
     public bool IsHappening => steps.Any(step => Happenings.Contains(step.Field.Key));
 
@@ -76,7 +76,7 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     /// <summary>Whether one is the count and the other the share of the same selector.</summary>
     public bool IsOtherSize(string name) =>
-        IsSize && InputList.Called(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
+        IsSize && InputList.FindByName(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
 
     /// <summary>Whether they overlap if they are of the same entries.</summary>
     public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
@@ -84,7 +84,7 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     /// <summary>This key of each entry of its kind in a top-level list.</summary>
     public IEnumerable<EntryKey> EachIn(YamlMapping keys) =>
-        steps[0].Entry!.OfKind(steps[0].ItemsIn(keys)).Select(index => Of(0, steps[0].ItemsIn(keys), index));
+        steps[0].Entry!.OfKind(steps[0].ItemsIn(keys)).Select(index => ForEntry(0, steps[0].ItemsIn(keys), index));
 
     /// <summary>The value in a layer's own list; null if that lacks the key, or a single such entry.</summary>
     public YamlNode? ValueIn(YamlMapping keys) => steps[..^1].Aggregate((YamlMapping?)keys, Into)?.Find(Leaf.Key);
@@ -152,8 +152,8 @@ internal sealed class EntryKey(EntryStep[] steps)
     private string LabelOf(Field kind) => FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', WordsFrom(1)))
         ?? string.Join(' ', WordsFrom(1).Prepend(kind.Key));
 
-    private EntryKey Of(int depth, IReadOnlyList<YamlNode> items, int index) =>
-        new([.. steps.Select((step, i) => i == depth ? step with { Entry = step.Entry!.Of(items, index) } : step)]);
+    private EntryKey ForEntry(int depth, IReadOnlyList<YamlNode> items, int index) =>
+        new([.. steps.Select((step, i) => i == depth ? step with { Entry = step.Entry!.Resolve(items, index) } : step)]);
 
     private string Missing(int depth, YamlMapping? section, string owner)
     {
@@ -167,12 +167,12 @@ internal sealed class EntryKey(EntryStep[] steps)
             : found is [] ? $"no entry '{address.Text}' there"
             : Invariant($"{found.Length} that match");
         return $"{start} {has}; write " + string.Join(" or ", offered.Take(3)
-            .Select(index => Invariant($"'{Of(depth, items, index).Path}' for line {items[index].At.Line}")));
+            .Select(index => Invariant($"'{ForEntry(depth, items, index).Path}' for line {items[index].At.Line}")));
     }
 
     private string Example(int depth)
     {
-        if (!IsOfTrouble || steps[depth].Entry!.Kind is not { } kind) return "";
+        if (!IsFault || steps[depth].Entry!.Kind is not { } kind) return "";
         string value = FaultFormat.EntryFor(kind)?.Example
             ?? (kind.Shape == SelectorFormat.Section ? "{ role: consensus, share: 10% }" : "…");
         string period = Root == OverrideLayer.Faults ? ", during: 0s.." : "";

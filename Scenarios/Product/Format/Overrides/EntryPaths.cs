@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>Parses and lists the paths of <see cref="EntryKey"/>s, by the schema alone.</summary>
 internal static class EntryPaths
 {
-    private const int MostWords = 20;
+    private const int MaxWords = 20;
 
     /// <summary>The keys of each kind of fault and Byzantine behaviour, whose paths' ends are short names too.
     /// </summary>
@@ -24,9 +24,9 @@ internal static class EntryPaths
     ];
 
     /// <summary>The key with a path, or with its end from the list or the kind of fault on; null for none.</summary>
-    public static EntryKey? Called(string name)
+    public static EntryKey? FindByName(string name)
     {
-        if (name.Split('.') is not { Length: > 1 and <= MostWords } words || words.Contains("")) return null;
+        if (name.Split('.') is not { Length: > 1 and <= MaxWords } words || words.Contains("")) return null;
         IEnumerable<string> lists = InjectedFaults.Lists
             .Where(list => list.Shape.EntryForm!.Kinds.Any(one => one.Kind.Key == words[0])).Select(list => list.Key);
         return Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."))

@@ -25,7 +25,7 @@ internal static class ExpansionFormat
 
     private static readonly Field<IReadOnlyList<StudyArm>> Arms = new("arms", Applies.Always,
         new ListShape<StudyArm>("a list of arms",
-            new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.Most),
+            new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.Max),
         "What each set was in the study.", true);
 
     private static readonly Field<IReadOnlyList<string>> DefaultMetrics = new("default-metrics", Applies.Always,

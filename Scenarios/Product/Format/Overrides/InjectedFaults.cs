@@ -11,7 +11,7 @@ internal sealed record InjectedFaults(
     public static readonly IReadOnlyList<Field> Lists = [OverrideLayer.Faults, OverrideLayer.Liars];
 
     /// <summary>Whether a layer overrides any of them.</summary>
-    public static bool AreIn(YamlMapping layer) => OverrideLayer.SurroundingsIn(layer).Entries
+    public static bool AreIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
         .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
 
     /// <param name="set">Null for the sets that override none.</param>
@@ -21,7 +21,7 @@ internal sealed record InjectedFaults(
     {
         YamlMapping lists = ListsOf(text, set, variants);
         YamlNode? outages = OutagesOf(profile,
-            [text.Source, .. variants.Select(one => one.World), set?.Surroundings]);
+            [text.Source, .. variants.Select(one => one.Model), set?.Environment]);
         if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
             throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
                 + "consensus }, every: 20m, for: 1m }'" + (text.Expanded is null ? ""
@@ -42,7 +42,7 @@ internal sealed record InjectedFaults(
     {
         if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
         string key = OverrideLayer.Outages.Key;
-        return text.Sets.Select(set => set.Surroundings).Concat(text.Conditions.Select(one => one.World))
+        return text.Sets.Select(set => set.Environment).Concat(text.Conditions.Select(one => one.Model))
             .Append(text.Source).Any(keys => keys?.Find(key) is { } own && !IsOff(own)) ? key : null;
     }
 
@@ -58,7 +58,7 @@ internal sealed record InjectedFaults(
     {
         ModelVariant[][] cases = [[], .. text.Conditions.Select(one => new[] { one })];
         IEnumerable<WrittenSet> sets = text.Map is { HasInputs: true } map ? map.Cells(text.Sets) : text.Sets;
-        return sets.DistinctBy(set => FlowText.Of(set.Surroundings))
+        return sets.DistinctBy(set => FlowText.Format(set.Environment))
             .SelectMany(set => cases.SelectMany(variants => Entries(ListsOf(text, set, variants), list))).Distinct();
     }
 
@@ -67,7 +67,7 @@ internal sealed record InjectedFaults(
 
     private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<ModelVariant> variants) =>
         Lists.Aggregate(Yaml.Mapping(), (all, list) => all.With(list.Key, variants.Aggregate(
-            new ListEdits(set, variants).Of(list, text)?.Each.OfType<YamlMapping>() ?? [],
+            new ListEdits(set, variants).Find(list, text)?.Each.OfType<YamlMapping>() ?? [],
             (lower, variant) => variant.Over(list.Key, lower))));
 
     private static bool IsOff(YamlNode outages) => outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);

@@ -50,24 +50,24 @@ internal static class InputList
     private static ILookup<string, InputPath> ByLastWord => field ??= All.ToLookup(one => one.Field.Key.Split('-')[^1]);
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
-    public static InputPath? Called(string name) => Declared.GetValueOrDefault(name) ?? RowCalled(name)
-        ?? Endings.GetValueOrDefault(name) ?? EntryCalled(name);
+    public static InputPath? FindByName(string name) => Declared.GetValueOrDefault(name) ?? FindRow(name)
+        ?? Endings.GetValueOrDefault(name) ?? FindEntry(name);
 
     /// <summary>The name that a text means, whatever its case and punctuation; null for none.</summary>
-    public static string? Spelt(string text) => Called(text) is not null ? text
+    public static string? Spelt(string text) => FindByName(text) is not null ? text
         : Suggestions.Same(text, [.. Declared.Keys]) ?? Suggestions.Same(text, [.. Endings.Keys])
-            ?? EntryCalled(text.ToLowerInvariant())?.Path;
+            ?? FindEntry(text.ToLowerInvariant())?.Path;
 
     /// <summary>The name of the input that a sweep, an axis or a search varies by single values.</summary>
     /// <exception cref="FormatException">There is no such input, or it cannot vary so.</exception>
     public static string FactorName(string text)
     {
-        if (Spelt(text) is { } name && Called(name)!.Refusal is null) return name;
+        if (Spelt(text) is { } name && FindByName(name)!.Refusal is null) return name;
         throw new FormatException($"'{text}' is not a parameter; {Advice(text)}");
     }
 
     /// <summary>Why a name cannot be varied by single values, or what it may mean.</summary>
-    public static string Advice(string text) => (Spelt(text) is { } name ? Called(name)!.Refusal : null)
+    public static string Advice(string text) => (Spelt(text) is { } name ? FindByName(name)!.Refusal : null)
         ?? KeyHints.InSweep(text) ?? Suggestions.Allowed(text, [.. Names], "flowsim schema");
 
     /// <summary>The only input that axes and sliders call so, such as <c>Min timeout</c>; null for none.</summary>
@@ -85,11 +85,11 @@ internal static class InputList
         .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
         .SelectMany(inner => From([.. chain, inner])).Prepend(new InputPath(chain));
 
-    private static InputPath? EntryCalled(string name) => Parsed.GetValueOrDefault(name)
-        ?? (EntryPaths.Called(name) is { } key ? Parsed.GetOrAdd(name, InputPath.Of(key)) : null);
+    private static InputPath? FindEntry(string name) => Parsed.GetValueOrDefault(name)
+        ?? (EntryPaths.FindByName(name) is { } key ? Parsed.GetOrAdd(name, InputPath.Of(key)) : null);
 
     /// <summary>The row of a table whose keys the user chooses, such as a region's <c>extra-rtt</c>.</summary>
-    private static InputPath? RowCalled(string name)
+    private static InputPath? FindRow(string name)
     {
         int dot = name.LastIndexOf('.');
         if (dot <= 0 || dot == name.Length - 1) return null;

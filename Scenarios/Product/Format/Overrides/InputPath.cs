@@ -36,7 +36,7 @@ internal sealed class InputPath(Field[] chain)
         Field.Label ?? (IsBare ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
         chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(one => one.Key.Replace('-', ' ')))));
 
-    public bool IsOfStudy => Root == StudyFormat.InSet;
+    public bool BelongsToStudy => Root == StudyFormat.InSet;
 
     public bool IsScripted => Root == OverrideLayer.Upgrade;
 
@@ -48,14 +48,14 @@ internal sealed class InputPath(Field[] chain)
         IsScripted || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
 
     /// <summary>Whether it belongs to the network, the outages, the faults, or any list's entry.</summary>
-    public bool IsOfSurroundings => Entry is not null || OverrideLayer.Surroundings.Contains(Root);
+    public bool IsExternal => Entry is not null || OverrideLayer.Environment.Contains(Root);
 
     /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
-    public bool IsOfEnvironment => Entry?.IsHappening ?? (IsOfSurroundings || Root == ModelFormat.Processing
+    public bool IsEnvironment => Entry?.IsHappening ?? (IsExternal || Root == ModelFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
-    public bool IsOfDelay => Root == ModelFormat.Network || Root == ModelFormat.Processing
+    public bool IsDelay => Root == ModelFormat.Network || Root == ModelFormat.Processing
         || FaultFormat.EntryFor(Entry?.Kind) is { Delays: true };
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
@@ -71,7 +71,7 @@ internal sealed class InputPath(Field[] chain)
     public Setting<Parameters>? Setting => !IsParameter ? null : ParameterFormat.FlagSettings
         .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All).FirstOrDefault(one => one.Field == Field);
 
-    public bool AppliesToOrderings => IsOfStudy && chain.Skip(1).All(one => one.AppliesToOrderings);
+    public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(one => one.AppliesToOrderings);
 
     /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
     public string? Refusal => field ??= chain.Select(one => one.SharedBecause is { } why
@@ -96,8 +96,8 @@ internal sealed class InputPath(Field[] chain)
 
     private string?[] ShortNames => IsScripted ? [] : [IsBare || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
 
-    /// <inheritdoc cref="InputList.Called"/>
-    public static InputPath? Called(string name) => InputList.Called(name);
+    /// <inheritdoc cref="InputList.FindByName"/>
+    public static InputPath? FindByName(string name) => InputList.FindByName(name);
 
     public static InputPath Of(EntryKey key) => new(
         [new Field<YamlNode>(key.Path, Applies.Always, new UnreadShape(key.Shape), "") { Label = key.Label }])
@@ -111,7 +111,7 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Setting is { } setting) return setting.TextIn(set.Parameters);
         if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
-        YamlNode? value = Entry is not null && set.Troubles is { } own && Entry.ValueIn(own.Keys) is { } edited ? edited
+        YamlNode? value = Entry is not null && set.InjectedFaults is { } own && Entry.ValueIn(own.Keys) is { } edited ? edited
             : ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
         return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
     }
@@ -185,7 +185,7 @@ internal sealed class InputPath(Field[] chain)
             : keys with { Entries = [.. keys.Entries.Where(one => !Entry.IsOtherSize(one.Key.Text))] };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
-        ?? (Entry is { IsOfTrouble: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);
+        ?? (Entry is { IsFault: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);
 
     private string? WhyNoSingleValue()
     {

@@ -13,13 +13,13 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     private YamlMapping[] InOrder => field ??=
     [
-        .. variants.Where(one => !one.OverridesSets).Select(one => one.World), Own,
-        .. variants.Where(one => one.OverridesSets).Select(one => one.World),
+        .. variants.Where(one => !one.OverridesSets).Select(one => one.Model), Own,
+        .. variants.Where(one => one.OverridesSets).Select(one => one.Model),
     ];
 
     /// <summary>A layer's changes, each with its value.</summary>
     public static IEnumerable<(EntryKey Key, YamlNode Value)> In(YamlMapping layer) =>
-        OverrideLayer.EntryEdits(layer).Entries.Select(edit => (InputList.Called(edit.Key.Text)!.Entry!, edit.Value));
+        OverrideLayer.EntryEdits(layer).Entries.Select(edit => (InputList.FindByName(edit.Key.Text)!.Entry!, edit.Value));
 
     /// <summary>Whether a selector has a count or share of zero.</summary>
     public static bool SelectsNobody(YamlNode? selector) => selector is YamlMapping keys
@@ -29,15 +29,15 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     /// <summary>A top-level list of the set or else of the scenario, with all changes; null if neither has it.
     /// </summary>
-    public YamlNode? Of(Field list, WrittenScenario text) => Of(new InputPath([list]), text.Source ?? Yaml.Mapping());
+    public YamlNode? Find(Field list, WrittenScenario text) => Find(new InputPath([list]), text.Source ?? Yaml.Mapping());
 
     /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
     /// <param name="inherited">The keys of all layers but the set.</param>
     public YamlMapping InSections(YamlMapping inherited) => InOrder.SelectMany(In).Select(edit => edit.Key.List)
         .Where(list => list.Depth > 1).DistinctBy(list => list.Path)
-        .Aggregate(Yaml.Mapping(), (all, list) => list.Put(all, Of(list, inherited)));
+        .Aggregate(Yaml.Mapping(), (all, list) => list.Put(all, Find(list, inherited)));
 
-    private YamlNode? Of(InputPath list, YamlMapping inherited)
+    private YamlNode? Find(InputPath list, YamlMapping inherited)
     {
         bool IsIn(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
         (YamlMapping keys, string owner) =
@@ -49,14 +49,14 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
                where edit.Key.List.Path == list.Path
                select new Edit(edit.Key, edit.Value, edit.Key.PlacesIn(keys, edit.Value.At, owner)),
         ];
-        RefuseTwoPaths(edits);
+        RejectTwoPaths(edits);
         YamlMapping edited = edits.Aggregate(list.Put(Yaml.Mapping(), list.WrittenIn(keys)), Applied);
         return list.WrittenIn(WithoutEmpty(edited, edits));
     }
 
     /// <summary>Other checks compare paths without their lists, and would miss that one value replaces the other.
     /// </summary>
-    private static void RefuseTwoPaths(Edit[] edits)
+    private static void RejectTwoPaths(Edit[] edits)
     {
         foreach ((int index, Edit edit) in edits.Index())
         {
@@ -74,7 +74,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
             || edit.Key.Leaf == SelectorFormat.Group) return edited;
         YamlMapping after = edit.SectionsIn(edited)[^2]!;
         return (YamlMapping)Rewritten(edited, node =>
-            SelectorFormat.Group.IsSetIn(node) && FlowText.Of(node) == FlowText.Of(before) ? after : node)!;
+            SelectorFormat.Group.IsSetIn(node) && FlowText.Format(node) == FlowText.Format(before) ? after : node)!;
     }
 
     /// <summary>Leaves out the entries that now select no node.</summary>

@@ -32,13 +32,13 @@ internal static class OverrideLayer
         "Replaces the scenario's 'liars'; [] removes them. A path such as liars.late-leader.count changes one entry.");
 
     /// <summary>The inputs that lie outside the nodes' software.</summary>
-    public static readonly IReadOnlyList<Field> Surroundings = [ModelFormat.Network, Outages, Faults, Liars];
+    public static readonly IReadOnlyList<Field> Environment = [ModelFormat.Network, Outages, Faults, Liars];
 
     /// <summary>The top-level inputs, as a set has them. All others lie inside these.</summary>
     public static readonly IReadOnlyList<Field> Inputs =
     [
         ModelFormat.Epoch, ModelFormat.Protocol, .. ParameterFormat.Written, .. CountKey.Fields, StudyFormat.InSet,
-        ModelFormat.Pipeline, ModelFormat.Processing, .. Surroundings, State, Upgrade, SetConfigFormat.InSet,
+        ModelFormat.Pipeline, ModelFormat.Processing, .. Environment, State, Upgrade, SetConfigFormat.InSet,
     ];
 
     /// <summary>The lists that a layer removes with <c>none</c>, as with <c>[]</c>.</summary>
@@ -57,16 +57,16 @@ internal static class OverrideLayer
         : root;
 
     /// <summary>The field of an <see cref="EntryKey"/>'s path; null for any other key.</summary>
-    public static Field? EntryField(string key) => IsOfEntry(key) ? InputList.Called(key)?.Field : null;
+    public static Field? EntryField(string key) => IsEntryPath(key) ? InputList.FindByName(key)?.Field : null;
 
     /// <summary>A layer's changes to single entries of lists.</summary>
     public static YamlMapping EntryEdits(YamlMapping keys) =>
-        keys with { Entries = [.. keys.Entries.Where(entry => IsOfEntry(entry.Key.Text) && !entry.Value.IsNull)] };
+        keys with { Entries = [.. keys.Entries.Where(entry => IsEntryPath(entry.Key.Text) && !entry.Value.IsNull)] };
 
-    /// <summary>A layer's <see cref="Surroundings"/>, with its changes to the entries of any list.</summary>
-    public static YamlMapping SurroundingsIn(YamlMapping keys) => keys with
+    /// <summary>A layer's <see cref="Environment"/>, with its changes to the entries of any list.</summary>
+    public static YamlMapping EnvironmentIn(YamlMapping keys) => keys with
     {
-        Entries = [.. new SectionReader(keys).Only(Surroundings).Entries.Where(entry =>
+        Entries = [.. new SectionReader(keys).Only(Environment).Entries.Where(entry =>
             entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing),
             .. EntryEdits(keys).Entries],
     };
@@ -86,8 +86,8 @@ internal static class OverrideLayer
     /// <summary>The same for a condition, or an alternative to an assumption.</summary>
     public static YamlMapping OfVariant(YamlMapping written) => Nested(written, VariantFormat.Section, isSet: false);
 
-    private static bool IsOfEntry(string key) =>
-        key.Contains('.') && InputList.Called(key)?.Entry?.Path == key;
+    private static bool IsEntryPath(string key) =>
+        key.Contains('.') && InputList.FindByName(key)?.Entry?.Path == key;
 
     private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
     {
@@ -101,7 +101,7 @@ internal static class OverrideLayer
     private static YamlMapping Opened(YamlMapping keys, string section, string prefix)
     {
         if (keys.Find(section) is not YamlMapping inner) return keys;
-        keys.RefuseDuplicates();
+        keys.RejectDuplicates();
         IEnumerable<YamlEntry> moved =
             inner.Entries.Select(entry => entry with { Key = entry.Key with { Text = prefix + entry.Key.Text } });
         return keys with { Entries = [.. keys.With(section, null).Entries, .. moved] };
@@ -116,7 +116,7 @@ internal static class OverrideLayer
             if (entry.Value is YamlScalar { Text: Field.None } && Removable.Contains(key))
                 written = written.With(key, new YamlList(entry.Value.At, []));
             if (section.Fields.Any(field => field.Key == key)) continue;
-            if (InputList.Called(key) is { } input && input.Root != State) named.Add((entry, input));
+            if (InputList.FindByName(key) is { } input && input.Root != State) named.Add((entry, input));
         }
 
         if (named is []) return written;

@@ -41,9 +41,9 @@ internal static class Overrides
     /// affected.</summary>
     public static ModelVariant WithImplied(WrittenScenario text, ModelVariant variant)
     {
-        InputPath chunks = InputList.Called("chunks-affected")!, change = InputList.Called("upgrade-study.change")!;
+        InputPath chunks = InputList.FindByName("chunks-affected")!, change = InputList.FindByName("upgrade-study.change")!;
         bool HasRules(YamlMapping keys) =>
-            InputList.Called("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
+            InputList.FindByName("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
         bool Omits(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
         return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(text.Source!) && !HasRules(text.Source!)
@@ -75,9 +75,9 @@ internal static class Overrides
 
     /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
     private static IEnumerable<string> LostEdits(ModelVariant variant, WrittenSet set) =>
-        from edit in ListEdits.In(variant.World)
+        from edit in ListEdits.In(variant.Model)
         where edit.Key.List.WrittenIn(set.Sections) is not null
-            || ListEdits.In(set.Surroundings).Any(own => own.Key.Path != edit.Key.Path && own.Key.Overlaps(edit.Key))
+            || ListEdits.In(set.Environment).Any(own => own.Key.Path != edit.Key.Path && own.Key.Overlaps(edit.Key))
         select edit.Key.Path;
 
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>

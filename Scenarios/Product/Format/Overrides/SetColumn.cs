@@ -38,7 +38,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         if (text.Length > Longest || !char.IsLetter(text.FirstOrDefault(char.IsLetterOrDigit))) return null;
         GroupCollection parts = WithUnit.Match(text).Groups;
         // A region's name may end like a unit, and an input's may not be cut short.
-        if (!parts[0].Success || (InputList.Called(text) is not null && !text.AsSpan().ContainsAny(" ([")))
+        if (!parts[0].Success || (InputList.FindByName(text) is not null && !text.AsSpan().ContainsAny(" ([")))
             return Named(heading, text, "");
         return Named(heading, parts["name"].Value, parts["unit"].Value.Trim()) ?? Named(heading, text, "");
     }
@@ -71,7 +71,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
             YamlScalar value = new(cell.At, IsText ? text : Written(Keyboard.Typed(text), sign), IsQuoted: IsText);
             Shape.Check(value);
             if (Shape is RelativeDuration && RelativeDuration.Relation(value) is { To: var other })
-                RelativeDuration.RefuseUnknown(other, value);
+                RelativeDuration.RejectUnknown(other, value);
             return value;
         }
         catch (Exception wrong) when (wrong is FormatException or ScenarioException)
@@ -88,7 +88,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         if (Suggestions.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
         if (Suggestions.Same(text, ForDescription) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
         InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
-            ? InputList.Called(name)
+            ? InputList.FindByName(name)
             : InputList.Labelled(text);
         return input is { Refusal: null } or { Path: "flags" }
             ? new(heading, input.Path, input.Field.Shape, unit) : null;

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
 {
     /// <summary>How many rows of titles and notes may precede the header.</summary>
-    public const int MostTitles = 30;
+    public const int MaxTitles = 30;
 
     /// <summary>The unit of each heading, if the table lists them apart; otherwise empty.</summary>
     public Line Units { get; init; } = [];
@@ -34,7 +34,7 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     /// <exception cref="ScenarioException">A cell has no place in the layout.</exception>
     public static SetGrid Of(TableText table)
     {
-        int start = table.Rows.Take(MostTitles).Index()
+        int start = table.Rows.Take(MaxTitles).Index()
             .MaxBy(row => RankAsHeader(row.Item)).Index;
         var inColumns = SetsInColumns.Find(table);
         if (inColumns is null) return InRows(table, start);

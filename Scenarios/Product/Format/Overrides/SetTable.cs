@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>Reads <c>sets: sets.csv</c>: a set in each row, or in each column.</summary>
 internal sealed class SetTable
 {
-    public const int MostColumns = 1_000;
+    public const int MaxColumns = 1_000;
 
     private const string Key = "sets";
 
@@ -16,14 +16,14 @@ internal sealed class SetTable
 
     private SetTable(InputFile file)
     {
-        var table = TableText.Read(file, hasComments: true, MostColumns);
+        var table = TableText.Read(file, hasComments: true, MaxColumns);
         grid = SetGrid.Of(table);
         columns = [.. Columns().Select(WithUnit)];
         SourcePosition header = grid.Headings[0].At;
         if (grid.Sets is []) throw header.Error("the table has no set; write one in each row below this header");
-        if (grid.Sets.Count > SetFormat.Most)
+        if (grid.Sets.Count > SetFormat.Max)
             throw header.Error(FormattableString.Invariant(
-                $"the table has {grid.Sets.Count} sets; at most {SetFormat.Most} are allowed"));
+                $"the table has {grid.Sets.Count} sets; at most {SetFormat.Max} are allowed"));
         sign = TableText.SignIn(grid.Sets.SelectMany(set =>
             set.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
         if (sign is DecimalSign.Unknown && table.Separator is not ";") sign = DecimalSign.Typed;
@@ -31,14 +31,14 @@ internal sealed class SetTable
 
     /// <summary>The list under <c>sets</c>. Editors also accept a table, which is read before this shape is.</summary>
     public static YamlShape<IReadOnlyList<WrittenSet>> Shape { get; } = new ListOrPath(
-        new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.Most));
+        new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.Max));
 
     /// <summary>A scenario file in which the sets of each table stand in the place of its path.</summary>
     /// <exception cref="ScenarioException">A table has an error.</exception>
     public static YamlNode Applied(YamlNode file, SourceFiles files)
     {
         if (file is not YamlMapping root || root.Find("scenarios") is not { } all
-            || all.Each.Count > ScenarioFormat.Most || !all.Each.Any(one => PathIn(one) is not null)) return file;
+            || all.Each.Count > ScenarioFormat.Max || !all.Each.Any(one => PathIn(one) is not null)) return file;
         return root.With("scenarios", new YamlList(all.At, [.. all.Each.Select(WithRows)]));
 
         YamlNode WithRows(YamlNode scenario) => PathIn(scenario) is not { } path ? scenario

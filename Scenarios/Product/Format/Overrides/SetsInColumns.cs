@@ -12,10 +12,10 @@ internal sealed class SetsInColumns
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
     /// <summary>The inputs may follow a few columns, such as a number and a group.</summary>
-    private const int MostLeading = 8;
+    private const int MaxLeading = 8;
 
     /// <summary>How many rows decide the layout.</summary>
-    private const int Sampled = 2 * SetGrid.MostTitles;
+    private const int Sampled = 2 * SetGrid.MaxTitles;
 
     private static readonly Regex OfInputs = new(
         @"^(# *)?(\w+ )?(param(eter)?s?|inputs?|settings?|keys?|flag|variables?|config)([ _-]names?)?:?\z", AnyCase);
@@ -45,7 +45,7 @@ internal sealed class SetsInColumns
     }
 
     /// <summary>Whether the header says that its column has the inputs.</summary>
-    private bool IsDeclared => start >= 0 && IsOfInputs(table.Rows[start][key]);
+    private bool IsDeclared => start >= 0 && ListsInputs(table.Rows[start][key]);
 
     /// <summary>The sets' names. In aligned text, an empty first cell leaves only an indent.</summary>
     private Line Header => field ??= start < 0 ? [] : IsIndented(start)
@@ -55,9 +55,9 @@ internal sealed class SetsInColumns
     public static SetsInColumns? Find(TableText table)
     {
         Line[] rows = [.. table.Rows.Take(Sampled)];
-        int key = Enumerable.Range(0, MostLeading).MaxBy(column => (
+        int key = Enumerable.Range(0, MaxLeading).MaxBy(column => (
             rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column])),
-            rows.Any(row => column < row.Count && IsOfInputs(row[column]))));
+            rows.Any(row => column < row.Count && ListsInputs(row[column]))));
         SetsInColumns layout = new(table, key);
         return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
     }
@@ -65,13 +65,13 @@ internal sealed class SetsInColumns
     /// <exception cref="ScenarioException">A cell belongs to no set, or a column seems to be none.</exception>
     public SetGrid Grid()
     {
-        RefuseValuesAsNames();
-        RefuseRunTogether();
+        RejectValuesAsNames();
+        RejectRunTogether();
         (Line[] rows, IReadOnlyList<string> notes) = AlignedRows.Of(table, Header, [.. Body()]);
-        if (rows.Length > SetTable.MostColumns)
+        if (rows.Length > SetTable.MaxColumns)
         {
             throw rows[0][0].At.Error(
-                Invariant($"the table has {rows.Length} rows of inputs; at most {SetTable.MostColumns} are allowed"));
+                Invariant($"the table has {rows.Length} rows of inputs; at most {SetTable.MaxColumns} are allowed"));
         }
 
         int[] all = [.. Enumerable.Range(0, rows.Append(Header).Max(row => row.Count)).Where(column => column != key)];
@@ -80,7 +80,7 @@ internal sealed class SetsInColumns
         int[] sets = [.. others.Where(column => IsSet(column, rows))];
         // A row without values heads a section, or leaves an input as it is.
         rows = [.. rows.Where(row => sets.Any(column => !SetGrid.IsEmpty(Cell(row, column))))];
-        foreach (Line row in rows) RefuseUnnamed(row, sets);
+        foreach (Line row in rows) RejectUnnamed(row, sets);
         Line[] lines = start < 0 ? rows : [Header, .. rows];
         if (rows is [] || sets is []) throw NoValues();
         return new SetGrid(
@@ -94,7 +94,7 @@ internal sealed class SetsInColumns
         };
     }
 
-    private static bool IsOfInputs(YamlScalar cell) => cell.Text.Length < 100 && OfInputs.IsMatch(cell.Text)
+    private static bool ListsInputs(YamlScalar cell) => cell.Text.Length < 100 && OfInputs.IsMatch(cell.Text)
         && SetColumn.Find(cell) is null;
 
     /// <summary>Whether a row gives no values, even if it is named like an input, as "## Timeouts" is.</summary>
@@ -124,11 +124,11 @@ internal sealed class SetsInColumns
         bool MayBeHeader(Line row)
         {
             if (row.Count < 2 || row.Count <= key) return false;
-            if (IsOfInputs(row[key])) return true;
+            if (ListsInputs(row[key])) return true;
             return row.Count > key + 1 && (row[0].Text is "#" || !SetGrid.IsComment(row));
         }
 
-        bool IsNamed(Line row) => IsOfInputs(row[key]) || SetColumn.Find(row[key]) is not null;
+        bool IsNamed(Line row) => ListsInputs(row[key]) || SetColumn.Find(row[key]) is not null;
     }
 
     /// <summary>The rows below the header, without notes.</summary>
@@ -165,7 +165,7 @@ internal sealed class SetsInColumns
         string heading = HeadingOf(column);
         if (AboutInputs.IsMatch(heading) || (column < key && heading is "")) return true;
         // An input may have a second name, such as its flag beside its label.
-        return heading is not "" && IsOfInputs(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
+        return heading is not "" && ListsInputs(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
     }
 
     private bool IsSet(int column, Line[] rows)
@@ -173,7 +173,7 @@ internal sealed class SetsInColumns
         string heading = HeadingOf(column);
         if (heading is not "")
         {
-            DerivedHeadings.Refuse(Header[column], Header);
+            DerivedHeadings.Validate(Header[column], Header);
             return true;
         }
 
@@ -183,7 +183,7 @@ internal sealed class SetsInColumns
     }
 
     /// <summary>In a table without a header, a misspelt first input must not pass for one.</summary>
-    private void RefuseValuesAsNames()
+    private void RejectValuesAsNames()
     {
         if (start < 0 || IsDeclared || Header[key].Text is "" || SetColumn.Find(Header[key]) is not null) return;
         bool hasValue = Header.Skip(key + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
@@ -192,7 +192,7 @@ internal sealed class SetsInColumns
             + $"the sets, or else the input's name; {InputList.Advice(Header[key].Text)}");
     }
 
-    private void RefuseRunTogether()
+    private void RejectRunTogether()
     {
         foreach (Line row in table.Rows.Skip(start + 1))
         {
@@ -202,7 +202,7 @@ internal sealed class SetsInColumns
         }
     }
 
-    private void RefuseUnnamed(Line row, int[] sets)
+    private void RejectUnnamed(Line row, int[] sets)
     {
         if (Cell(row, key).Text is not "") return;
         YamlScalar value = sets.Select(column => Cell(row, column)).First(cell => !SetGrid.IsEmpty(cell));

@@ -12,14 +12,14 @@ internal static class SweepFactors
             && Scalars.Truth.Takes(word) && Scalars.Truth.Read(word));
 
     public static bool MustCross(YamlMapping scenario) =>
-        scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsOfSurroundings);
+        scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsExternal);
 
     /// <summary>The known inputs that a scenario sweeps.</summary>
     public static IEnumerable<(YamlEntry Entry, InputPath Input)> In(YamlMapping scenario) =>
         from entry in (scenario.Find(SweepFormat.Sweep.Key) as YamlMapping)?.Entries ?? []
         let name = InputList.Spelt(entry.Key.Text)
         where name is not null
-        select (entry, InputList.Called(name)!);
+        select (entry, InputList.FindByName(name)!);
 
     /// <summary>
     /// Combines every parameter set with every sweep cell. Cells are sorted by their first factor if it is numeric.
@@ -34,7 +34,7 @@ internal static class SweepFactors
 
         // A line's changes are from its first level, so that should be the mildest.
         static double? Place(FactorLevel level) =>
-            level is { IsOfSurroundings: true, IsHigherMilder: true } ? -level.Value : level.Value;
+            level is { IsExternal: true, IsHigherMilder: true } ? -level.Value : level.Value;
     }
 
     /// <summary>A set's levels, after the listed set that it comes from; empty outside a sweep.</summary>
@@ -47,9 +47,9 @@ internal static class SweepFactors
     /// <inheritdoc cref="ScenarioResult.NameParts"/>
     public static ILookup<string, string> NamePartsIn(Scenario scenario)
     {
-        IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.ToldArms is []
+        IEnumerable<(string Name, IReadOnlyList<string> Parts)> sets = scenario.ReportedArms is []
             ? scenario.Sets.Select(set => (set.Name, PartsOf(set)))
-            : scenario.ToldArms.Select(arm => (arm.Set, arm.NameParts));
+            : scenario.ReportedArms.Select(arm => (arm.Set, arm.NameParts));
         return sets.SelectMany(set => set.Parts, (set, part) => (set.Name, part))
             .ToLookup(one => one.Name, one => one.part);
 
@@ -59,18 +59,18 @@ internal static class SweepFactors
 
     public static FactorLevel LevelOf(YamlEntry level)
     {
-        InputPath input = InputList.Called(level.Key.Text)!;
+        InputPath input = InputList.FindByName(level.Key.Text)!;
         // Released tables have the sizes of other inputs as text.
-        double? number = input.IsOfSurroundings ? InputNumber.Of(level.Value)?.InBaseUnit : null;
-        return new FactorLevel(level.Key.Text, FlowText.Of(level.Value), number ?? NumberOf(level.Value))
+        double? number = input.IsExternal ? InputNumber.Of(level.Value)?.InBaseUnit : null;
+        return new FactorLevel(level.Key.Text, FlowText.Format(level.Value), number ?? NumberOf(level.Value))
         {
             Label = input.Label,
             Number = InputNumber.Of(level.Value)?.InBaseUnit ?? NumberOf(level.Value),
             // How many nodes take a live change or a rollout is a choice, but its sweep is a curve.
-            Kind = input.IsOfEnvironment || input.Entry is { IsSize: true } ? FactorKind.Environment
+            Kind = input.IsEnvironment || input.Entry is { IsSize: true } ? FactorKind.Environment
                 : input.Count is null ? FactorKind.Choice
                 : FactorKind.Size,
-            IsOfSurroundings = input.IsOfSurroundings,
+            IsExternal = input.IsExternal,
             IsHigherMilder = input.IsHigherMilder,
         };
     }
@@ -88,9 +88,9 @@ internal static class SweepFactors
     {
         foreach (string factor in cell.Levels.Select(level => level.Key.Text))
         {
-            InputPath input = InputList.Called(factor)!;
-            YamlEntry? edit = OverrideLayer.EntryEdits(set.Surroundings).Entries
-                .FirstOrDefault(one => input.Overlaps(InputList.Called(one.Key.Text)!));
+            InputPath input = InputList.FindByName(factor)!;
+            YamlEntry? edit = OverrideLayer.EntryEdits(set.Environment).Entries
+                .FirstOrDefault(one => input.Overlaps(InputList.FindByName(one.Key.Text)!));
             if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } own)
                 throw own.At.Error($"set '{set.Name}' fixes '{factor}', which '{varier}' varies in every set; remove "
                     + "it from one of them");

@@ -36,7 +36,7 @@ internal static class IneffectiveDifference
             .FirstOrDefault(one => one.Set == run.Set.Name);
         if (own is null) return null;
         IEnumerable<KeyLayer> variants = scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above)
-            .Select(variant => KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant));
+            .Select(variant => KeyLayer.Of(KeyWriter.Variant, scenario.Variant!, variant));
         return (own, [.. own.Layers.Where(layer => layer.Writer == KeyWriter.Set), .. variants]);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
     /// </summary>
     public const string Shrunk = "# To reproduce: ";
 
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     private readonly List<Lazy<KeyVerdicts>> scenarios = [];
 
@@ -43,7 +43,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
 
     private static IneffectiveKey Describe(KeyVerdict key)
     {
-        KeyNeed[] causes = [.. key.Obstacles.DistinctBy(one => one.Reason)];
+        KeyNeed[] causes = [.. key.UnmetNeeds.DistinctBy(one => one.Reason)];
         return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(one => one.Reason)), causes[0].Remedy)
         {
             Sets = Distinct(key.Writers.Where(one => one.Layer.Writer == KeyWriter.Set).Select(one => one.Set)),
@@ -52,7 +52,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
             Where = Where(Distinct(key.Writers.Select(one => one.Layer.IsSwept ? "the sweep" : one.Layer.Name))),
             Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
                 && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
-            IsOfSchedule = key.IsOfSchedule,
+            MovesOnlySchedule = key.MovesOnlySchedule,
         };
     }
 
@@ -61,7 +61,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
     private static string? Where(string[] writers) => writers.Length switch
     {
         0 => null,
-        > MostNamed => FormattableString.Invariant($"{writers[0]} and {writers.Length - 1} others"),
+        > MaxNamed => FormattableString.Invariant($"{writers[0]} and {writers.Length - 1} others"),
         _ => Words.List(writers),
     };
 

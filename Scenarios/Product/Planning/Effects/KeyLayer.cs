@@ -43,7 +43,7 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
         };
 
     /// <summary>The two ends of each range of a search, as at most one of them is the default.</summary>
-    public static IEnumerable<KeyLayer> Of(WrittenTune? search) =>
+    public static IEnumerable<KeyLayer> List(WrittenTune? search) =>
         from range in search?.Ranges ?? []
         from value in (string[])[range.Values[0], range.Values[^1]]
         select new KeyLayer(KeyWriter.Search, "the search",

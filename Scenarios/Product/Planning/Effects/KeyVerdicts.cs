@@ -13,9 +13,9 @@ internal sealed class KeyVerdict(WrittenKey first)
     public bool IsUsed { get; set; }
 
     /// <summary>Whether it only moves the schedule that all sets and variants of a study share.</summary>
-    public bool IsOfSchedule { get; set; }
+    public bool MovesOnlySchedule { get; set; }
 
-    public List<KeyNeed> Obstacles { get; } = [];
+    public List<KeyNeed> UnmetNeeds { get; } = [];
 
     public HashSet<(SourcePosition, string)> Origins { get; } = [];
 
@@ -52,7 +52,7 @@ internal sealed class KeyVerdicts
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
         IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
             one.Instead.Select(other => ScenarioVariants.NameOf((one.Name.Text, other.Name.Text))));
-        foreach (string variantName in assumed.Except(variants.Select(one => one.World!))
+        foreach (string variantName in assumed.Except(variants.Select(one => one.Variant!))
             .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
         {
             foreach (LayeredRun run in resolve(text, variantName) is { } other ? LayeredRun.AllOf(other, common) : [])
@@ -63,7 +63,7 @@ internal sealed class KeyVerdicts
         foreach (KeyVerdict verdict in Idle.ToArray())
         {
             if (!SharedSchedule.DependsOn(variants, verdict, changed => resolve(changed, null))) continue;
-            verdict.IsOfSchedule = true;
+            verdict.MovesOnlySchedule = true;
             verdict.IsUsed = !SharedSchedule.IsSameInAll(variants, verdict);
         }
     }
@@ -91,7 +91,7 @@ internal sealed class KeyVerdicts
             : [node];
 
     private bool IsInsideIdle(bool isCompared, WrittenKey key) => key.Parent is { } parent
-        && (verdicts.GetValueOrDefault((isCompared, parent.Path)) is { IsUsed: false } or { IsOfSchedule: true }
+        && (verdicts.GetValueOrDefault((isCompared, parent.Path)) is { IsUsed: false } or { MovesOnlySchedule: true }
             || IsInsideIdle(isCompared, parent));
 
     private void Judge(LayeredRun run, IEnumerable<KeyLayer> layers)
@@ -112,7 +112,7 @@ internal sealed class KeyVerdicts
                 KeyNeed? obstacle = isReferenced ? null : run.Obstacle(layer, key);
                 verdict.IsUsed = obstacle is null;
                 if (obstacle is null) continue;
-                verdict.Obstacles.Add(obstacle);
+                verdict.UnmetNeeds.Add(obstacle);
                 verdict.Writers.Add((layer, run.Set));
             }
         }

@@ -25,7 +25,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     public static IEnumerable<LayeredRun> AllOf(Scenario scenario, KeyLayer common)
     {
         WrittenInputs inputs = scenario.Inputs!;
-        KeyLayer[] shared = [common, .. VariantsOf(scenario), .. KeyLayer.Of(inputs.Text.Tune)];
+        KeyLayer[] shared = [common, .. VariantsOf(scenario), .. KeyLayer.List(inputs.Text.Tune)];
         // The cells of orderings do not say which set they come from.
         bool isUnknown = scenario.OrderingArms.Count > 0;
         Dictionary<WrittenSet, KeyLayer> sets = new(ReferenceEqualityComparer.Instance);
@@ -69,13 +69,13 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     private static IEnumerable<KeyLayer> VariantsOf(Scenario scenario)
     {
         WrittenScenario text = scenario.Inputs!.Text;
-        bool isChallenge = scenario.Challenge.Contains(scenario.World);
+        bool isChallenge = scenario.Challenge.Contains(scenario.Variant);
         foreach (ModelVariant variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
         {
             if (text.Conditions.Concat(text.Assumed.SelectMany(one => one.Instead)).Contains(variant))
-                yield return KeyLayer.Of(KeyWriter.Variant, scenario.World!, variant);
+                yield return KeyLayer.Of(KeyWriter.Variant, scenario.Variant!, variant);
             else if (isChallenge)
-                yield return KeyLayer.Of(KeyWriter.Challenge, scenario.World!, variant);
+                yield return KeyLayer.Of(KeyWriter.Challenge, scenario.Variant!, variant);
         }
     }
 
@@ -101,7 +101,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         {
             Image = image,
             Row = key.IsRow ? key.Name : null,
-            IsOfStudy = key.Root == StudyFormat.Key.Key,
+            BelongsToStudy = key.Root == StudyFormat.Key.Key,
             IsCompared = layer.Writer != KeyWriter.Scenario,
             Others = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
                 .Append(scenario.OfProfile).Select(key.ValueIn).OfType<YamlNode>(),

@@ -14,7 +14,7 @@ internal static class SharedSchedule
     {
         Scenario study = variants[0];
         if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var challenge })
-            return !AreAlike(study, variants.First(one => one.World == challenge));
+            return !AreAlike(study, variants.First(one => one.Variant == challenge));
         WrittenScenario text = study.Inputs!.Text, without;
         try
         {

@@ -69,7 +69,7 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
 
     /// <summary>Whether a value differs from the key's at most in spelling.</summary>
     public bool HasValue(YamlNode other) => (!IsRow && Field.AreSame(value, other))
-        || FlowText.Of(value) == FlowText.Of(other);
+        || FlowText.Format(value) == FlowText.Format(other);
 
     private static void Collect(WrittenKey? parent, IEnumerable<Field> fields, YamlMapping keys, List<WrittenKey> all)
     {

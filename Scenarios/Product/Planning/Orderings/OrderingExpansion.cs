@@ -24,7 +24,7 @@ internal static class OrderingExpansion
 
     /// <summary>Whether a scenario requests <c>orderings</c>.</summary>
     /// <exception cref="ScenarioException">Only some of its sets request them.</exception>
-    public static bool IsAsked(WrittenScenario text)
+    public static bool IsRequested(WrittenScenario text)
     {
         bool isAsked = text.Study?.Orderings is not null;
         foreach (WrittenSet set in text.Sets)
@@ -41,14 +41,14 @@ internal static class OrderingExpansion
 
     /// <summary>Replaces a scenario's study with the grid of event orderings.</summary>
     /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
-    public static WrittenScenario Of(WrittenScenario text)
+    public static WrittenScenario Expand(WrittenScenario text)
     {
         YamlMapping written = text.Source!;
-        RefuseOthers(written, ScenarioKeys);
+        RejectOthers(written, ScenarioKeys);
         foreach (YamlNode set in written.Find("sets")?.Each ?? [])
-            RefuseOthers(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
+            RejectOthers(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
         (string Name, OrderingArm Arm, WrittenSet Set)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
-        RunLimits.RefuseArms(arms.Length, hasOrderings: true, text.Study!.At);
+        RunLimits.ValidateArms(arms.Length, hasOrderings: true, text.Study!.At);
         HashSet<string> taken = [];
         arms = [.. arms.Select(arm => arm with { Name = Free(arm.Name) })];
         YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
@@ -63,7 +63,7 @@ internal static class OrderingExpansion
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
-                Premises =
+                Assumptions =
                 [
                     new("release", "The release changes the result of every chunk."), StudyAssumptions.NoBug,
                     new("nodes", "Each ordering tests one event of one node."),
@@ -82,10 +82,10 @@ internal static class OrderingExpansion
     private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario text, WrittenSet set)
     {
         YamlNode merged = Overrides.Study(text, set);
-        RefuseOthers(merged, StudyFormat.Key);
+        RejectOthers(merged, StudyFormat.Key);
         WrittenStudy study = StudyFormat.Key.Read(merged);
-        StudySporks.RefuseOrderings(study, text.Study!.Orderings!.At);
-        if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RefuseCappedSwaps(study);
+        StudySporks.ValidateOrderings(study, text.Study!.Orderings!.At);
+        if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectCappedSwaps(study);
         if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
             throw study.Orderings.At.Error(
                 "under a maximum version, verification nodes stop by themselves and joining nodes know the version "
@@ -111,14 +111,14 @@ internal static class OrderingExpansion
             yield return "Under rolling, activation is the moment at which all other nodes restart together.";
     }
 
-    private static void RefuseOthers(YamlNode? section, Field of)
+    private static void RejectOthers(YamlNode? section, Field of)
     {
         Field[] allowed = [.. of.Shape.Forms.SelectMany(form => form.Fields).Where(one => one.AppliesToOrderings)];
-        RefuseOthers(section, [.. allowed.Select(one => one.Key)]);
-        foreach (Field inner in allowed) RefuseOthers((section as YamlMapping)?.Find(inner.Key), inner);
+        RejectOthers(section, [.. allowed.Select(one => one.Key)]);
+        foreach (Field inner in allowed) RejectOthers((section as YamlMapping)?.Find(inner.Key), inner);
     }
 
-    private static void RefuseOthers(YamlNode? section, string[] allowed)
+    private static void RejectOthers(YamlNode? section, string[] allowed)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
             && entry.Value is not YamlScalar { Text: Field.None or CompressionFormat.Auto }

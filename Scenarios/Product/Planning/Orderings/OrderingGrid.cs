@@ -100,7 +100,7 @@ internal static class OrderingGrid
             [plan.Image(Old, PlannedChange.OldVersion, isNew: false), plan.Image(New, version, isNew: true)];
         return Mapping(("name", Quoted(name)),
             ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
-            ("upgrade", plan.Written(images, New, StudyText.Of)));
+            ("upgrade", plan.Written(images, New, StudyText.Format)));
     }
 
     /// <summary>

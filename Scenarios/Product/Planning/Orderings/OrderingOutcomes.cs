@@ -18,7 +18,7 @@ internal static class OrderingOutcomes
     /// Simulates one order of upgrade events in this process and returns the node's outcome. The execution and
     /// verification roles share one cached run.
     /// </summary>
-    public static OrderingOutcome Of(OrderingArm arm, Ordering ordering) =>
+    public static OrderingOutcome Run(OrderingArm arm, Ordering ordering) =>
         Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
         {
             Measurement run = Simulate(arm, OrderingGrid.Case(ordering));
@@ -29,9 +29,9 @@ internal static class OrderingOutcomes
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
-        ProcessStart[] starts = [.. run.Starts.Where(one => IsOf(ordering, one.Node)
+        ProcessStart[] starts = [.. run.Starts.Where(one => Matches(ordering, one.Node)
             && !(one.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
-        if (run.Divergence!.Cases.Any(one => one.IsStuck && IsOf(ordering, one.Node))
+        if (run.Divergence!.Cases.Any(one => one.IsStuck && Matches(ordering, one.Node))
             || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }]) return OrderingOutcome.Stuck;
         // A downtime longer than an ordinary restart means that the node waited for its operator.
         return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
@@ -44,7 +44,7 @@ internal static class OrderingOutcomes
     /// The tested node's divergence; null if there was none, or it was repaired before the event under test.
     /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
-        run.Divergence!.Cases.FirstOrDefault(one => IsOf(ordering, one.Node) && one.Divergence is { } divergence
+        run.Divergence!.Cases.FirstOrDefault(one => Matches(ordering, one.Node) && one.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
     public static Measurement Simulate(OrderingArm arm, YamlMapping one)
@@ -53,10 +53,10 @@ internal static class OrderingOutcomes
                 ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
             .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [one]));
         PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
-            BlockText.Of(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), isWatched: false)[0];
+            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), isWatched: false)[0];
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }
 
-    private static bool IsOf(Ordering ordering, string node) => node == OrderingGrid.NodeOf(ordering.Role);
+    private static bool Matches(Ordering ordering, string node) => node == OrderingGrid.NodeOf(ordering.Role);
 }

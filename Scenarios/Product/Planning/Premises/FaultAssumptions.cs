@@ -9,11 +9,11 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>A scenario's faults, random outages and Byzantine nodes in sentences.</summary>
 internal static class FaultAssumptions
 {
-    private const int MostPeriods = 4, MostVariants = 2;
+    private const int MaxPeriods = 4, MaxVariants = 2;
 
     private static readonly NodeSet Nobody = new(0, []);
 
-    public static IEnumerable<string> Of(Scenario scenario, IEnumerable<WrittenFault> faults) =>
+    public static IEnumerable<string> Describe(Scenario scenario, IEnumerable<WrittenFault> faults) =>
         [.. Sentences(scenario, faults), .. OfLosses(faults)];
 
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
@@ -24,13 +24,13 @@ internal static class FaultAssumptions
     ];
 
     /// <summary>The random outages and Byzantine nodes of all sets.</summary>
-    public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndLiars);
+    public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndByzantine);
 
     /// <summary>The sentences that hold in every set, and then the others with their sets. Of many, the last stands
     /// for all.</summary>
     private static IEnumerable<string> BySet(Scenario scenario, Func<Scenario, IEnumerable<string>> sentences)
     {
-        if (scenario.Sets.All(set => set.Troubles is null)) return sentences(scenario);
+        if (scenario.Sets.All(set => set.InjectedFaults is null)) return sentences(scenario);
         (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
             (set.Name, sentences(Alone(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
         ILookup<string, string> holders = sets
@@ -38,7 +38,7 @@ internal static class FaultAssumptions
             .ToLookup(one => one.Text, one => one.Name);
         string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
         var own = holders.ExceptBy(shared, same => same.Key).ToArray();
-        if (own.Length <= MostVariants)
+        if (own.Length <= MaxVariants)
             return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
         return [.. shared, $"They vary by set. In {own[^1].First()}, {MetricFormatter.InLowerCase(own[^1].Key)}"];
     }
@@ -76,10 +76,10 @@ internal static class FaultAssumptions
     private static IEnumerable<LinkFault> OnLinks(IEnumerable<WrittenFault> faults) =>
         faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody));
 
-    private static IEnumerable<string> OutagesAndLiars(Scenario scenario)
+    private static IEnumerable<string> OutagesAndByzantine(Scenario scenario)
     {
         if (scenario.Outages is { } outages)
-            yield return $"{Clause(scenario, outages.Of, "go offline")} at random, "
+            yield return $"{Clause(scenario, outages.Nodes, "go offline")} at random, "
                 + $"for {StudyText.Interval(outages.Lasting)} "
                 + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
         foreach (WrittenByzantine liar in scenario.Liars)
@@ -105,7 +105,7 @@ internal static class FaultAssumptions
             return all.SelectMany(one => Periods(scenario, [one]));
         Window whole = new(all[0].From, all[^1].Until);
         if (all[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
-        if (all.Length > MostPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];
+        if (all.Length > MaxPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];
         return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
     }
 
@@ -126,9 +126,9 @@ internal static class FaultAssumptions
     /// <summary>A share in whole nodes. If those differ between the sets, it is only their upper bound.</summary>
     private static string Phrase(Scenario scenario, WrittenSelector who, bool isByzantine = false)
     {
-        if (who.SharePerMillion is null) return SelectorPhrase.Of(who);
-        if (Taken(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Of(who, nodes);
-        return $"up to {SelectorPhrase.Of(who)}";
+        if (who.SharePerMillion is null) return SelectorPhrase.Describe(who);
+        if (Taken(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Describe(who, nodes);
+        return $"up to {SelectorPhrase.Describe(who)}";
     }
 
     private static NodeShare? Taken(Scenario scenario, WrittenSelector who, bool isByzantine)

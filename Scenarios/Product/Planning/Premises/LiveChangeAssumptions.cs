@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class LiveChangeAssumptions
 {
     /// <summary>A sentence for each change, which names its sets unless all have it.</summary>
-    public static IEnumerable<string> Of(Scenario scenario, PerSet<ParameterSet> sets)
+    public static IEnumerable<string> Describe(Scenario scenario, PerSet<ParameterSet> sets)
     {
         ILookup<string, string> setsOf = (
             from set in scenario.Sets
@@ -24,7 +24,7 @@ internal static class LiveChangeAssumptions
     {
         string when = change.Over == SimDuration.Zero ? $"at {StudyText.Span(change.At - SimTime.Zero)}"
             : $"one by one, {FaultAssumptions.Period(new Window(change.At, change.At + change.Over))}";
-        string nodes = SelectorPhrase.Of(change.Of is { Names: not null } named ? named : change.NodesOf(values.Key));
-        return $"Operators set {LiveText.Of(values)} on {nodes} {when}";
+        string nodes = SelectorPhrase.Describe(change.Nodes is { Names: not null } named ? named : change.NodesOf(values.Key));
+        return $"Operators set {LiveText.Format(values)} on {nodes} {when}";
     }
 }

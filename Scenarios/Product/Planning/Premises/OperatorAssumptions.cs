@@ -48,13 +48,13 @@ internal static class OperatorAssumptions
 
     public static IEnumerable<string> Recovery<T>(PerSet<T> all, Func<T, WrittenRunbook?> written)
     {
-        Runbook Of(T set) => written(set)!.Spec;
+        Runbook RunbookOf(T set) => written(set)!.Spec;
         if (all.Time(set => written(set)?.Spec.Alert.For) is not { } alert) yield break;
         PerSet<T> sets = all.Where(set => written(set) is not null);
         yield return $"Operators are alerted when a node fails, or when nothing is sealed for {alert}.";
-        yield return $"A diagnosis takes {Time(sets, set => Of(set).Alert.Diagnosis)}, a bug's fix "
-            + $"{sets.Time(set => Of(set).FixAfter)}, and a spork {sets.Time(set => Of(set).SporkAfter)}.";
-        if (sets.Text(set => Of(set).TriesEmergencySealing ? "refusing verifiers" : null) is { } whom)
+        yield return $"A diagnosis takes {Time(sets, set => RunbookOf(set).Alert.Diagnosis)}, a bug's fix "
+            + $"{sets.Time(set => RunbookOf(set).FixAfter)}, and a spork {sets.Time(set => RunbookOf(set).SporkAfter)}.";
+        if (sets.Text(set => RunbookOf(set).TriesEmergencySealing ? "refusing verifiers" : null) is { } whom)
             yield return $"Emergency sealing overrides {whom}.";
     }
 }

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="setOf">An item's set, without its cell of a sweep.</param>
 internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
 {
-    private const int MostValues = 3, MostNames = 2;
+    private const int MaxValues = 3, MaxNames = 2;
 
     public PerSet<T> Where(Func<T, bool> applies) => new([.. items.Where(applies)], setOf);
 
@@ -14,7 +14,7 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Text(Func<T, string?> value)
     {
         string?[] values = [.. items.Select(value)];
-        return Phrase(values, Alternatives.Of(values.OfType<string>()));
+        return Phrase(values, Alternatives.Format(values.OfType<string>()));
     }
 
     /// <summary>The same for a number. Many values give a range.</summary>
@@ -22,7 +22,7 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     {
         long?[] values = [.. items.Select(value)];
         return Phrase([.. values.Select(one => one is { } number ? text(number) : null)],
-            Alternatives.Of(values.OfType<long>().Order(), text));
+            Alternatives.Format(values.OfType<long>().Order(), text));
     }
 
     public string? Number(Func<T, long?> value) =>
@@ -39,8 +39,8 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     {
         if (items.Count == 0) return null;
         string[] ranges = [.. items.Select(one => Between(least(one), most(one)))];
-        bool areFew = ranges.Distinct().Count() <= MostValues;
-        return Phrase(ranges, areFew ? Alternatives.Of(ranges) : Between(items.Min(least), items.Max(most)));
+        bool areFew = ranges.Distinct().Count() <= MaxValues;
+        return Phrase(ranges, areFew ? Alternatives.Format(ranges) : Between(items.Min(least), items.Max(most)));
 
         static string Between(SimDuration from, SimDuration to) =>
             from == to ? StudyText.Interval(to) : $"{StudyText.Interval(from)} to {StudyText.Interval(to)}";
@@ -51,18 +51,18 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
         if (values.All(one => one is null)) return null;
         (string? Value, string[] Sets)[] groups = [.. items.Select(setOf).Zip(values).Distinct()
             .GroupBy(one => one.Second, one => one.First)
-            .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MostNames)];
+            .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MaxNames)];
         if (groups.Length == 1) return unnamed;
 
         var given = Array.FindAll(groups, one => one.Value is not null);
         bool isInAll = given.Length == groups.Length;
         bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf).Count();
-        bool isShort = given.Length <= MostValues
-            && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MostNames);
-        if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MostNames } lacking }, _])
+        bool isShort = given.Length <= MaxValues
+            && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MaxNames);
+        if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MaxNames } lacking }, _])
             return $"{unnamed} (not in {Words.List(lacking)})";
         if (isSwept || !isShort) return isInAll ? unnamed : $"{unnamed} (in some sets)";
         return Analysis.Report.Strings.Joined(given.Select(one =>
-            $"{one.Value} (in {(one.Sets.Length > MostNames ? "the other sets" : Words.List(one.Sets))})"), "or");
+            $"{one.Value} (in {(one.Sets.Length > MaxNames ? "the other sets" : Words.List(one.Sets))})"), "or");
     }
 }

@@ -29,10 +29,10 @@ internal static class ScenarioAssumptions
 
     /// <param name="conditions">The scenario under each condition that the answer covers.</param>
     /// <param name="release">The sentences on the images of a scripted upgrade.</param>
-    public static IReadOnlyList<AssumptionRow> Of(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
+    public static IReadOnlyList<AssumptionRow> List(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
     {
         AssumptionRow[] usual = Sentences(scenario);
-        bool mayHaveBug = conditions.Any(there => !there.StudyPremises.Contains(StudyAssumptions.NoBug));
+        bool mayHaveBug = conditions.Any(there => !there.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
         List<AssumptionRow> rows =
         [
             .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
@@ -48,7 +48,7 @@ internal static class ScenarioAssumptions
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
         void Add(Scenario there, string text)
         {
-            string name = there.World!;
+            string name = there.Variant!;
             bool isStated = scenario.Conditions.Contains(name)
                 && Sentences(there).Except(usual).All(one => IsStated(there, one));
             rows.Insert(rows.FindIndex(row => row.Label is "network"),
@@ -62,7 +62,7 @@ internal static class ScenarioAssumptions
     {
         PerSet<ParameterSet> sets = SetsOf(study);
         AssumptionRow[] all =
-            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyPremises];
+            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyAssumptionRows];
         string[] summary = [.. all.GroupBy(one => one.Label, one => one.Text)
             .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
@@ -85,7 +85,7 @@ internal static class ScenarioAssumptions
     {
         if (scenario.Inputs is not { } inputs) return false;
         YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
-            .. scenario.VariantLayers.Above.Select(one => one.World)];
+            .. scenario.VariantLayers.Above.Select(one => one.Model)];
         return written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
     }
 
@@ -98,9 +98,9 @@ internal static class ScenarioAssumptions
             .. FaultAssumptions.ProposalSize(scenario, sets).Under("faults"),
             .. FaultAssumptions.Lasting(scenario).Under("faults", keys: ""),
             .. Load(scenario, sets).Under("load"),
-            .. LiveChangeAssumptions.Of(scenario, sets).Under("changes", keys: ""),
+            .. LiveChangeAssumptions.Describe(scenario, sets).Under("changes", keys: ""),
             .. Schedule(sets).Under("schedule", keys: ""), Network(scenario, sets) with { Label = "network" },
-            .. scenario.IsStudy ? scenario.StudyPremises : Scripted(scenario, sets),
+            .. scenario.IsStudy ? scenario.StudyAssumptionRows : Scripted(scenario, sets),
         ];
     }
 
@@ -113,7 +113,7 @@ internal static class ScenarioAssumptions
             .ExceptBy(scenario.VariantLayers.Above.Select(one => one.Name.At), one => one.Name.At)];
         List<AssumptionRow> changed = [.. Sentences(there)];
         foreach (AssumptionRow one in usual) changed.Remove(one);
-        List<string> sentences = [.. FaultAssumptions.Of(there, layers.SelectMany(one => one.Faults))];
+        List<string> sentences = [.. FaultAssumptions.Describe(there, layers.SelectMany(one => one.Faults))];
         if (sentences.Count > 0 && FaultAssumptions.Timed(scenario).Any())
             sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
         sentences.AddRange(changed.Select(one => one.Text));
@@ -129,7 +129,7 @@ internal static class ScenarioAssumptions
     {
         string[] worded = [.. Worded.Where(one => told.Any(sentence => Suggestions.IsSame(sentence.Label, one.Label)))
             .Select(one => one.Key)];
-        string[] settings = [.. layers.SelectMany(one => Leaves(one.World, "").Concat(Leaves(one.Study, ""))
+        string[] settings = [.. layers.SelectMany(one => Leaves(one.Model, "").Concat(Leaves(one.Study, ""))
             .Concat(one.Cleared.Select(key => $"{key} to []")))];
         return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
 
@@ -167,15 +167,15 @@ internal static class ScenarioAssumptions
         bool isStudyDefault = scenario.IsStudy && !IsWritten(scenario, RatePath);
         if (!isStudyDefault && !IsWritten(scenario, "pipeline.workload")) yield break;
 
-        WrittenPipeline? Of(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
+        WrittenPipeline? List(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
-        if (all.Number(set => Of(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
+        if (all.Number(set => List(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
         bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
         string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
         string load =
             rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
-        string? steps = all.Text(set => Of(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
+        string? steps = all.Text(set => List(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
             ? Words.List([.. own.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.Period(step.During)}")])
             : null);
@@ -185,21 +185,21 @@ internal static class ScenarioAssumptions
     private static IEnumerable<AssumptionRow> Scripted(Scenario scenario, PerSet<ParameterSet> all)
     {
         WrittenUpgrade? Upgrade(ParameterSet set) => set.Upgrade ?? scenario.Upgrade;
-        WrittenOperator Of(ParameterSet set) => Upgrade(set)!.WrittenOperator;
+        WrittenOperator ListAll(ParameterSet set) => Upgrade(set)!.WrittenOperator;
         PerSet<ParameterSet> sets = all.Where(set => Upgrade(set) is not null);
-        if (OperatorAssumptions.Time(sets, set => Of(set).Spec.Downtime) is not { } downtime) return [];
+        if (OperatorAssumptions.Time(sets, set => ListAll(set).Spec.Downtime) is not { } downtime) return [];
 
         string clock = FaultAssumptions.Clock(scenario);
         List<AssumptionRow> nodes = [];
-        if (sets.Time(set => Of(set).Restarts?.Plan.MeanUptime) is { } restarts)
+        if (sets.Time(set => ListAll(set).Restarts?.Plan.MeanUptime) is { } restarts)
             nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".Wording());
-        if (sets.Time(set => Of(set).Restarts?.Plan.Lasting) is { } offline)
+        if (sets.Time(set => ListAll(set).Restarts?.Plan.Lasting) is { } offline)
             nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
-        if (sets.Time(set => Of(set).Restores?.Rate.MeanBetween) is { } restores)
+        if (sets.Time(set => ListAll(set).Restores?.Rate.MeanBetween) is { } restores)
             nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
         nodes.AddRange(OperatorAssumptions.Restore(sets.Where(set => MayRestore(Upgrade(set)!)),
             set => (set.Processing ?? scenario.Processing).LoadState));
-        if (sets.Text(set => Listed(Of(set).Spec.Crashes.Select(Crash))) is { } crashes)
+        if (sets.Text(set => Listed(ListAll(set).Spec.Crashes.Select(Crash))) is { } crashes)
             nodes.Add($"On average, {crashes}{clock}.".Wording());
         string? diagnosis = OperatorAssumptions.Time(
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
@@ -207,7 +207,7 @@ internal static class ScenarioAssumptions
         if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
         recovery.AddRange(OperatorAssumptions.Reload(
             sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
-        string? swapDelay = OperatorAssumptions.Time(sets, set => Of(set).Spec.SwapDelay);
+        string? swapDelay = OperatorAssumptions.Time(sets, set => ListAll(set).Spec.SwapDelay);
         List<AssumptionRow> operators = [.. OperatorAssumptions.Habits("upgrade", swapDelay, downtime + clock)];
         // A grid's mistakes are its cases, which its results name.
         if (scenario.Grid is null && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(Mistake))) is { } mistakes)
@@ -225,7 +225,7 @@ internal static class ScenarioAssumptions
         $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";
 
     private static string Mistake(WrittenAct act) =>
-        $"'{act.Kind}' on {SelectorPhrase.Of(act.Of)} at {StudyText.Span(act.At - SimTime.Zero)}"
+        $"'{act.Kind}' on {SelectorPhrase.Describe(act.Nodes)} at {StudyText.Span(act.At - SimTime.Zero)}"
         + (act.Image is { } image ? $" with image {image.Text}" : "");
 
     private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] some ? Words.List(some) : null;

@@ -24,7 +24,7 @@ internal sealed class StudyAssumptions(StudyVariant[] own, IReadOnlyList<StudyVa
     [
         .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
         .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
-        .. StudySporks.Premises(sets).Under("spork"),
+        .. StudySporks.Assumptions(sets).Under("spork"),
         .. OperatorAssumptions.Recovery(sets, one => one.Study.Runbook).Under("recovery"),
         .. OperatorAssumptions.Reload(sets.Where(one => MayRollBack(one.Study)), one => one.Network.Reload)
             .Under("recovery"),
@@ -59,7 +59,7 @@ internal sealed class StudyAssumptions(StudyVariant[] own, IReadOnlyList<StudyVa
     private IEnumerable<string> Bug()
     {
         if (sets.Text(one => one.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
-        yield return $"{bug} {BugText.Of([.. own.Where(one => one.Study.Change.Bug is not null)])}.";
+        yield return $"{bug} {BugText.Describe([.. own.Where(one => one.Study.Change.Bug is not null)])}.";
         string? memory = sets.Where(one => one.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
             .Time(one => one.Network.TargetView.Times(one.Study.Change.Bug!.Memory));
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
@@ -82,7 +82,7 @@ internal sealed class StudyAssumptions(StudyVariant[] own, IReadOnlyList<StudyVa
         foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, one => one.Network.Reload)) yield return load;
         if (sets.Text(one => one.Study.Procedure.Outdated is { } some ? StudyText.Some(some) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.".Wording();
-        if (StudyOutages.Premise(sets) is { } outage) yield return outage;
+        if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
         string? joiners = sets.Number(one => one.Network.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
         yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
@@ -139,7 +139,7 @@ internal sealed class StudyAssumptions(StudyVariant[] own, IReadOnlyList<StudyVa
         StudyVariant[] rolling = Array.FindAll(own, Rolls);
         if (rolling.DistinctBy(one => string.Join(',', one.Study.Rollout.Due)).Count() < 2) yield break;
 
-        string? size = sets.Where(Rolls).Number(one => one.Waves.Of(Role.Execution).Sizes.Max());
+        string? size = sets.Where(Rolls).Number(one => one.Waves.Get(Role.Execution).Sizes.Max());
         yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
             + $"{sets.Where(Rolls).Time(one => one.Waves.Length)}.";
         if (rolling.All(one => one.Waves.Length == rolling[0].Waves.Length

@@ -8,13 +8,13 @@ internal static class StudyDetails
 {
     /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
     /// <param name="own">The study's sets under one condition.</param>
-    public static IEnumerable<string> Of(UncompressedStudy[] own)
+    public static IEnumerable<string> Describe(UncompressedStudy[] own)
     {
         UncompressedStudy first = own[0];
         PerSet<StudyVariant> sets = new([.. own.Select(one => one.Variant.Real)], one => StudyArms.SetOf(one.Set));
         IEnumerable<string>[] paragraphs =
         [
-            StudyValues.Of(sets), Schedule(first).Concat(Sharing(own)), Disks(sets),
+            StudyValues.Describe(sets), Schedule(first).Concat(Sharing(own)), Disks(sets),
             UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
             StudySporks.Details(first), [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
         ];

@@ -24,8 +24,8 @@ internal static class StudyValues
         ("rollout.never", study => study.Rollout.Never > 0 ? Scalars.Percent.TextOf(study.Rollout.Never) : null),
         ("rollout.wait-for", study => study.Rollout.WaitsForCatchUp ? "caught-up" : null),
         ("rollout.gate", study => study.HasWaves ? WordOf(study.Rollout.Gate) : null),
-        ("rollout.late.of", study => study.Rollout.Late?.Of is { } nodes ? FlowText.Inner(nodes.Written) : null),
-        ("rollout.late.share", study => study.Rollout.Late is { Of: null } late
+        ("rollout.late.of", study => study.Rollout.Late?.Selector is { } nodes ? FlowText.Inner(nodes.Written) : null),
+        ("rollout.late.share", study => study.Rollout.Late is { Selector: null } late
             ? $"{Scalars.Percent.TextOf(late.Share)}, rounded down"
             : null),
         ("early.before", study => study.HasEarlyNodes ? StudyText.Interval(study.Procedure.EarlyBy) : null),
@@ -34,7 +34,7 @@ internal static class StudyValues
     ];
 
     /// <summary>A sentence that lists the values; none if all are defaults.</summary>
-    public static IEnumerable<string> Of(PerSet<StudyVariant> sets)
+    public static IEnumerable<string> Describe(PerSet<StudyVariant> sets)
     {
         string[] values =
         [
@@ -51,5 +51,5 @@ internal static class StudyValues
 
     /// <summary>A premise gives only the median of a time that is drawn at random.</summary>
     private static string? Distribution(WrittenStudy study, string key) =>
-        study.Operators.Find(key) is YamlMapping distribution ? FlowText.Of(distribution) : null;
+        study.Operators.Find(key) is YamlMapping distribution ? FlowText.Format(distribution) : null;
 }

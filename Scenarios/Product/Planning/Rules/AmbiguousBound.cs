@@ -17,7 +17,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     private readonly MetricDefinition metric = bound.Limit.Metric;
 
     /// <summary>The end that bounds a deterioration; null if the bound has no better and worse side.</summary>
-    private string? WorseSide => metric.Criterion.Good switch
+    private string? WorseSide => metric.Criterion.Preferred switch
     {
         PreferredDirection.Lower => Max,
         PreferredDirection.Higher => Min,
@@ -46,7 +46,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     public static IEnumerable<Note> Notes(Scenario scenario) =>
         from entry in scenario.Expectations.Select(expected => expected.Written!).Concat(scenario.Limits)
         // Variants have the bounds of their scenario.
-        where scenario.World is null
+        where scenario.Variant is null
         from warning in entry.Warnings.Take(1)
         let subject = FormattableString.Invariant($"the bound in line {entry.At.Line}")
         select new Note(subject, $"{subject} cannot be judged, as {warning.Message}");

@@ -109,12 +109,12 @@ internal static class BehaviourRules
         }
     }
 
-    public static IEnumerable<ContractCall> Asked(PlannedRun run) =>
+    public static IEnumerable<ContractCall> GovernanceCalls(PlannedRun run) =>
         (run.Spec.Protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call);
 
     private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
         ? run.Spec.Upgrade.Specified
-        : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. Asked(run)]);
+        : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. GovernanceCalls(run)]);
 
     private static bool Executes(Role role) => role is Role.Execution or Role.Verification;
 
@@ -137,35 +137,35 @@ internal static class BehaviourRules
     private static Behaviour UntiedOnlyIn(Image image, Image other) =>
         image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));
 
-    private static ulong[] VersionsAsked<T>(PlannedRun run)
+    private static ulong[] RequestedVersions<T>(PlannedRun run)
         where T : ServiceEvent.Activation =>
-        [.. Asked(run).OfType<ContractCall.Emit>().Select(emit => emit.Event).OfType<T>()
+        [.. GovernanceCalls(run).OfType<ContractCall.Emit>().Select(emit => emit.Event).OfType<T>()
             .Select(one => one.NewVersion)];
 
-    private static string[] BoundariesAsked(PlannedRun run) =>
-        [.. Asked(run).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary.Version)];
+    private static string[] RequestedBoundaries(PlannedRun run) =>
+        [.. GovernanceCalls(run).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary.Version)];
 
     private static bool IsNeverActive(ImageBehaviour entry, PlannedRun run) =>
         (run.Spec.Upgrade!.Strategy.Readiness is null && entry.ProtocolVersion
-            > VersionsAsked<ServiceEvent.ProtocolStateVersionUpgrade>(run)
+            > RequestedVersions<ServiceEvent.ProtocolStateVersionUpgrade>(run)
                 .Append(run.Spec.Protocol?.Version ?? 0).Max())
-        || entry.ExecutionVersion > VersionsAsked<ServiceEvent.ExecutionVersionUpgrade>(run).Append(0UL).Max()
+        || entry.ExecutionVersion > RequestedVersions<ServiceEvent.ExecutionVersionUpgrade>(run).Append(0UL).Max()
         || (entry.FromVersion is { } from
-            && BoundariesAsked(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
+            && RequestedBoundaries(run).All(version => from.CompareTo(SemanticVersion.Parse(version)) > 0));
 
     /// <summary>
     /// Advice for a warning: the activation key to add to a behaviour, and any version range to add to its image.
     /// </summary>
     private static (string Tie, string Handles) Tie(PlannedRun run, string key, Image image)
     {
-        if (key is "from-version") return ($"'{key}: {BoundariesAsked(run).FirstOrDefault()}'", "");
+        if (key is "from-version") return ($"'{key}: {RequestedBoundaries(run).FirstOrDefault()}'", "");
         if (ChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change && key is "from-height")
             return (Invariant($"'{key}: {change.Height.Value}'"), "");
         if (ChangesOf(run).OfType<SpecifiedChange.FromTime>().FirstOrDefault() is { } timed)
             return ($"'{key}: {PlannedLength.Format(timed.Time)}'", "");
         (ulong version, VersionSupport support) = key is "execution-version"
-            ? (VersionsAsked<ServiceEvent.ExecutionVersionUpgrade>(run).FirstOrDefault(1UL), image.Execution)
-            : (VersionsAsked<ServiceEvent.ProtocolStateVersionUpgrade>(run)
+            ? (RequestedVersions<ServiceEvent.ExecutionVersionUpgrade>(run).FirstOrDefault(1UL), image.Execution)
+            : (RequestedVersions<ServiceEvent.ProtocolStateVersionUpgrade>(run)
                 .FirstOrDefault((run.Spec.Protocol?.Version ?? 0) + 1), image.Protocol);
         return (Invariant($"'{key}: {version}'"),
             support.Reads(version) ? "" : Invariant($", and '{key}s: [{support.Oldest}, {version}]' in the image"));

@@ -38,7 +38,7 @@ internal static class BoundRules
                 .Select(one => ("condition", one.Case.At, one.Outcome, false)),
         ];
         // Variants have the bounds of their scenario.
-        return from bound in scenario.World is null ? bounds : []
+        return from bound in scenario.Variant is null ? bounds : []
                let why = Reason(bound.Limit, bound.IsOfDifference, sets)
                where why is not null
                select new Note(Invariant($"cannot fail {bound.At.Line}"),
@@ -47,7 +47,7 @@ internal static class BoundRules
 
     /// <summary>Warns of each limit whose reference is the only set.</summary>
     private static IEnumerable<Note> Unpaired(Scenario scenario) =>
-        from limit in scenario is { World: null, Tune: null, Sets.Count: 1 } ? scenario.Limits : []
+        from limit in scenario is { Variant: null, Tune: null, Sets.Count: 1 } ? scenario.Limits : []
         where limit.Than is not null
         select new Note(Invariant($"cannot fail {limit.At.Line}"),
             Invariant($"the limit in line {limit.At.Line} cannot fail, as 'than' names the only set; add another"));
@@ -55,10 +55,10 @@ internal static class BoundRules
     /// <summary>The least and the greatest value that a metric can have; infinite where there is no bound.</summary>
     public static (double Least, double Most) RangeOf(MetricDefinition metric, IReadOnlyList<NodeSpec> nodes)
     {
-        bool isSigned = metric.Criterion.Good is PreferredDirection.Zero || Signed.Contains(metric);
-        return (isSigned ? double.NegativeInfinity : 0, Most() ?? double.PositiveInfinity);
+        bool isSigned = metric.Criterion.Preferred is PreferredDirection.Zero || Signed.Contains(metric);
+        return (isSigned ? double.NegativeInfinity : 0, Max() ?? double.PositiveInfinity);
 
-        double? Most()
+        double? Max()
         {
             if (metric == ExposureMetrics.Diverged || metric == PipelineMetrics.DivergedExecutors)
                 return nodes.Count(node => node.Role is Role.Execution);

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// first such event. Otherwise a halt during the warm-up would go unnoticed.</remarks>
 internal static class DefaultWarmup
 {
-    private const ulong Most = 100;
+    private const ulong Max = 100;
     private const ulong OneOf = 10;
 
     /// <summary>The warm-up length shared by all sets of a scenario.</summary>
@@ -19,10 +19,10 @@ internal static class DefaultWarmup
     /// <param name="protocol">The protocol for sets without their own.</param>
     /// <param name="sets">The sets, with their own faults.</param>
     /// <param name="pipeline">The pipeline for sets without their own.</param>
-    public static ulong Of(WrittenScenario text, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
+    public static ulong Compute(WrittenScenario text, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
         IReadOnlyList<ParameterSet> sets, WrittenPipeline? pipeline)
     {
-        ulong views = ulong.Min(Most, sets.Min(set => set.Timeline.PlannedViews) / OneOf);
+        ulong views = ulong.Min(Max, sets.Min(set => set.Timeline.PlannedViews) / OneOf);
         SimDuration view = sets.Max(set => set.Epoch.TargetView);
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
         WrittenFault[] faults = [.. InjectedFaults.AllFaults(text)];

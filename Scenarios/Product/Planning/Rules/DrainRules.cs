@@ -30,12 +30,12 @@ internal static class DrainRules
     public static void Hazards(PlannedUpgrade plan)
     {
         if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;
-        Refuse(Role.Execution, drain.LostStops + drain.AutoUpgrades, "'lost-stops' and 'auto-upgrades' together");
-        Refuse(Role.Execution, drain.RestartsOnChange + drain.MissedChanges,
+        Validate(Role.Execution, drain.LostStops + drain.AutoUpgrades, "'lost-stops' and 'auto-upgrades' together");
+        Validate(Role.Execution, drain.RestartsOnChange + drain.MissedChanges,
             "'restarts-on-change' and 'missed-changes' together");
-        Refuse(Role.Verification, drain.Absent, "'absent-verifiers'");
+        Validate(Role.Verification, drain.Absent, "'absent-verifiers'");
 
-        void Refuse(Role role, int struck, string keys)
+        void Validate(Role role, int struck, string keys)
         {
             int count = plan.Nodes.Count(node => node.Role == role && node.FirstEpoch == 0);
             if (struck > count)

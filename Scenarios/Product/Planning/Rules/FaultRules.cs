@@ -19,10 +19,10 @@ internal static class FaultRules
         foreach ((WrittenFault.AtNodes text, NodeFault fault) in
             resolved.Scenario.Faults.OfType<WrittenFault.AtNodes>().Zip(resolved.NodeFaults))
         {
-            if (!fault.Effect.IsDown || (!resolved.IsOfOneSeed && Selectors.Vary(text.Who, resolved.Scenario)))
+            if (!fault.Effect.IsDown || (!resolved.IsResolvedForSeed && Selectors.Vary(text.Who, resolved.Scenario)))
                 continue;
             foreach ((WrittenFault earlier, NodeFault other) in crashes)
-                RefuseOverlap(text, fault, earlier, other, resolved.Nodes);
+                RejectOverlap(text, fault, earlier, other, resolved.Nodes);
             crashes.Add((text, fault));
         }
     }
@@ -35,7 +35,7 @@ internal static class FaultRules
 
     private static bool Touch(Window one, Window other) => one.From <= other.Until && other.From <= one.Until;
 
-    private static void RefuseOverlap(
+    private static void RejectOverlap(
         WrittenFault text, NodeFault fault, WrittenFault earlier, NodeFault other, IReadOnlyList<NodeSpec> nodes)
     {
         if (!Touch(fault.During, other.During)) return;

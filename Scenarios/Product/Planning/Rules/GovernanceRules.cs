@@ -26,13 +26,13 @@ internal static class GovernanceRules
                     break;
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
-                    RefuseForImages(plan, at, boundary, IsTakenBack(plan, i, boundary.Height.Value));
-                    plan.PlannedLength.Refuse(at, "boundary height", boundary.Height.Value);
-                    RefuseBeyondTheEnd(plan, boundary.Height.Value);
-                    RefuseFrozen(plan, at, boundary.Height.Value, freeze);
+                    ValidateForImages(plan, at, boundary, IsTakenBack(plan, i, boundary.Height.Value));
+                    plan.PlannedLength.Validate(at, "boundary height", boundary.Height.Value);
+                    RejectBeyondTheEnd(plan, boundary.Height.Value);
+                    RejectFrozen(plan, at, boundary.Height.Value, freeze);
                     known.Add(boundary.Height.Value);
                     standing[boundary.Height.Value] = version;
-                    RefuseDisorder(plan, at, standing);
+                    RejectDisorder(plan, at, standing);
                     break;
                 case ContractCall.DeleteBoundary { Height.Value: var height }:
                     if (known.Add(height))
@@ -44,7 +44,7 @@ internal static class GovernanceRules
         }
     }
 
-    private static void RefuseForImages(PlannedUpgrade plan, SourcePosition at, VersionBoundary boundary, bool isTakenBack)
+    private static void ValidateForImages(PlannedUpgrade plan, SourcePosition at, VersionBoundary boundary, bool isTakenBack)
     {
         SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
@@ -78,18 +78,18 @@ internal static class GovernanceRules
             _ => false,
         });
 
-    private static void RefuseBeyondTheEnd(PlannedUpgrade plan, ulong boundary)
+    private static void RejectBeyondTheEnd(PlannedUpgrade plan, ulong boundary)
     {
         if (plan.Spec.Strategy is not HeightCoordinatedUpgrade { Others.Farthest: > 0 and var farthest }) return;
         SourcePosition at = plan.Text.WrittenStrategy.Find(StrategyFormat.AlsoStop)!.At;
-        plan.PlannedLength.Refuse(at, "stop height", boundary + farthest);
+        plan.PlannedLength.Validate(at, "stop height", boundary + farthest);
     }
 
     /// <summary>
     /// Rejects a version boundary whose height does not exceed the freeze period, as the contract would. If the upgrade
     /// has a <c>specified</c> key, the contract's rejection is simulated instead.
     /// </summary>
-    private static void RefuseFrozen(PlannedUpgrade plan, SourcePosition at, ulong height, ulong freeze)
+    private static void RejectFrozen(PlannedUpgrade plan, SourcePosition at, ulong height, ulong freeze)
     {
         if (height > freeze || plan.Text.Specified.Count > 0) return;
         string longer = freeze < plan.PlannedLength.Last.Value ? "" : " and a longer 'duration'";
@@ -98,7 +98,7 @@ internal static class GovernanceRules
             + "add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection");
     }
 
-    private static void RefuseDisorder(PlannedUpgrade plan, SourcePosition at, SortedList<ulong, SemanticVersion> standing)
+    private static void RejectDisorder(PlannedUpgrade plan, SourcePosition at, SortedList<ulong, SemanticVersion> standing)
     {
         for (int i = 1; i < standing.Count; i++)
         {
@@ -124,11 +124,11 @@ internal static class GovernanceRules
             if (isOfExecution && plan.Spec.Strategy.Awaits != AwaitedEvent.ExecutionVersion)
                 throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; "
                     + Removal(plan) + OtherStrategy.Or(plan, "component-versions"));
-            plan.PlannedLength.Refuse(at, "activation view", upgrade.ActiveView.Value);
+            plan.PlannedLength.Validate(at, "activation view", upgrade.ActiveView.Value);
             if (plan.Text.Specified.Count == 0)
             {
-                RefuseTooSoon(at, upgrade.ActiveView.Value, protocol.Spec.SafetyThreshold);
-                RefuseJump(at, upgrade.NewVersion, isOfExecution ? 0 : protocol.Spec.Version,
+                RejectTooSoon(at, upgrade.ActiveView.Value, protocol.Spec.SafetyThreshold);
+                RejectJump(at, upgrade.NewVersion, isOfExecution ? 0 : protocol.Spec.Version,
                     isOfExecution ? ofExecution : newest);
             }
 
@@ -137,7 +137,7 @@ internal static class GovernanceRules
         }
     }
 
-    private static void RefuseTooSoon(SourcePosition at, ulong view, ulong threshold)
+    private static void RejectTooSoon(SourcePosition at, ulong view, ulong threshold)
     {
         if (view > threshold) return;
         throw at.Error(
@@ -145,7 +145,7 @@ internal static class GovernanceRules
             + "write a greater view, or add 'specified' to simulate the rejection");
     }
 
-    private static void RefuseJump(SourcePosition at, ulong version, ulong first, ulong newest)
+    private static void RejectJump(SourcePosition at, ulong version, ulong first, ulong newest)
     {
         if (version > first && version <= newest + 1) return;
         string allowed = newest == first

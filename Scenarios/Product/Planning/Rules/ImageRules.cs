@@ -28,7 +28,7 @@ internal static class ImageRules
             for (int i = 0; i < image.Behaviours.Count; i++)
             {
                 WrittenImageBehaviour entry = image.Behaviours[i];
-                RefuseIdleBehaviour(plan, entry, i);
+                RejectIdleBehaviour(plan, entry, i);
                 if (plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)
                     && image.Behaviours.Take(i).FirstOrDefault(one => one.Value.Covers(entry.Value)) is { } earlier)
                     throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
@@ -48,7 +48,7 @@ internal static class ImageRules
         }
     }
 
-    private static void RefuseIdleBehaviour(PlannedUpgrade plan, WrittenImageBehaviour entry, int place)
+    private static void RejectIdleBehaviour(PlannedUpgrade plan, WrittenImageBehaviour entry, int place)
     {
         if (plan.Scenario.Pipeline is null)
             throw entry.Name.At.Error(
@@ -84,7 +84,7 @@ internal static class ImageRules
         {
             foreach (WrittenBug bug in image.Bugs)
             {
-                RefuseIdleBug(plan, image, bug);
+                RejectIdleBug(plan, image, bug);
                 if (known.TryAdd(bug.Name.Text, bug)) continue;
                 WrittenBug first = known[bug.Name.Text];
                 if (bug.Value.Difference != first.Value.Difference)
@@ -99,14 +99,14 @@ internal static class ImageRules
         }
     }
 
-    private static void RefuseIdleBug(PlannedUpgrade plan, WrittenImage image, WrittenBug bug)
+    private static void RejectIdleBug(PlannedUpgrade plan, WrittenImage image, WrittenBug bug)
     {
         if (plan.Scenario.Pipeline is null)
             throw bug.Name.At.Error("without a pipeline nothing executes; add a 'pipeline', or remove the bugs");
-        if (bug.FromAt is { } from) plan.PlannedLength.Refuse(from, "height", bug.Value.From.Value);
+        if (bug.FromAt is { } from) plan.PlannedLength.Validate(from, "height", bug.Value.From.Value);
         if (bug.VersionAt is not { } at) return;
         ulong version = bug.Value.ProtocolVersion!.Value;
-        RefuseUnasked(plan, at, version);
+        RejectUnasked(plan, at, version);
         if (!image.Image.Protocol.Reads(version))
             throw at.Error(FormattableString.Invariant($"the image does not support protocol state version {version} ")
                 + FormattableString.Invariant($"and exits at such a block; allowed: {image.Image.Protocol.Oldest} to ")
@@ -122,13 +122,13 @@ internal static class ImageRules
         {
             if (plan.Nodes[node].FirstEpoch > 0) continue;
             WrittenImage image = plan.Text.ImageTexts[plan.Spec.Initial[node]];
-            RefuseUnable(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state", "protocol-versions");
+            RejectUnable(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state", "protocol-versions");
             if (plan.Nodes[node].Role is Role.Execution or Role.Verification)
-                RefuseUnable(image, image.Image.Execution, 0, "execution", "execution-versions");
+                RejectUnable(image, image.Image.Execution, 0, "execution", "execution-versions");
         }
     }
 
-    private static void RefuseUnable(WrittenImage image, VersionSupport support, ulong first, string what, string key)
+    private static void RejectUnable(WrittenImage image, VersionSupport support, ulong first, string what, string key)
     {
         if (support.Reads(first)) return;
         (ulong oldest, ulong newest) = (ulong.Min(support.Oldest, first), ulong.Max(support.NewestRead, first));
@@ -160,19 +160,19 @@ internal static class ImageRules
             image = change.Image;
             if (change is SpecifiedChange.FromHeight from)
             {
-                RefuseDisorder(at, "height", from.Height.Value, height);
+                RejectDisorder(at, "height", from.Height.Value, height);
                 height = from.Height.Value;
             }
             else if (change is SpecifiedChange.FromVersion fromVersion)
             {
-                RefuseDisorder(at, "version", fromVersion.Version, version);
-                RefuseUnasked(plan, at, fromVersion.Version);
+                RejectDisorder(at, "version", fromVersion.Version, version);
+                RejectUnasked(plan, at, fromVersion.Version);
                 version = fromVersion.Version;
             }
         }
     }
 
-    private static void RefuseDisorder(SourcePosition at, string what, ulong number, ulong? before)
+    private static void RejectDisorder(SourcePosition at, string what, ulong number, ulong? before)
     {
         if (before is null || number > before) return;
         throw at.Error(FormattableString.Invariant($"this {what} is not above that of the previous change, {before}; ")
@@ -180,7 +180,7 @@ internal static class ImageRules
     }
 
     /// <summary>Refuses a version of the protocol state that no block ever has.</summary>
-    private static void RefuseUnasked(PlannedUpgrade plan, SourcePosition at, ulong version)
+    private static void RejectUnasked(PlannedUpgrade plan, SourcePosition at, ulong version)
     {
         SortedSet<ulong> versions = [];
         if (plan.Scenario.Protocol is { } protocol) versions.Add(protocol.Spec.Version);

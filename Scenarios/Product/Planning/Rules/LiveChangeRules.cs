@@ -23,7 +23,7 @@ internal static class LiveChangeRules
             if (ValuesOf(change, LiveSetting.RequiredApprovals).Any(required => required > verifiers))
                 throw change.PlaceOf(LiveSetting.RequiredApprovals).Error(
                     Invariant($"flow-go refuses more required approvals than chunk-alpha; write at most {verifiers}"));
-            RefuseCrossedLags(change, resolved.Scenario.LiveChanges, pipeline);
+            RejectCrossedLags(change, resolved.Scenario.LiveChanges, pipeline);
         }
     }
 
@@ -76,7 +76,7 @@ internal static class LiveChangeRules
         "the minimum view duration exceeds the maximum. flow-go accepts that on a running node, and cruise control "
         + $"then always aims at the maximum, {GoDuration.FormatFlag(cruise.MaxViewDuration)}");
 
-    private static void RefuseCrossedLags(
+    private static void RejectCrossedLags(
         WrittenLiveChange change, IReadOnlyList<WrittenLiveChange> all, PipelineSpec pipeline)
     {
         LiveSetting[] written = [.. change.Values.Select(value => value.Setting)

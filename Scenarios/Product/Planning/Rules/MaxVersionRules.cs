@@ -105,7 +105,7 @@ internal static class MaxVersionRules
     private static IList<VersionBoundary> Boundaries(PlannedRun run)
     {
         SortedList<Height, VersionBoundary> standing = [];
-        foreach (ContractCall call in BehaviourRules.Asked(run))
+        foreach (ContractCall call in BehaviourRules.GovernanceCalls(run))
         {
             if (call is ContractCall.SetBoundary { Boundary: var set }) standing[set.Height] = set;
             else if (call is ContractCall.DeleteBoundary delete) standing.Remove(delete.Height);

@@ -14,7 +14,7 @@ internal static class MemberRules
     /// <summary>
     /// The number of execution nodes whose receipts a seal needs (flow-go's incorporated_result_seals.go).
     /// </summary>
-    private const int LeastExecutors = 2;
+    private const int MinExecutors = 2;
 
     /// <summary>The newest consensus-only profile.</summary>
     private const string Plain = "mainnet-2024";
@@ -38,7 +38,7 @@ internal static class MemberRules
     /// <summary>Every epoch must have enough members of each role, for every seed.</summary>
     public static void ThinEpochs(ResolvedScenario resolved)
     {
-        if (!resolved.IsOfOneSeed || resolved.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
+        if (!resolved.IsResolvedForSeed || resolved.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
         foreach (int epoch in Changes(protocol))
         {
             NodeSpec[] members = [.. resolved.Nodes.Where(node => node.FirstEpoch <= epoch && epoch <= node.LastEpoch)];
@@ -56,7 +56,7 @@ internal static class MemberRules
     public static IReadOnlyList<(Role Role, int Least, string Why)> Needs(PipelineSpec spec) =>
     [
         (Role.Collection, spec.Clusters.Count, "each cluster needs one"),
-        (Role.Execution, LeastExecutors, "a seal needs receipts from two"),
+        (Role.Execution, MinExecutors, "a seal needs receipts from two"),
         (Role.Verification, spec.Verification.PerChunk, "each chunk is assigned to that many"),
         (Role.Access, 1, "clients connect to one"),
         (Role.Consensus, 1, "blocks need a proposer"),
@@ -85,7 +85,7 @@ internal static class MemberRules
             if (set.Epoch.Leaders is not { } leaders) continue;
             if (scenario.In(set).Protocol is not null)
                 throw leaders.At.Error("with a protocol section leaders are selected by weight; remove 'leaders'");
-            RoundRobinLeaders.Of(leaders, scenario.In(set).Nodes, seed: 0);
+            RoundRobinLeaders.Resolve(leaders, scenario.In(set).Nodes, seed: 0);
         }
     }
 
@@ -153,7 +153,7 @@ internal static class MemberRules
             ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Item2);
             NodeFault[] away = [.. atNodes.Where(fault => fault.During.From <= since)];
             LinkFault[] cuts = [.. onLinks.Where(fault => fault.During.From <= since)];
-            ulong reached = Voters(members, silent).Max(voters => ConnectedWeight.Most(voters, away, cuts));
+            ulong reached = Voters(members, silent).Max(voters => ConnectedWeight.Max(voters, away, cuts));
             if (total == 0 || reached >= Quorum.ToCertify(total)) continue;
             return [new Note("no quorum for good",
                 $"from {PlannedLength.Format(since)} to the end of the run at most "

@@ -36,20 +36,20 @@ internal static class OperatorRules
         for (int i = 0; i < plan.Spec.Acts.Count; i++)
         {
             (WrittenAct text, OperatorAct act) = (plan.Text.Acts[i], plan.Spec.Acts[i]);
-            plan.PlannedLength.Refuse(text.AtAt, act.At);
-            if (act is OperatorAct.Restore restore) RefuseSigners(plan, text, restore);
-            if (act is OperatorAct.CopyDisk clone) RefuseOthersDisks(plan, text, clone);
-            if (act is OperatorAct.ForgetMigration forget) RefuseNothingToForget(plan, text, forget);
-            if (!plan.IsSettled(text.Of)) continue;
+            plan.PlannedLength.Validate(text.AtAt, act.At);
+            if (act is OperatorAct.Restore restore) ValidateSigners(plan, text, restore);
+            if (act is OperatorAct.CopyDisk clone) RejectOthersDisks(plan, text, clone);
+            if (act is OperatorAct.ForgetMigration forget) RejectNothingToForget(plan, text, forget);
+            if (!plan.IsSettled(text.Nodes)) continue;
             for (int j = 0; j < i; j++)
             {
-                if (plan.IsSettled(plan.Text.Acts[j].Of))
-                    RefuseOverlap(plan, text, act, plan.Text.Acts[j], plan.Spec.Acts[j]);
+                if (plan.IsSettled(plan.Text.Acts[j].Nodes))
+                    RejectOverlap(plan, text, act, plan.Text.Acts[j], plan.Spec.Acts[j]);
             }
         }
     }
 
-    private static void RefuseOverlap(
+    private static void RejectOverlap(
         PlannedUpgrade plan, WrittenAct text, OperatorAct act, WrittenAct earlier, OperatorAct other)
     {
         if (!Collide(act, other)) return;
@@ -73,7 +73,7 @@ internal static class OperatorRules
         if (plan.Spec.Operators.Restores!.Nodes.Members.IsEmpty)
             throw text.At.Error("only execution, verification and access nodes can be restored, and there are none; "
                 + "add some, or remove 'restores'");
-        foreach (YamlScalar name in text.Of?.Names ?? [])
+        foreach (YamlScalar name in text.Nodes?.Names ?? [])
         {
             if (plan.Nodes[new NameIndex([.. plan.Nodes.Select(node => node.Name)]).IndexOf(name.Text)].Role
                 is Role.Consensus or Role.Collection)
@@ -81,14 +81,14 @@ internal static class OperatorRules
                     $"{name.Text} could equivocate after a restore; choose execution, verification or access nodes");
         }
 
-        if (text.DuringAt is { } during) plan.PlannedLength.Refuse(during, text.Rate.During.From);
+        if (text.DuringAt is { } during) plan.PlannedLength.Validate(during, text.Rate.During.From);
     }
 
     /// <summary>
     /// Rejects a forgotten-migration action if there is no migration to forget. An image listed before the action's
     /// image must have the same version and a newer database schema.
     /// </summary>
-    private static void RefuseNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
+    private static void RejectNothingToForget(PlannedUpgrade plan, WrittenAct text, OperatorAct.ForgetMigration forget)
     {
         Image unmigrated = plan.Spec.Images[forget.Image];
         if (plan.Spec.Images.Take(forget.Image).Any(image =>
@@ -97,33 +97,33 @@ internal static class OperatorRules
             + "'schema', so there is no migration to forget; list the image with the migration first");
     }
 
-    private static void RefuseSigners(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
+    private static void ValidateSigners(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
     {
         if (restore.Backup == SimTime.Zero)
             throw text.AtAt.Error("at 0s there is nothing on disk to back up; write a later 'backup'");
         foreach (int node in restore.Nodes.Members)
         {
             if (plan.Nodes[node].Role is Role.Consensus or Role.Collection)
-                throw text.Of.At.Error($"{plan.Nodes[node].Name} could equivocate after a restore; choose execution, "
+                throw text.Nodes.At.Error($"{plan.Nodes[node].Name} could equivocate after a restore; choose execution, "
                     + "verification or access nodes");
         }
     }
 
     /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
-    private static void RefuseOthersDisks(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
+    private static void RejectOthersDisks(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
     {
         NodeSpec from = plan.Nodes[clone.From];
         foreach (int index in clone.Nodes.Members)
         {
             NodeSpec node = plan.Nodes[index];
             if (node.Role is Role.Consensus or Role.Collection)
-                throw entry.Of.At.Error(
+                throw entry.Nodes.At.Error(
                     $"{node.Name} could equivocate with another node's safety data; choose execution or access nodes");
             if (node.Role is Role.Verification)
-                throw entry.Of.At.Error($"{node.Name} would verify the other node's chunks instead of its own; choose "
+                throw entry.Nodes.At.Error($"{node.Name} would verify the other node's chunks instead of its own; choose "
                     + "execution or access nodes");
             if (node.FirstEpoch > 0 && !plan.HasDrawnMembers)
-                throw entry.Of.At.Error(
+                throw entry.Nodes.At.Error(
                     $"{node.Name} joins later and bootstraps from a snapshot; choose a node of the first epoch");
             if (index == clone.From)
                 throw entry.From!.At.Error($"{from.Name} cannot clone its own disk; name another node");
@@ -147,8 +147,8 @@ internal static class OperatorRules
         if (plan.HasDrawnMembers) return;
         foreach ((WrittenAct text, OperatorAct act) in plan.Text.Acts.Zip(plan.Spec.Acts))
         {
-            if (plan.IsSettled(text.Of)
-                && Absence(plan.Scenario, plan.Nodes, text.Of, act, act.Nodes.Members.ToArray()) is { } absent)
+            if (plan.IsSettled(text.Nodes)
+                && Absence(plan.Scenario, plan.Nodes, text.Nodes, act, act.Nodes.Members.ToArray()) is { } absent)
                 throw text.AtAt.Error(absent);
         }
     }
@@ -217,7 +217,7 @@ internal static class OperatorRules
             for (int j = 0; j < text.Steps.Count; j++)
             {
                 WrittenRecoveryStep step = text.Steps[j];
-                if (step.Role is { } role && plan.IsSettled(step.Of)
+                if (step.Role is { } role && plan.IsSettled(step.Nodes)
                     && plan.Spec.Recoveries[i].Steps[j].Nodes.Members.IsEmpty)
                     throw step.At.Error($"this step applies to {NodesFormat.NameOf(role)} nodes, and none is selected; "
                         + "remove the step, or select other nodes");
@@ -232,7 +232,7 @@ internal static class OperatorRules
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: not null }) return [];
         Quantiles load = run.Spec.LoadTimes.MaxBy(Typical)!;
         SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(1UL << 63);
-        if (RoleDowntime.Of(Role.Execution, upgrade.Operators.Migrations) is { } migration) down += Typical(migration);
+        if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration) down += Typical(migration);
         SimTime first = FirstRestart(run.Spec, upgrade);
         if (first == SimTime.Never || first + down + Typical(load) < run.End) return [];
         return [new Note("back after the end",

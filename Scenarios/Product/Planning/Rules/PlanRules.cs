@@ -125,7 +125,7 @@ internal static class PlanRules
 
     /// <summary>Applies the error rules for this type of subject.</summary>
     /// <exception cref="ScenarioException">The error of the first rule that fails.</exception>
-    public static void Refuse<T>(T planned)
+    public static void Validate<T>(T planned)
     {
         IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
         foreach (ErrorRule<T> rule in All.OfType<ErrorRule<T>>())
@@ -133,7 +133,7 @@ internal static class PlanRules
             if (skipped.Contains(rule.Name)) continue;
             try
             {
-                rule.Refuse(planned);
+                rule.Validate(planned);
             }
             catch (ScenarioException wrong)
             {
@@ -166,7 +166,7 @@ internal abstract record PlanRule(string Name);
 
 /// <summary>A rule that throws a <see cref="ScenarioException"/> for an invalid plan.</summary>
 /// <typeparam name="T">The subject that it validates.</typeparam>
-internal sealed record ErrorRule<T>(Action<T> Refuse, [CallerArgumentExpression(nameof(Refuse))] string Name = "")
+internal sealed record ErrorRule<T>(Action<T> Validate, [CallerArgumentExpression(nameof(Validate))] string Name = "")
     : PlanRule(Name);
 
 /// <summary>A rule that warns about probably unintended settings.</summary>

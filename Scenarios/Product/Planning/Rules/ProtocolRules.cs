@@ -58,14 +58,14 @@ internal static class ProtocolRules
         var length = PlannedLength.Of(scenario);
         foreach (WrittenGovernance act in protocol.Governance)
         {
-            length.Refuse(act.Written.At, act.Time);
+            length.Validate(act.Written.At, act.Time);
             if (act.Call is ContractCall.Recover { Shape: { } shape }
                 && shape.Views <= shape.StakingViews + Phases * protocol.Spec.DkgPhaseViews
                     + protocol.Spec.SafetyThreshold)
                 throw act.Written.At.Error(FormattableString.Invariant($"the recovery epoch has {shape.Views} views, ")
                     + "too few for its staking phase, three DKG phases and the safety threshold");
             if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
-                length.Refuse(act.Written.At, "activation view", set.ActiveView.Value);
+                length.Validate(act.Written.At, "activation view", set.ActiveView.Value);
         }
 
         ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(length.Last.Value));

@@ -33,7 +33,7 @@ internal static class QuestionRules
     /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
-        foreach (WrittenSelector of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Of).OfType<WrittenSelector>())
+        foreach (WrittenSelector of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Nodes).OfType<WrittenSelector>())
             NodeSelection.NamesOf(of, scenario);
     }
 
@@ -65,26 +65,26 @@ internal static class QuestionRules
         {
             MetricDefinition metric = MetricCatalogue.Named(decides.Text);
             bool isInCondition = all.Runs.Any(run => MetricCatalogue.Lacking(metric, run.Spec) is null
-                && (run.Scenario.World is not { } name || scenario.Conditions.Contains(name)));
-            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.World))
+                && (run.Scenario.Variant is not { } name || scenario.Conditions.Contains(name)));
+            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.Variant))
             {
                 bool isChallenged = scenario.Challenge.Any(name => name.Equals(variant.Key ?? name, Ordinal));
                 if (!isInCondition || scenario.Conditions.Count == 0)
-                    RefuseUnmeasured(decides.At, metric, [.. variant]);
+                    RejectUnmeasured(decides.At, metric, [.. variant]);
                 else if (isChallenged)
-                    RefuseUnmeasured(decides.At, metric, [.. variant], OnlyBaseCase("'challenge'"));
+                    RejectUnmeasured(decides.At, metric, [.. variant], OnlyBaseCase("'challenge'"));
             }
         }
     }
 
     /// <summary>Refuses a command that varies only the base case, if that lacks a primary metric.</summary>
-    public static void RefuseWithoutBaseCase(string command, Scenario scenario)
+    public static void RejectWithoutBaseCase(string command, Scenario scenario)
     {
         if (scenario.Conditions.Count == 0) return;
         PlannedRun[] runs =
             [.. scenario.Sets.SelectMany(set => scenario.Seeds.Select(Plan.BySeed(scenario, set, isWatched: true)))];
         foreach (YamlScalar decides in scenario.Decides)
-            RefuseUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
+            RejectUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
     }
 
     private static string OnlyBaseCase(string what) =>
@@ -99,22 +99,22 @@ internal static class QuestionRules
     {
         Scenario scenario = runs[0].Scenario;
         foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
-            RefuseUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), scenario.Conditions.Count == 0
+            RejectUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), scenario.Conditions.Count == 0
                 ? OtherMetric
                 : $"list under 'in' only the conditions where it can, or {OtherMetric}");
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
         IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
-            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is VariantComparison.Calm);
+            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is VariantComparison.BaseCase);
         foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
         {
-            RefuseUnpaired(expected, scenario);
+            RejectUnpaired(expected, scenario);
             if (ScenarioMigration.MayExpectAnything(scenario)) continue;
-            RefuseUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
-            if (expected.Than is { } than) RefuseUnmeasured(expected.At, expected.Limit.Metric, Of(than));
+            RejectUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
+            if (expected.Than is { } than) RejectUnmeasured(expected.At, expected.Limit.Metric, RunsOf(than));
         }
 
-        if (scenario.Map?.Text is { } map) RefuseUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
+        if (scenario.Map?.Text is { } map) RejectUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
         if (scenario.Grid?.Text is not { } grid) return;
         foreach (WrittenCondition condition in grid.Scoreboard.SelectMany(criterion => criterion.All))
         {
@@ -122,18 +122,18 @@ internal static class QuestionRules
                 string.Equals(one.Name.Text, condition.Case.Text, Ordinal));
             string[] cells = [.. grid.Strategies.Select(strategy =>
                 ScenarioGrid.CellOf(strategy, one, grid.Sensitivities[0]))];
-            RefuseUnmeasured(condition.Case.At, condition.Outcome.Metric,
-                [.. runs.Where(run => cells.Any(cell => IsOf(run, cell)))]);
+            RejectUnmeasured(condition.Case.At, condition.Outcome.Metric,
+                [.. runs.Where(run => cells.Any(cell => Matches(run, cell)))]);
         }
 
         PlannedRun[] JudgedBy(SetLimit bound) =>
-            bound.Pairs is null ? Of(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
+            bound.Pairs is null ? RunsOf(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
 
-        PlannedRun[] Of(string? set) => [.. runs.Where(run => set is null || IsOf(run, set))];
+        PlannedRun[] RunsOf(string? set) => [.. runs.Where(run => set is null || Matches(run, set))];
     }
 
     /// <summary>An expectation that has no set to judge would pass unseen.</summary>
-    private static void RefuseUnpaired(Expectation expected, Scenario scenario)
+    private static void RejectUnpaired(Expectation expected, Scenario scenario)
     {
         if (expected.Written?.Than is not { } than) return;
         if (scenario is { Sets.Count: 1, Tune: null })
@@ -142,20 +142,20 @@ internal static class QuestionRules
             throw than.At.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
-    private static void RefuseUnmeasured(SourcePosition at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
+    private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
     {
         Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
         if (lacking.Length == 0 || lacking.Any(need => need is null)) return;
         string where = runs[0].Scenario switch
         {
-            { World: { } variant } => $"under '{variant}'",
+            { Variant: { } variant } => $"under '{variant}'",
             { Conditions.Count: > 0 } => "in the base case ('calm')",
             _ => "here",
         };
         throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {fix}");
     }
 
-    private static bool IsOf(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
+    private static bool Matches(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
 
     /// <summary>Warns that <c>seeds: 5</c> means one seed, not five. Large numbers are unlikely to be counts.</summary>
     public static IEnumerable<Note> OneSeed(Scenario scenario)
@@ -179,8 +179,8 @@ internal static class QuestionRules
     /// <summary>Warns if there are too few seeds to test the limits.</summary>
     public static IEnumerable<Note> FewSeeds(Scenario scenario)
     {
-        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.Fewest)
+        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.Min)
             yield return new Note("few seeds", "too few seeds to test whether a set meets the limits; "
-                + FormattableString.Invariant($"use at least {Median.Fewest}"));
+                + FormattableString.Invariant($"use at least {Median.Min}"));
     }
 }

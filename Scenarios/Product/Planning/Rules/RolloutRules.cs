@@ -19,7 +19,7 @@ internal static class RolloutRules
                 throw at.Error("this release is earlier than the one before; list them in order");
             if (i > 0 && plan.Spec.Releases[i].Image == plan.Spec.Releases[i - 1].Image)
                 throw at.Error($"'{entry.Image.Text}' is already the newest release; remove one of the two");
-            plan.PlannedLength.Refuse(entry.AtAt, entry.At);
+            plan.PlannedLength.Validate(entry.AtAt, entry.At);
             if (plan.OutdatedFrom is null)
                 throw at.Error("releases only reach nodes that exit as outdated, and none does here; that requires a "
                     + "version-boundary with the strategy 'hcu', or a protocol-version"
@@ -32,10 +32,10 @@ internal static class RolloutRules
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
         {
-            plan.PlannedLength.Refuse(text.FromAt, rollout.From);
-            if (rollout.NotBefore is { } height) plan.PlannedLength.Refuse(text.FromAt, "height", height.Value);
-            if (!plan.IsOfOneSeed) RefuseLoneOperators(plan.Nodes, text, rollout);
-            if (plan.IsSettled(text.Of)) RefuseIdleComparison(plan.Nodes, text, rollout);
+            plan.PlannedLength.Validate(text.FromAt, rollout.From);
+            if (rollout.NotBefore is { } height) plan.PlannedLength.Validate(text.FromAt, "height", height.Value);
+            if (!plan.IsResolvedForSeed) RejectLoneOperators(plan.Nodes, text, rollout);
+            if (plan.IsSettled(text.Nodes)) RejectIdleComparison(plan.Nodes, text, rollout);
         }
 
         foreach ((int index, Rollout rollout) in plan.Spec.Rollouts.Index())
@@ -46,7 +46,7 @@ internal static class RolloutRules
         }
     }
 
-    private static void RefuseIdleComparison(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    private static void RejectIdleComparison(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         bool executes = rollout.Nodes.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
         if (rollout.Check is GateCheck.OwnResult && !executes)
@@ -55,9 +55,9 @@ internal static class RolloutRules
     }
 
     /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do.</summary>
-    private static void RefuseLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    private static void RejectLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
-        if (!rollout.IsByOperator || text.Of is { IsDrawn: true }) return;
+        if (!rollout.IsByOperator || text.Nodes is { IsDrawn: true }) return;
         IEnumerable<string> operators = rollout.Nodes.Members.ToArray().Select(node => nodes[node].Operator);
         if (operators.Distinct().Count() < rollout.Nodes.Members.Length) return;
         throw text.ByAt!.Value.Error("each of these nodes has its own operator, so 'by: operator' has no effect; write "
@@ -69,11 +69,11 @@ internal static class RolloutRules
     {
         foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
         {
-            if (plan.IsDue(text.Of)) RefuseEmptyWave(text, rollout, plan);
+            if (plan.IsDue(text.Nodes)) RejectEmptyWave(text, rollout, plan);
         }
     }
 
-    private static void RefuseEmptyWave(WrittenRollout text, Rollout rollout, PlannedUpgrade plan)
+    private static void RejectEmptyWave(WrittenRollout text, Rollout rollout, PlannedUpgrade plan)
     {
         if (rollout.Waves.Count == 0) return;
         RolloutPlan everybody = new(
@@ -129,13 +129,13 @@ internal static class RolloutRules
             for (int j = 0; j < i; j++)
             {
                 (WrittenRollout text, WrittenRollout earlier) = (plan.Text.Rollouts[i], plan.Text.Rollouts[j]);
-                if (!plan.IsSettled(text.Of) || !plan.IsSettled(earlier.Of)) continue;
-                RefuseOverlap(text, plan.Spec.Rollouts[i], earlier, plan.Spec.Rollouts[j], plan);
+                if (!plan.IsSettled(text.Nodes) || !plan.IsSettled(earlier.Nodes)) continue;
+                RejectOverlap(text, plan.Spec.Rollouts[i], earlier, plan.Spec.Rollouts[j], plan);
             }
         }
     }
 
-    private static void RefuseOverlap(
+    private static void RejectOverlap(
         WrittenRollout text, Rollout rollout, WrittenRollout earlier, Rollout other, PlannedUpgrade plan)
     {
         if (rollout.Image == other.Image || rollout.From != other.From) return;
@@ -174,9 +174,9 @@ internal static class RolloutRules
             WrittenInitial entry = plan.Text.Initial[i];
             NodeSet who = plan.Starters[i];
             Give(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
-                plan.IsSettled(entry.Of) && entry.ChancePerMillion is null, entry.Image, "start with",
+                plan.IsSettled(entry.Nodes) && entry.ChancePerMillion is null, entry.Image, "start with",
                 "remove this entry, or select other nodes");
-            if (plan.IsSettled(entry.Of)) RefuseReplaced(plan, i, who);
+            if (plan.IsSettled(entry.Nodes)) RejectReplaced(plan, i, who);
         }
 
         foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
@@ -194,7 +194,7 @@ internal static class RolloutRules
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
         {
             (WrittenRollout text, Rollout rollout) = (plan.Text.Rollouts[i], plan.Spec.Rollouts[i]);
-            bool isCertain = plan.IsSettled(text.Of) && IsCertain(rollout);
+            bool isCertain = plan.IsSettled(text.Nodes) && IsCertain(rollout);
             events.Add((rollout.From, has => Give(has, rollout.Nodes, rollout.Image, isCertain, text.Image, "have",
                 "there is nothing to roll out")));
         }
@@ -216,13 +216,13 @@ internal static class RolloutRules
         if (isIdle) throw name.At.Error($"all these nodes already {verb} image '{name.Text}'; {advice}");
     }
 
-    private static void RefuseReplaced(PlannedUpgrade plan, int entry, NodeSet who)
+    private static void RejectReplaced(PlannedUpgrade plan, int entry, NodeSet who)
     {
         HashSet<int> left = [.. who.Members.ToArray()];
         for (int later = entry + 1; later < plan.Text.Initial.Count; later++)
         {
             WrittenInitial text = plan.Text.Initial[later];
-            if (!plan.IsSettled(text.Of) || text.ChancePerMillion is not null) continue;
+            if (!plan.IsSettled(text.Nodes) || text.ChancePerMillion is not null) continue;
             left.ExceptWith(plan.Starters[later].Members.ToArray());
             if (left.Count == 0)
                 throw plan.Text.Initial[entry].Image.At.Error(FormattableString.Invariant($"line {text.Image.At.Line} ")

@@ -26,7 +26,7 @@ internal static class SelectorRules
 
     private static Note NoteOn(WrittenSelector[] same)
     {
-        string nodes = SelectorPhrase.Of(same[0]);
+        string nodes = SelectorPhrase.Describe(same[0]);
         return new Note($"repeated {nodes}", FormattableString.Invariant(
                 $"{same.Length} steps each draw their own {nodes} (first in line {same.Min(one => one.At.Line)}), ")
             + "so they may get different nodes; add 'group: NAME' to each selector, with one name for the same nodes");

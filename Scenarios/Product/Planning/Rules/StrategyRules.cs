@@ -13,7 +13,7 @@ internal static class StrategyRules
     {
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
         (WrittenImageBehaviour first, bool isOfNewest) = ForkRules.Earliest(plan, "from-height", "height");
-        plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.At,
+        plan.PlannedLength.Validate(plan.Text.WrittenStrategy.At,
             isOfNewest ? "height in the newest image" : "first activation height", first.Value.FromHeight!.Value.Value);
     }
 
@@ -22,14 +22,14 @@ internal static class StrategyRules
     {
         if (plan.Spec.Strategy is not CompiledTimeUpgrade) return;
         WrittenImageBehaviour first = ForkRules.Earliest(plan, "from-time", "time").Entry;
-        plan.PlannedLength.Refuse(first.ConditionAt, first.Value.FromTime!.Value);
+        plan.PlannedLength.Validate(first.ConditionAt, first.Value.FromTime!.Value);
     }
 
     /// <summary>Rejects a spork after the run's end, or one combined with a governance upgrade.</summary>
     public static void Spork(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy.Spork is not { } spork) return;
-        plan.PlannedLength.Refuse(plan.Text.WrittenStrategy.Find(SporkFormat.At)!.At, spork.At);
+        plan.PlannedLength.Validate(plan.Text.WrittenStrategy.Find(SporkFormat.At)!.At, spork.At);
         foreach (WrittenGovernance act in plan.Governance)
         {
             if (act.NewSoftwareFrom is not null)
@@ -46,7 +46,7 @@ internal static class StrategyRules
             throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
                 + "under protocol.governance" + OtherStrategy.Or(plan, "rolling"));
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
-            plan.PlannedLength.Refuse(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
+            plan.PlannedLength.Validate(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
     }
 
     /// <summary>The governance action that produces the awaited event; null if none is awaited.</summary>

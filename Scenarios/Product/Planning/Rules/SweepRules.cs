@@ -15,13 +15,13 @@ internal static class SweepRules
     public static string BaselineOf(Scenario scenario)
     {
         bool ranksCells = scenario is { ComparesSets: true, Arms: [], Criteria.Committees: [] }
-            and { Sets: [{ Swept: not [] }, ..], Sets.Count: >= LowestCell.FewestCells }
+            and { Sets: [{ Swept: not [] }, ..], Sets.Count: >= LowestCell.MinCells }
             && scenario.Criteria.Decides.Count + scenario.Limits.Count > 0 && AxisOf(scenario) is null;
         return (ranksCells ? scenario.OwnCell?.Value : null) ?? scenario.Sets[0].Name;
     }
 
     /// <summary>Refuses to test a ranking that a curve does not have.</summary>
-    public static void RefuseFor(string what, Scenario scenario)
+    public static void ValidateFor(string what, Scenario scenario)
     {
         if (AxisOf(scenario) is null) return;
         SourcePosition at = scenario.Sets[^1].Swept is [var level, ..] ? level.Key.At : scenario.Sets[^1].At;
@@ -36,8 +36,8 @@ internal static class SweepRules
 
         // Scenario files must keep opening, and some challenge the changes along a small sweep of load or processing.
         bool isOfWork = Cells(scenario).Last() is { Count: <= 2 } levels
-            && !levels.Any(level => level.IsOfSurroundings || level.Kind is FactorKind.Series);
-        if (!isOfWork) RefuseFor("'challenge'", scenario);
+            && !levels.Any(level => level.IsExternal || level.Kind is FactorKind.Series);
+        if (!isOfWork) ValidateFor("'challenge'", scenario);
     }
 
     /// <summary>Warns if no difference can be significant, as every pair of cells takes a share of the error rate.
@@ -50,7 +50,7 @@ internal static class SweepRules
         long rivals = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(one => one.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
-        int fewest = SequentialTest.Fewest(HypothesisFamily.EvidenceAmong(pairs));
+        int fewest = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= fewest) yield break;
         // Other subjects of an upgrade study, such as its stalls, need no verdict.
         if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })

@@ -24,7 +24,7 @@ internal static class SwitchRules
         bool Includes(NodeSet some, Role role) => some.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
                from one in entry.Switches.Entries
-               where !Includes(candidates.Of(entry.Of, ""), OwnSwitchesFormat.ReaderOf(one))
+               where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(one))
                select Idle(one, "node-switches", $"only {RoleOf(one)} nodes read it, and 'of' selects none");
     }
 

@@ -26,7 +26,7 @@ internal static class TimingRules
         Forecast slow = new(run, protocol, Slow);
         foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))
         {
-            (Trouble? early, Trouble? late) = (fast.Of(act), slow.Of(act));
+            (Trouble? early, Trouble? late) = (fast.Check(act), slow.Check(act));
             if ((late ?? early) is not { } trouble) continue;
             string line = Invariant($"line {act.Written.At.Line}");
             bool isCertain = early?.What == late?.What;
@@ -49,7 +49,7 @@ internal static class TimingRules
         private ComponentVersion ofProtocol = new(protocol.Spec.Version, null);
         private ComponentVersion ofExecution;
 
-        public Trouble? Of(WrittenGovernance act)
+        public Trouble? Check(WrittenGovernance act)
         {
             ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
             ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;

@@ -16,16 +16,16 @@ internal static class BackupAges
 
     /// <summary>The real time that runs allow for the backups of all sets.</summary>
     public static SimDuration Followed(IEnumerable<StudyVariant> variants, SimDuration rollout, int factor) =>
-        OldestOf(variants).Select(age => age <= Held(rollout, factor) ? age : Least(rollout)).DefaultIfEmpty().Max();
+        OldestOf(variants).Select(age => age <= Held(rollout, factor) ? age : Min(rollout)).DefaultIfEmpty().Max();
 
     private static IEnumerable<SimDuration> OldestOf(IEnumerable<StudyVariant> variants) =>
         variants.Select(variant => variant.Study.RestoreRate?.OldestBackup).OfType<SimDuration>();
 
     /// <summary>An hour of simulated time is affordable, as it is for a node's time offline.</summary>
-    private static SimDuration Held(SimDuration rollout, int factor) => OldPlanning.CutsBackups ? Least(rollout)
-        : SimDuration.Max(Least(rollout), StudyClock.ShortestReal.Times(factor));
+    private static SimDuration Held(SimDuration rollout, int factor) => OldPlanning.CutsBackups ? Min(rollout)
+        : SimDuration.Max(Min(rollout), StudyClock.ShortestReal.Times(factor));
 
     /// <summary>What runs hold of any backup. More would only raise a lower bound.</summary>
-    private static SimDuration Least(SimDuration rollout) =>
+    private static SimDuration Min(SimDuration rollout) =>
         rollout >= StudyClock.ShortestReal ? rollout.Times(10) : PlannedWindow.LongestRestoreTail;
 }

@@ -16,7 +16,7 @@ internal static class BugText
 
     /// <summary>What the bugs do, to follow "a bug". Sets are described apart if one description would suggest
     /// combinations that none has.</summary>
-    public static string Of(StudyVariant[] faulty)
+    public static string Describe(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
         IEnumerable<string> bySet = faulty.GroupBy(one => StudyArms.SetOf(one.Set)).Select(same => Merged([.. same]));
@@ -36,8 +36,8 @@ internal static class BugText
     public static string Conditions(params StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);
-        string heights = Alternatives.Of(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
-        string images = Alternatives.Of(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
+        string heights = Alternatives.Format(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
+        string images = Alternatives.Format(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
         string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(Reached(one, bug)))
             .Distinct()];
         return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
@@ -49,8 +49,8 @@ internal static class BugText
     private static string Merged(StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);
-        string effects = Alternatives.Of(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
-        string shares = Alternatives.Of(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
+        string effects = Alternatives.Format(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
+        string shares = Alternatives.Format(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
         string[] kinds = [.. bugs.Select(bug => bug.Difference).Distinct().Select(DifferenceFormat.Text)];
         return $"{effects}{(kinds is [var kind] ? kind : "")} on {shares} of chunks{Conditions(faulty)}";
     }

@@ -21,7 +21,7 @@ internal sealed record CompressionLimit(int Factor, string Why)
     /// <summary>What else lifts the limit, as an instruction; null for nothing.</summary>
     public string? Remedy { get; init; }
 
-    public bool IsOfRollout => Needs?.Input is Rollout;
+    public bool LimitsRollout => Needs?.Input is Rollout;
 
     public static CompressionLimit Of(long factor, string interval, string length) =>
         new((int)long.Clamp(factor, 1, CompressionFormat.LargestFactor), $"{interval} must stay {length}")
@@ -42,7 +42,7 @@ internal sealed record CompressionLimit(int Factor, string Why)
     [
         .. limits.Select(one => one.Needs).OfType<(string Input, SimDuration PerFactor)>()
             .GroupBy(need => need.Input, need => need.PerFactor)
-            .Select(same => Lengthen(same.Key, StudyText.Of(WholeHours(same.Max().Times(factor))))),
+            .Select(same => Lengthen(same.Key, StudyText.Format(WholeHours(same.Max().Times(factor))))),
         .. limits.Where(one => one.Needs is null)
             .Select(one => one.Remedy ?? Invariant($"see that {one.Keeps} at a factor of {factor}"))
             .Distinct(),

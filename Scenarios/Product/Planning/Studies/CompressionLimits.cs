@@ -46,7 +46,7 @@ internal sealed class CompressionLimits(
         if (!study.IsRealAroundHeight) yield break;
         // The restarts must fit into the window, which ends half a rollout after the height.
         SimDuration around = variant.Transition.Before + variant.Transition.After;
-        yield return Of(CompressionLimit.Rollout, ("the rollout", rollout), 3,
+        yield return Get(CompressionLimit.Rollout, ("the rollout", rollout), 3,
             ("the real time around the height", around));
         // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
         (string Input, SimDuration? Between)[] stops =
@@ -57,7 +57,7 @@ internal sealed class CompressionLimits(
         foreach ((string input, SimDuration? between) in stops.Where(one => one.Between is not null)
             .OrderBy(one => one.Between))
         {
-            yield return Of(input, ("the time between a node's stops", between!.Value), 100,
+            yield return Get(input, ("the time between a node's stops", between!.Value), 100,
                 ("a restart", Downtime + network.LoadState));
         }
     }
@@ -89,7 +89,7 @@ internal sealed class CompressionLimits(
         ]).MaxBy(one => one.Item2);
         if (waves.OneByOne is { WaveLength: var wave })
         {
-            yield return Of("soak", ("a wave", wave), Separation, slowest);
+            yield return Get("soak", ("a wave", wave), Separation, slowest);
         }
         else if (waves.Slot > SimDuration.Zero)
         {
@@ -102,7 +102,7 @@ internal sealed class CompressionLimits(
         foreach ((InputPath input, YamlNode value) in Intervals(variant))
         {
             if (RestoreFormat.Ages.Read(value).Oldest is { Nanoseconds: > 0 } length)
-                yield return Of(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
+                yield return Get(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
         }
     }
 
@@ -123,7 +123,7 @@ internal sealed class CompressionLimits(
         };
     }
 
-    private static CompressionLimit Of(
+    private static CompressionLimit Get(
         string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) other) =>
         CompressionLimit.Of(interval, multiple, other) with { Needs = (input, other.Length.Times(multiple)) };
 }

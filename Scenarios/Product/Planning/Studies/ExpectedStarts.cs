@@ -62,7 +62,7 @@ internal sealed class ExpectedStarts
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
         joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
         earlyJoiners =
-            run.EffectiveScenario.Protocol!.Members is [{ Of.Count: { } count }, ..] ? count : joiners.Length;
+            run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
         bool isOld = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
         joinTimes = [PlannedWindow.Joining(1, run, isOld).From, PlannedWindow.Joining(2, run, isOld).From];

@@ -19,7 +19,7 @@ internal sealed class LostNodes
     {
         (Starts, isLost) = (new ExpectedStarts(run), new bool[run.Spec.Nodes.Count]);
         loses = Starts.ByOrdering(ordering =>
-            OrderingOutcomes.Of(arm, ordering) is OrderingOutcome.Diverges or OrderingOutcome.Stuck);
+            OrderingOutcomes.Run(arm, ordering) is OrderingOutcome.Diverges or OrderingOutcome.Stuck);
     }
 
     public ExpectedStarts Starts { get; }

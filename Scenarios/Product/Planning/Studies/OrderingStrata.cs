@@ -9,13 +9,13 @@ namespace FlowSim.Scenarios.Planning;
 /// prediction. Weights are estimated from fixed seeds that no run uses, independently of the file's seeds.</remarks>
 internal static class OrderingStrata
 {
-    private const int MostSchedules = 1_000_000;
+    private const int MaxSchedules = 1_000_000;
 
     /// <summary>The most node starts to predict while estimating the strata, about two seconds of work.</summary>
-    private const double MostStarts = 4e7;
+    private const double MaxStarts = 4e7;
 
     /// <summary>Finding seeds for the strata may take this many times as long as estimating the strata.</summary>
-    private const int MostSearches = 20;
+    private const int MaxSearches = 20;
 
     /// <summary>
     /// The first seed used to estimate stratum weights; larger than any seed derived from the file's.
@@ -33,7 +33,7 @@ internal static class OrderingStrata
     /// proportional allocation.
     /// </summary>
     /// <exception cref="ScenarioException">Finding enough seeds would take too long.</exception>
-    public static (SeedStrata Strata, ulong[] Seeds) Of(
+    public static (SeedStrata Strata, ulong[] Seeds) Build(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
     {
         if (cause.MinSeeds > written.Count)
@@ -41,7 +41,7 @@ internal static class OrderingStrata
         int least = !cause.IsByWeight ? written.Count
             : cause.MinSeeds ?? (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
         (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
-        int most = MostSearches * screening.Strata.Min(stratum => stratum.Schedules);
+        int most = MaxSearches * screening.Strata.Min(stratum => stratum.Schedules);
         if (prediction is not null && least > most)
             throw cause.At.Error(Invariant($"finding {least:N0} seeds in the rarest stratum would take too ")
                 + Invariant($"long; use at most {most:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
@@ -94,7 +94,7 @@ internal static class OrderingStrata
     }
 
     private static int Schedules(LostNodes prediction) =>
-        (int)Math.Min(MostSchedules, MostStarts / prediction.Starts.MeanCount);
+        (int)Math.Min(MaxSchedules, MaxStarts / prediction.Starts.MeanCount);
 
     /// <summary>A histogram of the predicted number of diverged or stuck nodes, over this many seeds.</summary>
     private static int[] Counts(LostNodes prediction, int schedules)

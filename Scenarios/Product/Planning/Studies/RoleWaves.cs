@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class RoleWaves
 {
     private const long Everything = StudyFormat.Everything;
-    private const long UsualMaxOffline = Everything / 4;
+    private const long DefaultMaxOffline = Everything / 4;
 
     /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
     public static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
@@ -38,7 +38,7 @@ internal sealed class RoleWaves
         // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
         // weight also includes joining nodes.
         heaviest = nodes.Max(node => (long)node.Weight);
-        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? UsualMaxOffline)
+        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? DefaultMaxOffline)
             / Everything);
         limit = long.Max(allowed, heaviest);
         total = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
@@ -92,7 +92,7 @@ internal sealed class RoleWaves
     public SimDuration Comparison { get; }
 
     /// <summary>The time that the largest wave needs, without its soak time.</summary>
-    public SimDuration LeastSlot => Turn.Times(Batches) + Comparison;
+    public SimDuration MinSlot => Turn.Times(Batches) + Comparison;
 
     /// <summary>The role's gate: only execution nodes have results to compare.</summary>
     public RolloutGate? Gate =>

@@ -39,7 +39,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         {
             Rewrite = text => !isStuck[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
                 ? Scaled(text, factor)
-                : throw text.At.Error($"in set '{isStuck[true].First().Set}', {range.Called} is at its limit"),
+                : throw text.At.Error($"in set '{isStuck[true].First().Set}', {range.Label} is at its limit"),
         };
     }
 
@@ -98,7 +98,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
         YamlMapping Put(YamlMapping own, YamlMapping before, YamlMapping now) => parts.Aggregate(own, (keys, part) =>
             Times(part.QuantityIn(before), factor) is { } value
-                && FlowText.Of(value) != FlowText.Of(part.ValueIn(now)!)
+                && FlowText.Format(value) != FlowText.Format(part.ValueIn(now)!)
                 ? part.Put(keys, Yaml.At(text.Study!.At, value))
                 : keys);
     }

@@ -16,7 +16,7 @@ internal sealed class ScheduleEstimator
     private const int Batch = 4_096;
 
     /// <summary>Sampling stops at this relative standard error or this number of node starts.</summary>
-    private const double Precision = 0.01, MostStarts = 5e5;
+    private const double Precision = 0.01, MaxStarts = 5e5;
 
     /// <summary>
     /// The first sampled seed. It is larger than any run's seed, so the estimate is independent of the runs.
@@ -73,7 +73,7 @@ internal sealed class ScheduleEstimator
     /// <summary>The divergence estimate for a study arm; null where it does not apply.</summary>
     /// <param name="arm">The index of the arm's set.</param>
     /// <param name="schedules">The sample size; null to sample until the precision is reached.</param>
-    public static ScheduleEstimate? Of(Scenario scenario, int arm, int? schedules = null)
+    public static ScheduleEstimate? Estimate(Scenario scenario, int arm, int? schedules = null)
     {
         if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
         PlannedRun run = Plan.BySeed(scenario, scenario.Sets[arm], isWatched: false)(scenario.Seeds[0]);
@@ -114,7 +114,7 @@ internal sealed class ScheduleEstimator
             }
         }
         while (schedules is { } wanted ? count < wanted
-            : Error() >= Precision * sum / count && count * starts.MeanCount < MostStarts);
+            : Error() >= Precision * sum / count && count * starts.MeanCount < MaxStarts);
 
         return new ScheduleEstimate(set, sum / count, Error(), count,
         [

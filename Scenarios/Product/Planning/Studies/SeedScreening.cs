@@ -22,18 +22,18 @@ internal static class SeedScreening
     /// The number of random draws that seed screening may use, a few seconds of work. Every command and shard repeats
     /// the screening; workers do not.
     /// </summary>
-    private const double MostDraws = 2e8;
+    private const double MaxDraws = 2e8;
 
     /// <summary>
     /// The lowest event probability that can be screened. It keeps seeds below 2^53, which JSON and CSV readers parse
     /// exactly.
     /// </summary>
-    private const double LeastProbability = 2.5e-7;
+    private const double MinProbability = 2.5e-7;
 
     /// <summary>An event with at least this probability is common enough to need no screening.</summary>
     private const double Common = 0.2;
 
-    private const double MostProbability = 0.99;
+    private const double MaxProbability = 0.99;
 
     /// <summary>Whether screening could have derived this seed from a seed below one million.</summary>
     public static bool IsCandidate(ulong seed) => seed >= Stride && seed % Stride < 1_000_000;
@@ -45,7 +45,7 @@ internal static class SeedScreening
     /// <param name="more">Seeds from the command line, which run unscreened and are excluded from risk estimates.
     /// </param>
     /// <exception cref="ScenarioException">The cause never occurs, nearly always does, or is too rare.</exception>
-    public static Scenario Of(
+    public static Scenario Screen(
         Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
     {
         if (cause is null) return scenario;
@@ -53,7 +53,7 @@ internal static class SeedScreening
             throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
                 + "screened run, pass its seed to --seed");
         if (!cause.IsOrderings) return ForEvent(scenario, cause, written, more);
-        (SeedStrata strata, ulong[] seeds) = OrderingStrata.Of(scenario, cause, written);
+        (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, written);
         return scenario with { Seeds = [.. seeds.Union(more)], HasBareSeed = false, Strata = strata };
     }
 
@@ -66,7 +66,7 @@ internal static class SeedScreening
             + "'rare-cause'");
         double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
         int without = cause.SeedsWithout ?? (written.Count + 3) / 4;
-        Refuse(cause, screen, probability, written, without);
+        Validate(cause, screen, probability, written, without);
         List<(ulong Seed, Stratum Stratum)> seeds = [];
         foreach ((int i, ulong seed) in written.Index())
         {
@@ -129,7 +129,7 @@ internal static class SeedScreening
             : EventScreen.OfCrashes(spec, cause.Role, period);
     }
 
-    private static void Refuse(
+    private static void Validate(
         WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> written, int without)
     {
         if (screen.Nodes == 0)
@@ -139,15 +139,15 @@ internal static class SeedScreening
         if (without > written.Count)
             throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {written.Count}"));
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
-        if (probability > MostProbability)
+        if (probability > MaxProbability)
             throw cause.At.Error($"{occurs}, which is not rare; remove 'rare-cause', or write a longer 'every' under "
                 + $"'{KeyOf(cause)}'");
         string scale = $"write a shorter 'every' under '{KeyOf(cause)}' and scale the result: a small risk is "
             + "proportional to the rate";
-        if (probability < LeastProbability)
+        if (probability < MinProbability)
             throw cause.At.Error($"{occurs}, and the limit of screening is "
-                + $"{RareCauseText.Chance(LeastProbability)}; {scale}");
-        long most = (long)(MostDraws * probability / screen.Nodes);
+                + $"{RareCauseText.Chance(MinProbability)}; {scale}");
+        long most = (long)(MaxDraws * probability / screen.Nodes);
         if (written.Count > most)
             throw cause.At.Error(Invariant($"{occurs}, so screening for {written.Count:N0} seeds would take too long; ")
                 + (most > 0 ? Invariant($"use at most {most:N0} seeds, or ") : "") + scale);

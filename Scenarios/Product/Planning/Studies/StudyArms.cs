@@ -22,7 +22,7 @@ internal static class StudyArms
 
     /// <summary>All arms: by set, then strategy, then cell of the sweep.</summary>
     /// <exception cref="ScenarioException">There are too many arms.</exception>
-    public static PlannedArm[] Of(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
+    public static PlannedArm[] List(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
         bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1)
@@ -39,7 +39,7 @@ internal static class StudyArms
                select new PlannedArm(variant, strategy, IsGrid(text) ? Cell(text.Study!, variant.Network, strategy)
                    : Arm(variant.Set, strategy, [hasSets ? name : "", namesStrategy ? strategy.Name : ""])),
         ];
-        RunLimits.RefuseArms(arms.Length, hasOrderings: false, text.Study!.At);
+        RunLimits.ValidateArms(arms.Length, hasOrderings: false, text.Study!.At);
         return arms;
     }
 
@@ -72,15 +72,15 @@ internal static class StudyArms
         WrittenLimit Resolved(WrittenLimit bound)
         {
             bound.Renamed(LabelOf).Check(text, [.. lines.Names, .. arms.Select(arm => arm.Label)]);
-            return lines.Resolved(bound.Renamed(name => SetCalled(name, arms)));
+            return lines.Resolved(bound.Renamed(name => FindSet(name, arms)));
         }
 
         string LabelOf(string name) => arms.FirstOrDefault(arm => arm.Set == name)?.Label ?? name;
     }
 
     /// <summary>Resolves an arm label to its set name; other names are returned unchanged.</summary>
-    public static string SetCalled(string name, IReadOnlyList<StudyArm> arms) =>
-        arms.FirstOrDefault(arm => arm.Label == Scalars.SetCalled(name))?.Set ?? name;
+    public static string FindSet(string name, IReadOnlyList<StudyArm> arms) =>
+        arms.FirstOrDefault(arm => arm.Label == Scalars.CanonicalSetName(name))?.Set ?? name;
 
     private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 

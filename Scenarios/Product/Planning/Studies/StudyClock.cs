@@ -53,7 +53,7 @@ internal sealed class StudyClock
     {
         (this.variants, written) = (variants, text.Study!.Compression);
         (leastDowntime, leastSwapDelay) =
-            (Least(InputList.Called("downtime")!), Least(InputList.Called("swap-delay")!));
+            (Min(InputList.FindByName("downtime")!), Min(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(one => one.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
@@ -65,7 +65,7 @@ internal sealed class StudyClock
             throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
         bool isLong = variants.Any(one => one.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
-        foreach (StudyVariant one in variants) StudyProcedures.RefuseCompression(one.Study, written?.Factor, isLong);
+        foreach (StudyVariant one in variants) StudyProcedures.ValidateCompression(one.Study, written?.Factor, isLong);
         CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
             .Select(one => CompressionLimit.Of(one.Factor, one.Subject, one.Predicate))];
         CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
@@ -191,7 +191,7 @@ internal sealed class StudyClock
 
         CensoredValue Ratio(string key, Quantiles? delay)
         {
-            SimDuration floor = InputList.Called(key)!.Field.CompressedDownTo!.Value;
+            SimDuration floor = InputList.FindByName(key)!.Field.CompressedDownTo!.Value;
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
             return delay is not null && Median(delay) > floor ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);
         }
@@ -224,7 +224,7 @@ internal sealed class StudyClock
         WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, one) =>
             InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
                 ? one.Input.Put(keys, Yaml.At(study.At, value))
-                : throw TooLarge($"only {FlowText.Of(value)} for {one.Input.Field.CompressedAs}"))
+                : throw TooLarge($"only {FlowText.Format(value)} for {one.Input.Field.CompressedAs}"))
             .Find(StudyFormat.Key.Key)!);
         divided = divided with
         {
@@ -240,7 +240,7 @@ internal sealed class StudyClock
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (least > over.Times(101, 100))
-            throw TooLarge($"{StudyText.Of(over)} for the rollout, whose restarts take {StudyText.Of(least)}");
+            throw TooLarge($"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(least)}");
         return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) } };
     }
 
@@ -278,7 +278,7 @@ internal sealed class StudyClock
             ("the longest time offline", longest), Separation, ("detection", DivergenceWindow.FollowUp));
         CompressionLimit[] blocks = [.. variants.Select(StudyOutages.OneBlock).OfType<CompressionLimit>()];
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit[] binding = [.. limits.Where(one => !(isIncidental && one.IsOfRollout))];
+        CompressionLimit[] binding = [.. limits.Where(one => !(isIncidental && one.LimitsRollout))];
         int wanted = blocks.Append(enough).Min(one => one.Factor);
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
         if (written is null && binding.Where(one => one.Factor < needed).MinBy(one => one.Factor) is { } strictest)
@@ -296,7 +296,7 @@ internal sealed class StudyClock
         CompressionLimit own = binding.Append(enough).MinBy(one => one.Factor)!;
         CompressionLimit usual = limits.MinBy(one => one.Factor)!;
         bool keepsRollout = isIncidental
-            && limits.Any(one => one.IsOfRollout && one.Factor < (written?.Factor ?? own.Factor));
+            && limits.Any(one => one.LimitsRollout && one.Factor < (written?.Factor ?? own.Factor));
         return (keepsRollout || !HasRealDurations ? own : usual, keepsRollout);
     }
 
@@ -304,7 +304,7 @@ internal sealed class StudyClock
     private (CompressionLimit, bool)? WithOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit own = limits.Where(one => !(isIncidental && one.IsOfRollout)).MinBy(one => one.Factor)
+        CompressionLimit own = limits.Where(one => !(isIncidental && one.LimitsRollout)).MinBy(one => one.Factor)
             ?? limits[0];
         int usual = limits.Min(one => one.Factor);
         if (!BackupAges.AreHeldOnlyAt(own.Factor, HasRealDurations ? usual : 1, variants, rollout)) return null;
@@ -317,7 +317,7 @@ internal sealed class StudyClock
         const string Shorter = "a shorter 'by'";
         if (limit.Needs is null || editsToCompress.Any()) return $"write {Shorter}";
         int wanted = (int)(late.Nanoseconds / ShortestReal.Nanoseconds);
-        if (!limit.IsOfRollout) return $"{CompressionLimit.Remedies([limit], wanted).Single()}, or write {Shorter}";
+        if (!limit.LimitsRollout) return $"{CompressionLimit.Remedies([limit], wanted).Single()}, or write {Shorter}";
         return variants.All(one => one.Study.GoesOneByOne) ? $"write a longer 'soak' or {Shorter}"
             : $"write the rollout's real length, such as 'over: 2d', or {Shorter}";
     }
@@ -340,14 +340,14 @@ internal sealed class StudyClock
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
     private YamlMapping Shortened(YamlMapping keys, InputPath delay) =>
         delay.ValueIn(keys) is { } node and not YamlScalar { Text: Field.None }
-        && Distributions.OfLongDurations.Read(node) is var time && Least(delay) is var least && Median(time) > least
+        && Distributions.OfLongDurations.Read(node) is var time && Min(delay) is var least && Median(time) > least
             ? delay.Put(keys, InputPath.Scaled(node,
                 one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least)))))
             : keys;
 
     /// <summary>A delay's minimum median. Downtimes stay if outages, or the pause at the height, count in real time.
     /// </summary>
-    private SimDuration Least(InputPath delay) =>
+    private SimDuration Min(InputPath delay) =>
         delay.Field.CompressedDownTo > SimDuration.Zero
             && variants.Any(one => one.Study.Runbook is not null || one.Study.IsRealAroundHeight)
             ? Uncompressed

@@ -53,7 +53,7 @@ internal static class StudyDefaults
                where one.IsWaiting && !IsWritten(text, one.StudyPath ?? one.Path)
                let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, one.Path)))
                where planned.Length > 0
-               let usual = Texts(KeyPath.Values(profile.World, one.Path)).FirstOrDefault(one.Otherwise)
+               let usual = Texts(KeyPath.Values(profile.Model, one.Path)).FirstOrDefault(one.Otherwise)
                // Time compression scales a study's own keys in the expansion.
                let values = one.StudyPath is null ? planned.Except([usual]) : [one.InStudy]
                where values.Any()

@@ -14,7 +14,7 @@ internal sealed class StudyEstimates
     /// <summary>
     /// The maximum numbers of study arms that get an estimate and a sensitivity ranking, to keep large sweeps fast.
     /// </summary>
-    private const int MostArms = 24, MostRanked = 4;
+    private const int MaxArms = 24, MaxRanked = 4;
 
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
 
@@ -24,7 +24,7 @@ internal sealed class StudyEstimates
     private StudyEstimates(Scenario scenario)
     {
         this.scenario = scenario;
-        All = [.. scenario.EstimatedArms.Take(MostArms).Select(arm => ScheduleEstimator.Of(scenario, arm))
+        All = [.. scenario.EstimatedArms.Take(MaxArms).Select(arm => ScheduleEstimator.Estimate(scenario, arm))
             .OfType<ScheduleEstimate>()];
     }
 
@@ -39,7 +39,7 @@ internal sealed class StudyEstimates
         .Select(one => EstimateText.Line(one, scenario.Arms[ArmOf(one.Set)].Label));
 
     /// <summary>All divergence estimates; the first few include their sensitivity to the study's inputs.</summary>
-    public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MostRanked ? Ranked(one) : one)];
+    public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((one, i) => i < MaxRanked ? Ranked(one) : one)];
 
     /// <summary>
     /// All divergence estimates. Only one includes its sensitivity to the study's inputs: that of the first parameter
@@ -65,8 +65,8 @@ internal sealed class StudyEstimates
         WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
         return
         [
-            .. text.Assumed.Concat(StudyInputs.Of(text, source.Profile, files, source.Sets[arm]))
-                .Select(input => new InputEffect(input.Name.Text, input.Called,
+            .. text.Assumed.Concat(StudyInputs.Select(text, source.Profile, files, source.Sets[arm]))
+                .Select(input => new InputEffect(input.Name.Text, input.Label,
                     [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()])
                 { IsCapped = input.IsCapped })
                 .Where(effect => effect.Levels.Count > 0).OrderByDescending(effect => effect.Span(estimate.Share)),
@@ -81,8 +81,8 @@ internal sealed class StudyEstimates
                 Scenario varied = other.IsInput
                     ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
                     : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, other.Name.Text)));
-                if (varied.World is not null && varied.Cancelled.Any(one => ArmOf(one.Set) == arm)) return null;
-                return ScheduleEstimator.Of(varied, arm, estimate.Schedules) is { Share: var share }
+                if (varied.Variant is not null && varied.Cancelled.Any(one => ArmOf(one.Set) == arm)) return null;
+                return ScheduleEstimator.Estimate(varied, arm, estimate.Schedules) is { Share: var share }
                     ? new InputLevel(other.Name.Text, other.Phrase, share)
                     : null;
             }

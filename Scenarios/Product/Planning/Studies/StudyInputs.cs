@@ -29,7 +29,7 @@ internal sealed class StudyInputs
     /// </summary>
     /// <param name="files">The files that the scenario references.</param>
     /// <param name="set">The set whose values are varied; null for the scenario's values.</param>
-    public static IReadOnlyList<Assumption> Of(
+    public static IReadOnlyList<Assumption> Select(
         WrittenScenario text, Profile profile, SourceFiles files, WrittenSet? set = null)
     {
         if (text.Study is null) return [];
@@ -51,7 +51,7 @@ internal sealed class StudyInputs
             return text with { Sets = [.. text.Sets.Select(one => ReferenceEquals(one, set) ? changed : one)] };
         }
 
-        return text with { Source = Over(text.Source!, input.Keys), World = Over(text.World, input.World) };
+        return text with { Source = Over(text.Source!, input.Keys), Model = Over(text.Model, input.Model) };
 
         static YamlMapping Over(YamlMapping own, YamlMapping keys) =>
             own.With((YamlMapping)ScenarioFormat.Section.Merge(own, keys));
@@ -73,7 +73,7 @@ internal sealed class StudyInputs
             if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
-            Assumption common = Varied(range.Name, range.Called, input.Path, levels ?? []);
+            Assumption common = Varied(range.Name, range.Label, input.Path, levels ?? []);
             ScaledInput each = new(input, sets);
             ModelVariant[]? scaled = each.IsNeeded(study) ? [.. each.Variants(common.Instead)] : null;
             if (levels is null && scaled is null or []) continue;
@@ -92,7 +92,7 @@ internal sealed class StudyInputs
     private Assumption Varied(string name, string called, string path, IEnumerable<Level> levels) =>
         new(Word(name), "it is an input of the study", [.. levels.Select(level =>
             Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase))])
-        { Called = called };
+        { Label = called };
 
     /// <summary>An input's alternative values; null if it belongs to a procedure that the study lacks.</summary>
     private IEnumerable<Level>? Levels(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
@@ -155,7 +155,7 @@ internal sealed class StudyInputs
             yield return Range(StudyClock.Milliseconds(youngest.Times(most.Nanoseconds, oldest.Nanoseconds)), most);
 
         static Level Range(SimDuration from, SimDuration to) => from == to ? Time(to) : new Level(
-            $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Of(from)}..{StudyText.Of(to)}");
+            $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Format(from)}..{StudyText.Format(to)}");
     }
 
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
@@ -183,7 +183,7 @@ internal sealed class StudyInputs
     private IEnumerable<Level> ExecutionNodes()
     {
         string key = ModelFormat.Nodes.Key;
-        if ((text.World.Find(key) ?? variant.Network.Profile.World.Find(key)) is not YamlMapping) return [];
+        if ((text.Model.Find(key) ?? variant.Network.Profile.Model.Find(key)) is not YamlMapping) return [];
         int all = variant.Network.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
         return ((int[])[all - step, all + step])
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));

@@ -34,7 +34,7 @@ internal sealed class StudyNetwork
         TargetView = Read(EpochFormat.Section, ModelFormat.Epoch, text, profile).TargetView;
 
         DkgPhase = TargetView.Times(
-            (profile.World.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
+            (profile.Model.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views") is { } views
                 ? Scalars.Whole(1, long.MaxValue).Read(views)
                 : 0);
 
@@ -134,14 +134,14 @@ internal sealed class StudyNetwork
     /// <summary>Notes on settings that had to be adjusted to fit the network.</summary>
     public IReadOnlyList<Note> Notes => notes;
 
-    private YamlNode? PipelineOfProfile => profile.World.Find(ModelFormat.Pipeline.Key);
+    private YamlNode? PipelineOfProfile => profile.Model.Find(ModelFormat.Pipeline.Key);
 
     /// <summary>The nodes of a scenario, which all its sets share.</summary>
     public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, SourceFiles files)
     {
         WrittenNetwork network = Read(NetworkFormat.Section, ModelFormat.Network, text, profile);
         WrittenNodes who = Read(NodesFormat.Shape, ModelFormat.Nodes, text, profile);
-        return Population.Of(who, who.List is { } path ? NodeList.Include(files, path, text) : null,
+        return Population.Build(who, who.List is { } path ? NodeList.Include(files, path, text) : null,
             network, Population.MatrixOf(network, files), files);
     }
 
@@ -154,7 +154,7 @@ internal sealed class StudyNetwork
     public int CountOf(Role role) => Nodes.Count(node => node.Role == role);
 
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
-    public int? CountInProfile(Role role) => profile.World.Find(ModelFormat.Nodes.Key) is { } nodes
+    public int? CountInProfile(Role role) => profile.Model.Find(ModelFormat.Nodes.Key) is { } nodes
         && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }
             ? counts.Where(one => one.Role == role).Sum(one => one.Count)
             : null;
@@ -165,7 +165,7 @@ internal sealed class StudyNetwork
         / SimDuration.NanosecondsPerMillisecond);
 
     private static T Read<T>(YamlShape<T> shape, Field field, WrittenScenario text, Profile profile) =>
-        Layers.Read(shape, text.At, profile.World.Find(field.Key), text.World.Find(field.Key));
+        Layers.Read(shape, text.At, profile.Model.Find(field.Key), text.Model.Find(field.Key));
 
     /// <summary>Picks a role's first members by name to upgrade early, and its last to stay outdated.</summary>
     private (NodeSpec[], NodeSpec[]) EarlyAndOutdated(StudyProcedure procedure)
@@ -174,7 +174,7 @@ internal sealed class StudyNetwork
         foreach (Role role in NodeCounts.Roles)
         {
             NodeSpec[] members = [.. Founders(role).Where(node => node.Weight > 0)];
-            (int first, int last) = (procedure.Early?.Of(role) ?? 0, procedure.Outdated?.Of(role) ?? 0);
+            (int first, int last) = (procedure.Early?.Get(role) ?? 0, procedure.Outdated?.Get(role) ?? 0);
             string has = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
             if (last > 0 && last >= members.Length)
                 throw procedure.Outdated!.At.Error($"{has}, and at least one must follow the plan; write fewer");
@@ -189,15 +189,15 @@ internal sealed class StudyNetwork
     }
 
     private static bool ChangesCosts(ModelVariant condition) =>
-        condition.World.Find(ModelFormat.Processing.Key) is not null
-        || condition.World.Find(ModelFormat.Pipeline.Key) is not null
+        condition.Model.Find(ModelFormat.Processing.Key) is not null
+        || condition.Model.Find(ModelFormat.Pipeline.Key) is not null
         || new ListEdits(null, [condition]).Change(ModelFormat.Pipeline);
 
     private WrittenPipeline PipelineOf(WrittenSet set, ModelVariant? condition)
     {
         string key = ModelFormat.Pipeline.Key;
         YamlNode lower = Layers.Merged(
-            PipelineFormat.Section, text.At, profile.World.Find(key), Pipeline, condition?.World.Find(key));
+            PipelineFormat.Section, text.At, profile.Model.Find(key), Pipeline, condition?.Model.Find(key));
         YamlMapping lists =
             new ListEdits(set, condition is null ? [] : [condition]).InSections(Yaml.Mapping((key, lower)));
         return Layers.Read(PipelineFormat.Section, text.At, lower, set.Pipeline, lists.Find(key));
@@ -209,8 +209,8 @@ internal sealed class StudyNetwork
         string costs = ModelFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
-                profile.World.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.World.Find(costs),
-                condition?.World.Find(costs), set.Processing,
+                profile.Model.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.Model.Find(costs),
+                condition?.Model.Find(costs), set.Processing,
             ]);
         WrittenPipeline written = PipelineOf(set, condition);
         IEnumerable<PipelineSpec> specs = written.NodeSwitches.Select(entry => entry.Switches)
@@ -236,14 +236,14 @@ internal sealed class StudyNetwork
     private YamlNode PipelineWith(WrittenStudy study, long clusters)
     {
         bool keepsClusters = ClustersInProfile is not null
-            && (text.World.Find(ModelFormat.Nodes.Key) is null
+            && (text.Model.Find(ModelFormat.Nodes.Key) is null
                 || CountOf(Role.Collection) >= CountInProfile(Role.Collection));
-        bool hasLoad = KeyPath.Values(profile.World, "pipeline.workload.rate").Any();
+        bool hasLoad = KeyPath.Values(profile.Model, "pipeline.workload.rate").Any();
         YamlNode? own = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
             ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
         YamlNode?[] lower = StudyMigration.Pipeline(
             study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [own];
-        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.World.Find(ModelFormat.Pipeline.Key)]);
+        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.Model.Find(ModelFormat.Pipeline.Key)]);
     }
 
     /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
@@ -254,7 +254,7 @@ internal sealed class StudyNetwork
             .Select(need => (need.Least, need.Why)).Single();
         string name = NodesFormat.NameOf(role);
         if (staked.Length < least)
-            throw (text.World.Find(ModelFormat.Nodes.Key) ?? text.Profile).At.Error(
+            throw (text.Model.Find(ModelFormat.Nodes.Key) ?? text.Profile).At.Error(
                 $"an upgrade study needs at least {Words.Count(least, $"{name} node")}, as {why}; "
                 + FormattableString.Invariant($"'nodes' has {staked.Length}"));
         if (joiners is null) return [];

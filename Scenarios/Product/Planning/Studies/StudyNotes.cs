@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyNotes
 {
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
-    public static IEnumerable<string> Of(IReadOnlyList<UncompressedStudy> variants) =>
+    public static IEnumerable<string> Describe(IReadOnlyList<UncompressedStudy> variants) =>
     [
         .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.Network.Notes, .. one.Waves.Notes]),
         .. variants[0].Period.Notes,
@@ -20,13 +20,13 @@ internal static class StudyNotes
     /// <summary>The notes that change what the study's answer means.</summary>
     public static PlanCaveat[] Caveats(IReadOnlyList<UncompressedStudy> variants)
     {
-        IEnumerable<PlanCaveat> Of(string cause, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
+        IEnumerable<PlanCaveat> CaveatsOf(string cause, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
             PlanCaveats.Once(cause, variants, one => one.Variant.Set.Name, notes);
         return
         [
-            .. Of("short-window", one => one.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
-            .. Of("few-affected-chunks", FewAffectedChunks), .. Of("never-ready", NeverReady),
-            .. Of("time-offline", StudyOutages.Notes),
+            .. CaveatsOf("short-window", one => one.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
+            .. CaveatsOf("few-affected-chunks", FewAffectedChunks), .. CaveatsOf("never-ready", NeverReady),
+            .. CaveatsOf("time-offline", StudyOutages.Notes),
         ];
     }
 
@@ -35,7 +35,7 @@ internal static class StudyNotes
     public static IEnumerable<string> Incomparable(IEnumerable<PlannedRun> runs)
     {
         Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name)
-            .Where(one => one is { World: null, Arms.Count: > 0 })];
+            .Where(one => one is { Variant: null, Arms.Count: > 0 })];
         string[] names = [.. studies.Where(one => studies.Any(other =>
                 (one.Question == other.Question || one.Nodes.SequenceEqual(other.Nodes))
                 && Observed(one) != Observed(other)))

@@ -25,10 +25,10 @@ internal static class StudyOutages
         variants.Max(one => one.Study.Restarts?.For) ?? SimDuration.Zero;
 
     /// <summary>Rejects restarts that are incomplete, or that seed screening cannot predict.</summary>
-    public static void RefuseConflicts(WrittenStudy study)
+    public static void RejectConflicts(WrittenStudy study)
     {
         if (study.Restarts is not { IsOrdinary: false } restarts) return;
-        if (restarts is { Every: null } and ({ For: null } or { Of: null }))
+        if (restarts is { Every: null } and ({ For: null } or { Nodes: null }))
             throw restarts.At.Error($"'every: {RestartFormat.OncePerUpgrade}' needs 'for' and 'of', the time and the "
                 + $"nodes; write for instance '{RestartFormat.Example}'");
         if (study.RareCause is { Event: not Analysis.Measures.CaseKind.Restore, At: var at })
@@ -97,7 +97,7 @@ internal static class StudyOutages
     }
 
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
-    public static string? Premise(PerSet<StudyVariant> all)
+    public static string? Assumption(PerSet<StudyVariant> all)
     {
         static bool HasOutage(StudyVariant one) => one.Study.Restarts is { IsOrdinary: false };
         if (all.Text(one => HasOutage(one) ? Whom(one.Study.Restarts!) : null) is not { } whom) return null;
@@ -148,7 +148,7 @@ internal static class StudyOutages
 
     private static bool IsExposedOnlyByOneReturn(WrittenStudy study) =>
         study.Strategies.SequenceEqual([StrategySetup.Hcu])
-        && study.Restarts is { Every: null, ReturnsWithNewImage: true, Of.Choice.Role: Role.Execution }
+        && study.Restarts is { Every: null, ReturnsWithNewImage: true, Nodes.Choice.Role: Role.Execution }
         && study is { ChangesResults: true, Cap: VersionCap.None, Change.Bug: null, Procedure.Outdated: null }
         && study is { Restores: null, Joiners: null, HasEarlyNodes: false };
 
@@ -156,7 +156,7 @@ internal static class StudyOutages
     private static int Selected(StudyVariant variant, Role role)
     {
         int all = variant.Network.CountOf(role);
-        if (variant.Study.Restarts?.Of is not ({ } choice, _)) return all;
+        if (variant.Study.Restarts?.Nodes is not ({ } choice, _)) return all;
         if (choice.Role is { } other && other != role) return 0;
         int matching = choice.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
             node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)));
@@ -171,10 +171,10 @@ internal static class StudyOutages
 
     private static string Whom(StudyRestarts restarts)
     {
-        if (restarts.Of is not ({ } choice, { } text)) return "every node";
-        if (choice.Cluster is not null) return SelectorPhrase.Of(choice);
+        if (restarts.Nodes is not ({ } choice, { } text)) return "every node";
+        if (choice.Cluster is not null) return SelectorPhrase.Describe(choice);
         if (choice is not { Names: null, Region: null, Operator: null, Except: [], Group: null })
-            return $"the nodes {Reading.FlowText.Of(text)}";
+            return $"the nodes {Reading.FlowText.Format(text)}";
         string node = choice.Role is { } role ? $"{NodesFormat.NameOf(role)} node" : "node";
         return choice switch
         {

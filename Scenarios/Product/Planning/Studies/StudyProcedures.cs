@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyProcedures
 {
     /// <summary>Rejects the keys that would upgrade the procedure's nodes too, or predict what it does.</summary>
-    public static void RefuseConflicts(WrittenStudy study)
+    public static void RejectConflicts(WrittenStudy study)
     {
         if (study.Procedure.Own is not { At: var at }) return;
         if (study.RareCause is { IsOrderings: true })
@@ -23,7 +23,7 @@ internal static class StudyProcedures
     /// <summary>Rejects a procedure that time compression would reach.</summary>
     /// <param name="factor">The factor that the study asks for; null if it is chosen.</param>
     /// <param name="isLong">Whether the study has waves that are compressed by default.</param>
-    public static void RefuseCompression(WrittenStudy study, int? factor, bool isLong)
+    public static void ValidateCompression(WrittenStudy study, int? factor, bool isLong)
     {
         if (study.OwnWaves is { } waves && (factor > 1 || (factor is null && isLong)))
             throw waves.At.Error("a procedure runs in real time, so it cannot replace waves that are compressed; write "

@@ -31,10 +31,10 @@ internal static class StudyRules
         if (cruise.MaxViewDuration < least)
             throw at.Error($"{Why}, which views cannot meet here; write a 'cruise-ctl-max-view-duration' "
                 + (target < least ? "and a 'target-view-time' of " : "of at least ")
-                + StudyText.Of(SimDuration.Max(target, least)));
+                + StudyText.Format(SimDuration.Max(target, least)));
         if (!CanHold(cruise, target))
             throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
-                + $"{StudyText.Of(target)} here; write a 'target-view-time' of at least {StudyText.Of(least)} and at "
-                + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Of(cruise.MaxViewDuration)}");
+                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(least)} and at "
+                + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Format(cruise.MaxViewDuration)}");
     }
 }

@@ -78,8 +78,8 @@ internal sealed partial class StudySchedule
         Lead shortest = ShortestLead();
         SimDuration least = Seconds(clock.Real(shortest.Until - shortest.FirstSetup + waves));
         if (before < least)
-            throw at.Error($"{StudyText.Of(before)} is too short, as the joiners' epoch transition and the longest "
-                + $"rollout come before the activation; write 'before: {StudyText.Of(least)}' or more");
+            throw at.Error($"{StudyText.Format(before)} is too short, as the joiners' epoch transition and the longest "
+                + $"rollout come before the activation; write 'before: {StudyText.Format(least)}' or more");
 
         SimDuration ahead = clock.Exact(before) - waves;
         SimDuration until = SimDuration.Max(usual.Until, Seconds(Scaled(12) + ahead));

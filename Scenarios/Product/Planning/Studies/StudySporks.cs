@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudySporks
 {
     /// <summary>Rejects the keys that cannot apply to a spork.</summary>
-    public static void RefuseConflicts(WrittenStudy study, WrittenScenario text)
+    public static void RejectConflicts(WrittenStudy study, WrittenScenario text)
     {
         if (!study.HasSpork) return;
         if (study.RareCause is { At: var cause })
@@ -29,7 +29,7 @@ internal static class StudySporks
     }
 
     /// <summary>Rejects a spork in a study of orderings.</summary>
-    public static void RefuseOrderings(WrittenStudy study, SourcePosition at)
+    public static void ValidateOrderings(WrittenStudy study, SourcePosition at)
     {
         if (study.HasSpork)
             throw at.Error("an ordering is one node's start before or after the activation, but a spork starts all "
@@ -43,10 +43,10 @@ internal static class StudySporks
     /// <summary>The plan with its rollouts, which can only stage the image, as operators' actions. A spork takes no
     /// rollouts.</summary>
     public static UpgradePlan WithStaging(UpgradePlan plan) => (plan with { Rollouts = [] }).With("mistakes",
-        plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage), ("of", staging.Of),
-            ("at", StudyText.Of(staging.From)), ("image", staging.Image))));
+        plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage), ("of", staging.Nodes),
+            ("at", StudyText.Format(staging.From)), ("image", staging.Image))));
 
-    public static IEnumerable<AssumptionRow> Premises(PerSet<StudyVariant> all)
+    public static IEnumerable<AssumptionRow> Assumptions(PerSet<StudyVariant> all)
     {
         if (all.Time(one => one.Study.HasSpork ? one.Study.SporkPreparation : null) is not { } time) yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
@@ -55,7 +55,7 @@ internal static class StudySporks
         yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
     }
 
-    /// <summary>What a reader needs beyond the <see cref="Premises"/>.</summary>
+    /// <summary>What a reader needs beyond the <see cref="Assumptions"/>.</summary>
     public static IEnumerable<string> Details(UncompressedStudy real)
     {
         WrittenStudy[] sporked = [.. real.All.Where(one => one.HasSpork)];

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyText
 {
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
-    public static string Of(SimDuration time) => Scalars.Short(GoDuration.Format(time));
+    public static string Format(SimDuration time) => Scalars.Short(GoDuration.Format(time));
 
     /// <summary>A time as reports print it: <c>716 s</c>, <c>26.5 h</c>.</summary>
     public static string Span(SimDuration time) => time < CompressionText.HoursFrom
@@ -26,7 +26,7 @@ internal static class StudyText
     };
 
     /// <summary>A drain's window and hazards, as a clause.</summary>
-    public static string Of(Drain drain) =>
+    public static string Format(Drain drain) =>
         $"verification nodes restart within {Interval(drain.Window)} of the last old block's seal, and then execution "
         + $"nodes upgrade{string.Concat(Hazards(drain).Select(hazard => $"; {hazard}"))}";
 
@@ -49,6 +49,6 @@ internal static class StudyText
     public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
         study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
 
-    public static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Of(role) > 0)
-        .Select(role => Words.Count(counts.Of(role), $"{NodesFormat.NameOf(role)} node"))]);
+    public static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
+        .Select(role => Words.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node"))]);
 }

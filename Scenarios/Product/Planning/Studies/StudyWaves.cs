@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Planning;
 /// with the verification nodes if those come first or last, and the other roles' slots divide it.</para></remarks>
 internal sealed class StudyWaves
 {
-    private static readonly SimDuration UsualLength = SimDuration.FromSeconds(180);
+    private static readonly SimDuration DefaultLength = SimDuration.FromSeconds(180);
 
     private readonly WrittenStudy study;
     private readonly StudyRollout rollout;
@@ -37,20 +37,20 @@ internal sealed class StudyWaves
         if (study.GoesOneByOne)
         {
             OneByOne = new OneByOneWaves(roles[Role.Execution], rollout);
-            if (study.OrdersVerifiers) verifierSlot = SlotOf(UsualOver(roles[Role.Verification]));
+            if (study.OrdersVerifiers) verifierSlot = SlotOf(DefaultOver(roles[Role.Verification]));
             Alongside = [.. rollout.Roles.Listed.Where(role =>
                 role != Role.Execution && (role != Role.Verification || verifierSlot is null))];
-            Length = Over = Alongside.Select(role => UsualOver(roles[role]))
+            Length = Over = Alongside.Select(role => DefaultOver(roles[role]))
                 .Append(OneByOne.Length + VerifierLength).Max();
         }
         else
         {
             RoleWaves slowest = Slowest(rollout);
             if (study.HasWaves) bottleneck = Slowest(AsWritten);
-            Over = rollout.Over?.Time ?? UsualOver(slowest);
+            Over = rollout.Over?.Time ?? DefaultOver(slowest);
             // An implied wait refuses no file, so the waves take the time that it needs.
-            IsLengthened = study.HasWaves && Over < slowest.LeastSlot.Times(rollout.Due.Count);
-            if (IsLengthened) Over = slowest.LeastSlot.Times(rollout.Due.Count);
+            IsLengthened = study.HasWaves && Over < slowest.MinSlot.Times(rollout.Due.Count);
+            if (IsLengthened) Over = slowest.MinSlot.Times(rollout.Due.Count);
             if (own?.Within > Over) Over = own.Within.Value;
             Length = Over + rollout.Soak.Times(rollout.Due.Count);
         }
@@ -66,7 +66,7 @@ internal sealed class StudyWaves
     public bool IsLengthened { get; }
 
     /// <summary>The shortest <c>over</c> into which the waves fit.</summary>
-    public SimDuration LeastOver => bottleneck?.LeastSlot.Times(rollout.Due.Count) ?? SimDuration.Zero;
+    public SimDuration MinOver => bottleneck?.MinSlot.Times(rollout.Due.Count) ?? SimDuration.Zero;
 
     /// <summary>The time for one wave, without its soak time.</summary>
     public SimDuration Slot { get; }
@@ -115,14 +115,14 @@ internal sealed class StudyWaves
     private StudyRollout AsWritten =>
         rollout.IsWaitWritten ? rollout : rollout with { WaitsForCatchUp = false, LeavesTimeToLoad = false };
 
-    public RoleWaves Of(Role role) => roles[role];
+    public RoleWaves Get(Role role) => roles[role];
 
     /// <summary>The pause between a role's canaries and its next wave with a node.</summary>
     public SimDuration CanaryPause(Role role) => CanarySoak + (Slot + rollout.Soak).Times(FirstUsed(roles[role]));
 
     /// <summary>A study's keys with the value of <c>over</c> that is in effect; without it if none is.</summary>
     public YamlMapping WithLength(YamlMapping keys) =>
-        InputList.Called("over")!.Put(keys, OneByOne is null ? Yaml.Word(StudyText.Of(Over)) : null);
+        InputList.FindByName("over")!.Put(keys, OneByOne is null ? Yaml.Word(StudyText.Format(Over)) : null);
 
     /// <summary>
     /// The rollouts of a strategy: one per role that is upgraded before activation, then any that only stage the image
@@ -140,24 +140,24 @@ internal sealed class StudyWaves
     private RoleWaves Plan(Role role, StudyRollout settings) => new(role, settings, network, study.HasWavesOf(role));
 
     private RoleWaves Slowest(StudyRollout settings) =>
-        rollout.Roles.Listed.Select(role => Plan(role, settings)).MaxBy(role => (role.LeastSlot, role.Batches))!;
+        rollout.Roles.Listed.Select(role => Plan(role, settings)).MaxBy(role => (role.MinSlot, role.Batches))!;
 
-    private SimDuration UsualOver(RoleWaves role) =>
-        SimDuration.Max(UsualLength, role.LeastSlot.Times(rollout.Due.Count));
+    private SimDuration DefaultOver(RoleWaves role) =>
+        SimDuration.Max(DefaultLength, role.MinSlot.Times(rollout.Due.Count));
 
     private SimDuration SlotOf(SimDuration over) => StudyClock.Milliseconds(new(over.Nanoseconds / rollout.Due.Count));
 
     /// <exception cref="ScenarioException">The waves do not fit into the time that the study gives them.</exception>
-    public void RefuseShortOver()
+    public void RejectShortOver()
     {
-        if (bottleneck is not { } slowest || rollout.Over is not var (over, at) || over >= LeastOver) return;
-        throw at.Error($"{StudyText.Of(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
+        if (bottleneck is not { } slowest || rollout.Over is not var (over, at) || over >= MinOver) return;
+        throw at.Error($"{StudyText.Format(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
             + $"wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
-            + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Of(slowest.Turn)}"
+            + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Format(slowest.Turn)}"
             + (slowest.Comparison > SimDuration.Zero
-                ? $", and the comparison of results needs {StudyText.Of(slowest.Comparison)} more"
+                ? $", and the comparison of results needs {StudyText.Format(slowest.Comparison)} more"
                 : "")
-            + $"; write 'over: {StudyText.Of(LeastOver)}' or more"
+            + $"; write 'over: {StudyText.Format(MinOver)}' or more"
             + string.Concat(EditsToFit(SlotOf(over)).Select(edit => $", or {edit}")));
     }
 
@@ -165,11 +165,11 @@ internal sealed class StudyWaves
     private IEnumerable<string> EditsToFit(SimDuration slot)
     {
         StudyRollout unlimited = AsWritten with { MaxOffline = StudyFormat.Everything };
-        if (rollout.Roles.Listed.All(role => Plan(role, unlimited).LeastSlot <= slot))
+        if (rollout.Roles.Listed.All(role => Plan(role, unlimited).MinSlot <= slot))
             yield return "a larger 'max-offline'";
         SimDuration downtime = network.Downtime - network.StartUp;
         if (rollout.Roles.Listed.Select(role => Plan(role, AsWritten))
-            .All(role => role.LeastSlot - downtime.Times(role.Batches) < slot))
+            .All(role => role.MinSlot - downtime.Times(role.Batches) < slot))
             yield return "a shorter 'downtime' under 'operators'";
     }
 
@@ -208,7 +208,7 @@ internal sealed class StudyWaves
         if (role.Canaries > 0) waves.Insert(0, new Wave.Canaries(role.Canaries, CanaryPause(role.Role)));
         bool hasSoak = soak > SimDuration.Zero, isTimed = waves.Count > 1 || role.Gate is not null;
         SimDuration start = role.Canaries > 0 ? from - CanaryLead : from + (slot + soak).Times(FirstUsed(role));
-        return new PlannedRollout("new", FoundersOf(role.Role), start, slot - role.LeastSlot, role.Limit, rollout.Never,
+        return new PlannedRollout("new", FoundersOf(role.Role), start, slot - role.MinSlot, role.Limit, rollout.Never,
             WaveTime: isTimed ? slot : null)
         {
             // If the study stages the image on disk, list even a single wave. Otherwise validation would take the

@@ -38,7 +38,7 @@ internal static class WaveText
 
         bool isCareful = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
         if (!isCareful || !real.Study.HasWavesOf(Role.Execution)) yield break;
-        RoleWaves execution = waves.Of(Role.Execution);
+        RoleWaves execution = waves.Get(Role.Execution);
         yield return $"The waves have {Numbers(execution.Sizes)} execution nodes, each at a random time in its wave.";
     }
 
@@ -50,7 +50,7 @@ internal static class WaveText
         IGrouping<SimDuration, string>[] pauses =
         [
             .. from role in real.Study.Rollout.Roles.Listed
-               where real.Study.HasWavesOf(role) && waves.Of(role) is { Canaries: > 0, Used.Count: > 0 }
+               where real.Study.HasWavesOf(role) && waves.Get(role) is { Canaries: > 0, Used.Count: > 0 }
                group NodesFormat.NameOf(role) by waves.CanaryPause(role) into same
                orderby same.Key descending
                select same,
@@ -69,7 +69,7 @@ internal static class WaveText
             : $"The waves have {Numbers(execution.Sizes)} nodes.";
         string after = rollout.Soak > SimDuration.Zero ? $"{Interval(rollout.Soak)} after" : "as soon as";
         yield return $"The next wave begins {after} the last upgraded node has "
-            + (waves.Of(Role.Execution).WaitsForCatchUp ? "caught up" : "started")
+            + (waves.Get(Role.Execution).WaitsForCatchUp ? "caught up" : "started")
             + (rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared." : ".");
         yield return $"The schedule allows up to {Interval(real.Clock.Real(simulated.OneByOne!.WaveLength))} for a "
             + "wave.";

@@ -37,10 +37,10 @@ internal sealed class ActivationConflicts
         beacon = planned?.Beacon ?? new ServiceEvent.VersionBeacon(snapshot.Boundaries, 0);
     }
 
-    private IEnumerable<NodeSpec> Executors => order.Inventory.Of(Role.Execution);
+    private IEnumerable<NodeSpec> Executors => order.Inventory.NodesOf(Role.Execution);
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
-    public static IReadOnlyList<ActivationConflict> Of(RunbookRequest order) => order.Versions is { } snapshot
+    public static IReadOnlyList<ActivationConflict> FindAll(RunbookRequest order) => order.Versions is { } snapshot
         ? [.. new ActivationConflicts(order, snapshot).All().OrderByDescending(conflict => conflict.Blocks)]
         : [];
 
@@ -71,7 +71,7 @@ internal sealed class ActivationConflicts
     private ActivationConflict OfInstalledBuild(Stop stop, bool isOnExecutors)
     {
         string fact = stop.Fact;
-        if (order.Playbook is BySpork)
+        if (order.Strategy is BySpork)
             return new($"{fact} Execution nodes stop if the new network announces it again.");
         if (!isOnExecutors) return new($"{fact} Install it on no execution node.");
         if (stop.BlocksAhead is not { } blocks)
@@ -111,13 +111,13 @@ internal sealed class ActivationConflicts
                 + "Check the versions in the node list.");
 
         // No old build runs after a spork.
-        if (order.Playbook is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(order.At)) return null;
+        if (order.Strategy is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(order.At)) return null;
         string outcome = $"{fact} Execution nodes on that build stop there, {When(blocks)}, {SealingHalts}.";
         if (planned is not null)
             return new(Invariant($"{outcome} That is {(planned.IsEstimated ? "about " : "")}")
                 + Invariant($"{planned.Height.Value - stop.Height.Value:N0} blocks before the plan's height. Plan the ")
                 + "upgrade for that boundary's height and time, or have governance delete it.");
-        return new(order.Playbook is BySpork
+        return new(order.Strategy is BySpork
             ? $"{outcome} Have governance delete that boundary, or spork earlier."
             : $"{outcome} If the boundary marks a change of execution results, nodes that are upgraded before it "
                 + "diverge. Use --strategy hcu for that height, or have governance delete the boundary.");
@@ -128,7 +128,7 @@ internal sealed class ActivationConflicts
         ulong views = upgrade.ActivationView.Value - snapshot.View;
         string fact = Invariant($"Protocol version {upgrade.Version} is already set to activate at view ")
             + Invariant($"{upgrade.ActivationView.Value}, {When(views)}.");
-        if (order.Playbook is BySpork && SecondsOf(views) > snapshot.SecondsUntil(order.At))
+        if (order.Strategy is BySpork && SecondsOf(views) > snapshot.SecondsUntil(order.At))
             return new($"{fact} A spork's root has no pending version, so that activation will not take place. Begin "
                 + "only if the root has that version, or governance will set it again.");
         return new($"{fact} Nodes whose build does not support it exit there, whatever this runbook's checks say, "

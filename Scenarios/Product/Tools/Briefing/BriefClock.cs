@@ -15,7 +15,7 @@ internal sealed record BriefClock(int Factor)
     /// <summary>The longest schedule that is always simulated in real time.</summary>
     public static readonly SimDuration LongestReal = SimDuration.FromSeconds(4 * 3_600);
 
-    private static readonly SimDuration LeastDowntime = InputPath.Called("downtime")!.Field.CompressedDownTo!.Value;
+    private static readonly SimDuration MinDowntime = InputPath.FindByName("downtime")!.Field.CompressedDownTo!.Value;
 
     /// <summary>The largest compression at which an interval stays long against detection and a restart.</summary>
     /// <param name="length">The whole schedule.</param>
@@ -23,7 +23,7 @@ internal sealed record BriefClock(int Factor)
     public static BriefClock Of(SimDuration length, SimDuration interval, RestartTimes restarts)
     {
         if (length <= LongestReal) return RealTime;
-        SimDuration slowest = SimDuration.Max(DivergenceWindow.FollowUp, restarts.Offline(LeastDowntime));
+        SimDuration slowest = SimDuration.Max(DivergenceWindow.FollowUp, restarts.Offline(MinDowntime));
         return new(CompressionLimit.Of(("a wave", interval), StudyClock.Separation, ("a restart", slowest)).Factor);
     }
 
@@ -33,14 +33,14 @@ internal sealed record BriefClock(int Factor)
     /// </summary>
     public SimDuration Downtime(SimDuration real)
     {
-        SimDuration floor = real.Times(LeastDowntime.Nanoseconds, RestartTimes.UsualDowntime.Nanoseconds);
+        SimDuration floor = real.Times(MinDowntime.Nanoseconds, RestartTimes.DefaultDowntime.Nanoseconds);
         return StudySchedule.Seconds(SimDuration.Max(Simulated(real), floor));
     }
 
     /// <summary>Gives a scenario its median downtime, and declares the compression.</summary>
     public RunbookScenario WithDowntime(RunbookScenario rehearsal, SimDuration real)
     {
-        if (Factor == 1 && real == RestartTimes.UsualDowntime) return rehearsal;
+        if (Factor == 1 && real == RestartTimes.DefaultDowntime) return rehearsal;
         YamlMapping operators = Yaml.Mapping(("downtime", RestartTimes.Distribution(Downtime(real))));
         return rehearsal with
         {

@@ -14,7 +14,7 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
     public const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook.";
 
     /// <summary>How much text the operators' rows may have to precede the steps.</summary>
-    private const int MostRows = 8, MostPerRow = 120;
+    private const int MaxRows = 8, MaxPerRow = 120;
 
     private readonly FleetSchedule plan = order.Plan;
     private readonly Preparations checks = new(order, order.Clusters);
@@ -67,7 +67,7 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
 
     private IEnumerable<(string, string)> Summary()
     {
-        yield return ("Plan", order.Playbook.Told(order));
+        yield return ("Plan", order.Strategy.Introduce(order));
         foreach ((string, string) line in Reach(order)) yield return line;
         if (outcomes.Count > 0)
             yield return (Headlines.Downtime, Headlines.DowntimeOf(order, outcomes, verdict.Risk?.Chance ?? 0));
@@ -89,10 +89,10 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
         }
 
         if (order.Versions is { } versions) yield return ("In the snapshot", versions.Summary);
-        if (order.Playbook is ByProtocolVersion)
+        if (order.Strategy is ByProtocolVersion)
             yield return ("New protocol version",
                 order.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? Blank);
-        if (plan.Steps.Count > 0) yield return ("Cancel", order.Playbook.CallOff(order));
+        if (plan.Steps.Count > 0) yield return ("Cancel", order.Strategy.CallOff(order));
     }
 
     private List<SheetPart> Parts()
@@ -112,7 +112,7 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
 
         parts.AddRange([CommonSteps.Preparation(order), CommonSteps.AfterRestart(order), NodeScripts.Answers]);
         if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(order, plan, turns));
-        HeightSteps? height = order.Playbook is ByHeight ? new(order) : null;
+        HeightSteps? height = order.Strategy is ByHeight ? new(order) : null;
         parts.AddRange(height is null ? RestartText.Part(plan, order.RestartRule) : [height.Upgrade]);
         parts.AddRange([.. duties[1..], .. Activation()]);
         parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(order, outcomes)]);
@@ -130,9 +130,9 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
     /// <summary>The table of duties. Many operators' rows get a second one.</summary>
     private SheetPart[] DutyTables()
     {
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order), own = [.. table.Skip(Duties.Heads)];
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(order), own = [.. table.Skip(Duties.Heads)];
         SheetPart whole = new("Who does what?", "") { Table = table, Heads = Duties.Heads };
-        if (own.Count <= MostRows && own.Sum(row => row.Sum(cell => cell.Length)) <= MostRows * MostPerRow)
+        if (own.Count <= MaxRows && own.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
             return [whole];
         return
         [
@@ -143,8 +143,8 @@ internal sealed class BriefSheet(RunbookRequest order, IReadOnlyList<RunbookResu
 
     private SheetPart[] Activation()
     {
-        if (order.Playbook.Needed.Count == 0 && plan.Steps.Count > 0) return [];
+        if (order.Strategy.Needed.Count == 0 && plan.Steps.Count > 0) return [];
         SheetPart late = new LateNodes(order, order.Clusters).Part;
-        return order.Playbook is ByProtocolVersion ? [ByProtocolVersion.Activation(order), late] : [late];
+        return order.Strategy is ByProtocolVersion ? [ByProtocolVersion.Activation(order), late] : [late];
     }
 }

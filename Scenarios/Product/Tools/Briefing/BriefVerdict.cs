@@ -11,7 +11,7 @@ internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookRe
     private const string MayHalt = "Will the network halt?";
 
     private readonly Preparations checks = new(order, order.Clusters);
-    private readonly IReadOnlyList<ActivationConflict> conflicts = ActivationConflicts.Of(order);
+    private readonly IReadOnlyList<ActivationConflict> conflicts = ActivationConflicts.FindAll(order);
 
     /// <summary>Whether a conflict with the snapshot means that nobody should begin.</summary>
     public bool IsBlocked => conflicts.Any(conflict => conflict.Blocks);
@@ -20,7 +20,7 @@ internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookRe
     public string Text => Join(Sheet.ParagraphBreak,
         [.. conflicts.Select(conflict => conflict.Text), .. Paragraphs().Select(sentences => Join(" ", sentences))]);
 
-    public HaltRisk? Risk => order.Playbook is not ByHeight ? null
+    public HaltRisk? Risk => order.Strategy is not ByHeight ? null
         : new HaltRisk(order.ShareOfAllChunks > 0 ? order.Change : null, Planned.Halts,
             order.Comparison?.Covers(order.ChunkShare) == true ? order.Comparison : null);
 
@@ -29,15 +29,15 @@ internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookRe
     {
         get
         {
-            string advice = order.Playbook is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
+            string advice = order.Strategy is ByHeight && !order.Timing.Drains ? "; try --procedure drain" : "";
             string halts = Planned.Stuck == 0 ? ""
                 : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
-            if (order.Playbook is NodeByNode && Planned.Stopped > 0)
+            if (order.Strategy is NodeByNode && Planned.Stopped > 0)
                 halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
 
             // A spork stops finalization on purpose, and the answer says for how long.
             string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms
-                .Where(one => order.Playbook is not BySpork || one.Kind is not SymptomKind.FinalizationStall));
+                .Where(one => order.Strategy is not BySpork || one.Kind is not SymptomKind.FinalizationStall));
             return others.Length == 0 ? halts : $"{halts}{others} ";
         }
     }
@@ -50,7 +50,7 @@ internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookRe
         : FirstAnswer.AsPlanned;
 
     private string Simulated => Risk?.Text ?? (order.Factor == 1
-        ? new FirstAnswer(Planned, order.Playbook is BySpork, checks.Fatal) { Condition = Condition }.Text
+        ? new FirstAnswer(Planned, order.Strategy is BySpork, checks.Fatal) { Condition = Condition }.Text
         : new LongAnswer(order, Planned, checks).Text);
 
     private static string Join(string separator, IEnumerable<string> texts) =>
@@ -60,7 +60,7 @@ internal sealed class BriefVerdict(RunbookRequest order, IReadOnlyList<RunbookRe
     {
         if (IsBlocked) return [];
         string restarts = StopText.Warning(order), fatal = checks.Fatal ?? "";
-        string premise = order.Playbook is ByProtocolVersion ? ByProtocolVersion.Premise(order) : "";
+        string premise = order.Strategy is ByProtocolVersion ? ByProtocolVersion.Assumption(order) : "";
         if (order.Plan.Steps.Count == 0)
             return [[LateNodes.MaySet, new LateNodes(order, order.Clusters).Verdict, premise]];
         if (outcomes.Count == 0) return [[restarts], [BriefSheet.Draft, fatal, premise]];

@@ -36,7 +36,7 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
     public override string WithManyExecutionNodes =>
         "Check the version and root snapshot of each before you start the first.";
 
-    public override string Told(RunbookRequest order) =>
+    public override string Introduce(RunbookRequest order) =>
         $"All nodes stop, and start again with {order.Inventory.To} on an empty database once the new root snapshot "
             + "is ready.";
 

@@ -18,7 +18,7 @@ internal static class ChangeSteps
 
     private static IEnumerable<SheetStep> Steps(RunbookRequest order, FleetSchedule plan)
     {
-        string[] early = [.. plan.Inventory.Of(Role.Verification).Except(plan.Inventory.Older)
+        string[] early = [.. plan.Inventory.NodesOf(Role.Verification).Except(plan.Inventory.Older)
             .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
         yield return new("Change the boundary", Actor.Governance,
             Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.Frozen:N0} blocks ahead."),

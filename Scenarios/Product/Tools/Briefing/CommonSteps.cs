@@ -30,7 +30,7 @@ internal static class CommonSteps
             new("Restore the live settings", Actor.Owner, "Skip this if the node had none.", "sh settings.sh",
                 "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
             new(Checking, Actor.Owner, $"Report the output to the coordinator.{Idle(order)}", NodeScripts.State,
-                "HEALTHY, with the version that you started.", WhileStarting(order.Playbook)
+                "HEALTHY, with the version that you started.", WhileStarting(order.Strategy)
                     + $" If a consensus node exits with '{KeyMissing}', call, and go to '{WithoutKey}'."),
             StartWithoutKey(order.RestartRule),
         ],
@@ -65,7 +65,7 @@ internal static class CommonSteps
             + "too. Count the consensus nodes that hold a key: they are running without --require-beacon-key=false, "
             + "and did not restart during the last DKG.",
         null,
-        Invariant($"At least {rule.LeastKeyHolders} of {rule.Count(Role.Consensus)}. Then have this node started ")
+        Invariant($"At least {rule.MinKeyHolders} of {rule.Count(Role.Consensus)}. Then have this node started ")
             + "with --require-beacon-key=false, and checked: it votes without a key. Drop the flag in the next epoch."
             + (StopText.Keys(rule) is [_, ..] keys ? $"{keys} If fewer would, it waits for that epoch." : ""),
         "Stop no other consensus node, and call governance: finalization needs the keys of about half the nodes.");
@@ -78,7 +78,7 @@ internal static class CommonSteps
             yield break;
         }
 
-        bool startsAtHeight = order is { Playbook: ByHeight, Drains: false };
+        bool startsAtHeight = order is { Strategy: ByHeight, Drains: false };
         string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
         yield return new("Configure the node", Actor.All,
@@ -106,7 +106,7 @@ internal static class CommonSteps
                 + "sees no transactions, so each time also send a few of your own, through an access node on "
                 + $"{order.Inventory.To} if there is one.", NodeScripts.State,
             "HEALTHY, and those transactions are sealed.", "If STALLED, STUCK or an unsealed transaction lasts 2 min"
-                + (order.Playbook is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
+                + (order.Strategy is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
     }
 
     private static SheetStep FetchTool(RunbookRequest order) => NodeScripts.FetchTool("consensus and execution operators",

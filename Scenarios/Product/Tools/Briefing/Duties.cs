@@ -8,9 +8,9 @@ internal static class Duties
     /// <summary>The number of header rows in the runbook's task table.</summary>
     public const int Heads = 4;
 
-    public static IReadOnlyList<IReadOnlyList<string>> Of(RunbookRequest order)
+    public static IReadOnlyList<IReadOnlyList<string>> List(RunbookRequest order)
     {
-        IReadOnlyList<OperatorTask> chores = order.Playbook.Day(order);
+        IReadOnlyList<OperatorTask> chores = order.Strategy.Day(order);
         NodeSpec[][] members = [.. chores.Select(chore => MembersOf(chore, order))];
         return
         [
@@ -45,5 +45,5 @@ internal static class Duties
                 .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
                     : $" (tag v{chore.Step?.Version ?? inventory.To}{build.Key})")))
             + (limit is null ? ""
-                : FormattableString.Invariant($" (at most {limit.MostOffline} offline at a time)")));
+                : FormattableString.Invariant($" (at most {limit.MaxOffline} offline at a time)")));
 }

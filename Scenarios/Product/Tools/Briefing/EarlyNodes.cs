@@ -28,7 +28,7 @@ internal static class EarlyNodes
     private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest order)
     {
         int size = Math.Max(1, order.RestartRule.Count(Role.Execution) - 2);
-        NodeSpec[][] batches = [.. Of(order, Role.Execution).Chunk(size)];
+        NodeSpec[][] batches = [.. Select(order, Role.Execution).Chunk(size)];
         SimDuration loading = RollingTimes.Minutes(Planning.StudyNetwork.Long(order.Processing.LoadState));
         return batches.Select((nodes, index) =>
             (new RestartBatches(nodes, size), index + 1 < batches.Length ? Slot + loading : Slot));
@@ -36,10 +36,10 @@ internal static class EarlyNodes
 
     /// <summary>Verification nodes revert only if there are enough of them to be a chunk's only verifiers.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest order) =>
-        from batches in RestartBatches.Of(Of(order, Role.Verification), order.RestartRule)
+        from batches in RestartBatches.Split(Select(order, Role.Verification), order.RestartRule)
         where batches.Nodes.Count >= Preparations.PerChunk
-        select (batches, RollingTimes.Minutes(batches.LengthWith(RestartTimes.UsualDowntime)));
+        select (batches, RollingTimes.Minutes(batches.LengthWith(RestartTimes.DefaultDowntime)));
 
-    private static IEnumerable<NodeSpec> Of(RunbookRequest order, Role role) =>
-        order.Inventory.Of(role).Except(order.Inventory.Older);
+    private static IEnumerable<NodeSpec> Select(RunbookRequest order, Role role) =>
+        order.Inventory.NodesOf(role).Except(order.Inventory.Older);
 }

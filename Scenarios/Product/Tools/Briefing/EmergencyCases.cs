@@ -32,12 +32,12 @@ internal static class EmergencyCases
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
     public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest order)
     {
-        if (order is not { Playbook: ByHeight, EmergencySealing: not false }) return [];
-        RunbookScenario worst = order.Playbook.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
+        if (order is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
+        RunbookScenario worst = order.Strategy.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
         RunbookScenario[] all =
         [
-            order.Playbook.Rehearsals(order)[0], worst,
-            worst with { Upgrade = ByHeight.TooEarly(order, worst.Upgrade, order.Inventory.Of(Role.Execution)) },
+            order.Strategy.Rehearsals(order)[0], worst,
+            worst with { Upgrade = ByHeight.TooEarly(order, worst.Upgrade, order.Inventory.NodesOf(Role.Execution)) },
         ];
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
         all = [.. all.Zip(Cases, (one, called) =>

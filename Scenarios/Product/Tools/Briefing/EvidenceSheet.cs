@@ -23,7 +23,7 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
         Table =
         [
             ["Symptom", "Seen in the simulation"],
-            .. FailureCause.Of(order, outcomes).Select(one => one.Row(order, trials.GetValueOrDefault(one.Cause.Name))),
+            .. FailureCause.FindAll(order, outcomes).Select(one => one.Row(order, trials.GetValueOrDefault(one.Cause.Name))),
             [
                 "Anything else",
                 FailureCause.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}."
@@ -38,7 +38,7 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
         $"Simulated with {Build.Name} and the profile {order.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} of "
             + $"the plan, and {order.FewerSeeds} of each variant. Node list: {Path.GetFileName(order.Inventory.File)}.",
         .. TimeNotes(),
-        .. order.HasUsualKeys ? (string[])[] :
+        .. order.HasDefaultKeys ? (string[])[] :
         [
             "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
                 + $"the profile {order.Profile}.",
@@ -49,8 +49,8 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
                 + (order.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
                 + ", and have not diverged by then.",
         ] : [],
-        .. order.Playbook.Assumed,
-        .. order.Playbook is ByHeight ? (string[])
+        .. order.Strategy.Assumed,
+        .. order.Strategy is ByHeight ? (string[])
         [
             AssumedShare(order),
             $"Assumed: {order.TransactionRate} transactions per second. A higher load makes more chunks, and so "
@@ -59,7 +59,7 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
         EmergencyCases.Note(order),
         "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; restarting "
             + "them in batches takes longer.",
-        .. order is { Playbook: ByHeight, Chosen.Name: var chosen }
+        .. order is { Strategy: ByHeight, Chosen.Name: var chosen }
             ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
             : (string[])[],
         .. order.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
@@ -78,9 +78,9 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
                 + "each other more closely than in reality, and no DKG is simulated.";
         }
 
-        if (order is { Factor: > 1, Playbook: ByProtocolVersion })
+        if (order is { Factor: > 1, Strategy: ByProtocolVersion })
             yield return "The wait for the activation view is not compressed, so the report dates it too late.";
-        if (order.Playbook is ByHeight)
+        if (order.Strategy is ByHeight)
         {
             if (order.IsShort) yield break;
             yield return $"The plan uses {Words.Time(ByHeight.Period(order))} of the window of "
@@ -93,7 +93,7 @@ internal sealed class EvidenceSheet(RunbookRequest order, IReadOnlyList<RunbookR
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
             + $"{order.TransactionRate} transactions per second and one cluster. A block has one chunk per collection, "
             + "and one more. With half as many chunks, soak twice as long.";
-        if (order.Playbook is ByProtocolVersion) yield break;
+        if (order.Strategy is ByProtocolVersion) yield break;
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
 

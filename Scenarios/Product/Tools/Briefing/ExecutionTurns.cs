@@ -24,7 +24,7 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     ];
 
     /// <summary>The nodes of each turn.</summary>
-    public NodeSpec[][] Of(IEnumerable<NodeSpec> nodes) =>
+    public NodeSpec[][] Split(IEnumerable<NodeSpec> nodes) =>
         [.. nodes.Index().GroupBy(one => Math.Min(one.Index, Alone), one => one.Item).Select(turn => turn.ToArray())];
 
     public ExecutionTurns Compressed(BriefClock clock) => this with
@@ -36,7 +36,7 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     /// <summary>One rollout per turn, each of which waits for the one before.</summary>
     public IEnumerable<PlannedRollout> Rollouts(string image, IEnumerable<NodeSpec> nodes, SimDuration from)
     {
-        foreach ((int turn, NodeSpec[] members) in Of(nodes).Index())
+        foreach ((int turn, NodeSpec[] members) in Split(nodes).Index())
         {
             PlannedRollout own = new(image, UpgradePlan.Named(members.Select(one => one.Name)), from, SimDuration.Zero)
             {

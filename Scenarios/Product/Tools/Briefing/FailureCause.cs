@@ -21,14 +21,14 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
     /// </summary>
-    public static IReadOnlyList<FailureCause> Of(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
+    public static IReadOnlyList<FailureCause> FindAll(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
     {
         ILookup<Cause?, (RunbookScenario, Measurement)> stopped = outcomes
-            .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Rehearsal, Run: run))
+            .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Scenario, Run: run))
             .ToLookup(one => CauseOf(one.Run, order));
         return
         [
-            .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Playbook) || stopped.Contains(cause))
+            .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Strategy) || stopped.Contains(cause))
                 .Select(cause => new FailureCause(cause, [.. stopped[cause]])),
         ];
     }
@@ -56,7 +56,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     private static Cause? CauseOf(Measurement run, RunbookRequest order)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (RunbookResult.IsStuck(run) || (order.Playbook is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
+        if (RunbookResult.IsStuck(run) || (order.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
         return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
     }
 
@@ -65,8 +65,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     private RunbookScenario? Repeated(RunbookRequest order)
     {
         if (Stopped is [var (rehearsal, run), ..]) return rehearsal with { Seed = run.Key.Seed };
-        if (Cause is not FaultyVersion || order.Playbook is not NodeByNode) return null;
-        return order.Playbook.Rehearsals(order).First(one => one.Name is NodeByNode.Bug) with { Seed = 1 };
+        if (Cause is not FaultyVersion || order.Strategy is not NodeByNode) return null;
+        return order.Strategy.Rehearsals(order).First(one => one.Name is NodeByNode.Bug) with { Seed = 1 };
     }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
@@ -80,7 +80,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
             + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
     }
 
-    private static string Down(RunbookResult trial) => trial.Rehearsal.Compression is null
+    private static string Down(RunbookResult trial) => trial.Scenario.Compression is null
         ? trial.HalfText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 

@@ -48,11 +48,11 @@ internal sealed record PlanStep(
 }
 
 /// <summary>An operator's nodes of one role, of which only some may be offline at a time.</summary>
-internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MostOffline)
+internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MaxOffline)
 {
     /// <summary>The time for all batches. Each gets a little more than the mean downtime.</summary>
     public SimDuration LengthWith(SimDuration medianDowntime) =>
-        medianDowntime.Times(5, 4).Times((Nodes.Count + MostOffline - 1) / MostOffline);
+        medianDowntime.Times(5, 4).Times((Nodes.Count + MaxOffline - 1) / MaxOffline);
 }
 
 /// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
@@ -68,7 +68,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     public bool IsDowngrade { get; init; }
 
     /// <summary>The median downtime of a restart.</summary>
-    public SimDuration Downtime { get; init; } = RestartTimes.UsualDowntime;
+    public SimDuration Downtime { get; init; } = RestartTimes.DefaultDowntime;
 
     /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
     public SemanticVersion? Boundary { get; init; }
@@ -77,7 +77,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
     /// </summary>
     public SimDuration Overrun => Steps.SelectMany(step => step.Limits,
-            (step, limit) => limit.LengthWith(RestartTimes.UsualDowntime) - (step.Until - step.From).Times(1, 2))
+            (step, limit) => limit.LengthWith(RestartTimes.DefaultDowntime) - (step.Until - step.From).Times(1, 2))
         .Aggregate(SimDuration.Zero, SimDuration.Max);
 
     /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
@@ -124,7 +124,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             if (step.Turns is not { } turns)
                 return step.Batches.Select(role => role.LengthWith(Downtime)).Aggregate(period, SimDuration.Max);
             SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(Downtime) - turns.Restart);
-            return period + delayPerTurn.Times(turns.Of(step.Nodes).Length);
+            return period + delayPerTurn.Times(turns.Split(step.Nodes).Length);
         }
     }
 
@@ -179,7 +179,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 
-    private YamlMapping Choice(NodeSpec[] nodes) => Inventory.Of(nodes[0].Role).SequenceEqual(nodes)
+    private YamlMapping Choice(NodeSpec[] nodes) => Inventory.NodesOf(nodes[0].Role).SequenceEqual(nodes)
         ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
         : UpgradePlan.Named(nodes.Select(node => node.Name));
 
@@ -190,8 +190,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     private long ShareOf(OperatorLimit limit)
     {
         NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];
-        ulong total = RestartRule.WeightOf(Inventory.Of(byWeight[0].Role));
-        ulong weight = RestartRule.WeightOf(byWeight.Take(limit.MostOffline)) + byWeight[limit.MostOffline].Weight / 2;
+        ulong total = RestartRule.WeightOf(Inventory.NodesOf(byWeight[0].Role));
+        ulong weight = RestartRule.WeightOf(byWeight.Take(limit.MaxOffline)) + byWeight[limit.MaxOffline].Weight / 2;
         return (long)(((UInt128)weight * Million + total - 1) / total);
     }
 }

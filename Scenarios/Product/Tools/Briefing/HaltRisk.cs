@@ -29,7 +29,7 @@ internal sealed record HaltRisk(string? Change, Frequency Whole, ProcedureCompar
 
     private bool IsHarmless => Change is null && Whole.Events == 0;
 
-    private ProcedureRuns? Healthy => Compared?.Of(Compared.Best)[0];
+    private ProcedureRuns? Healthy => Compared?.RunsWith(Compared.Best)[0];
 
     private bool IsUnseen => Whole.Events == 0 && Healthy?.Critical == 0;
 
@@ -81,7 +81,7 @@ internal sealed record HaltRisk(string? Change, Frequency Whole, ProcedureCompar
         : $"That many runs rule out only a risk above {Share(risk.High)} (95 % bound)";
 
     /// <summary>A sentence on the condition with the highest risk; empty if none raises it.</summary>
-    private string Strained() => Compared?.Of(Compared.Best).MaxBy(cell => cell.Risk(Compared.Share).Value)
+    private string Strained() => Compared?.RunsWith(Compared.Best).MaxBy(cell => cell.Risk(Compared.Share).Value)
         is { Stress: var stress } worst && stress != StressCondition.Healthy
         ? $" If {stress.Heading.ToLowerInvariant()}, sealing halts in "
             + (worst.IsEstimated ? $"about {Share(worst.Risk(Compared.Share).Value)}." : $"{Runs(worst.Halts)}.")

@@ -21,15 +21,15 @@ internal static class Headlines
     {
         if (order.Factor > 1)
             return $"Compressed runs give no median. Longest stall of sealing: {outcomes[0].LongestSealingStall}.";
-        string[] delays = [.. outcomes.Where((one, i) => i == 0 || one.Rehearsal.Choice.Length > 0).Select(Delay)];
+        string[] delays = [.. outcomes.Where((one, i) => i == 0 || one.Scenario.Choice.Length > 0).Select(Delay)];
         double added = halts * ProcedureStudy.Outage.TotalSeconds;
         return $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")})."
-            + (order.Playbook is ByHeight ? $" {Expiry(order)}" : "")
+            + (order.Strategy is ByHeight ? $" {Expiry(order)}" : "")
             + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
                 + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
 
         string Delay(RunbookResult outcome) => $"for {outcome.HalfText(DivergenceMetrics.SealingNormalAfter)}"
-            + (outcome.Rehearsal.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
+            + (outcome.Scenario.Choice is [var first, .. var rest] ? $" {char.ToLowerInvariant(first)}{rest}" : "");
     }
 
     /// <summary>A sentence on how long sealing may pause while finalization stays live.</summary>

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed class HeightSteps(RunbookRequest order)
 {
     /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
-    private const int MostLag = 25;
+    private const int MaxLag = 25;
 
     private const string Signal = "Give the signal", OldVerifiers = "Bypass old verifiers";
 
@@ -100,10 +100,10 @@ internal sealed class HeightSteps(RunbookRequest order)
                 "A rising height, and then the restart.", "Call. Do not restart by the clock.");
         }
 
-        string lag = NodeScripts.Watching(Invariant($"lag {MostLag}"));
+        string lag = NodeScripts.Watching(Invariant($"lag {MaxLag}"));
         yield return new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
                 + (RepairSteps.OffersEmergency(order) ? " Name a consensus operator who stands by." : ""), lag,
-            Invariant($"A lag of at most {MostLag} blocks, and all reports."),
+            Invariant($"A lag of at most {MaxLag} blocks, and all reports."),
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
                 + "lag, or if fewer than two execution nodes are ready."
                 + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
@@ -114,7 +114,7 @@ internal sealed class HeightSteps(RunbookRequest order)
                 $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "
                     + UntilSignal(plan))
             : new("Watch the lag", Actor.Coordinator, "Repeat this until the height.", lag,
-                Invariant($"A lag of at most {MostLag} blocks."),
+                Invariant($"A lag of at most {MaxLag} blocks."),
                 $"Order '{LateDrain.Name}'. If three verification nodes have already restarted, it is too late: keep "
                     + "to the plan, and expect a stall.");
     }

@@ -24,7 +24,7 @@ internal sealed class PlannedBoundary
         // Governance has set this very boundary already, so it need send nothing.
         if (Existing?.CompareTo(version) == 0) return;
 
-        BoundaryCalls contract = new(VersionTable.Of(snapshot.Boundaries, head, ContractsSpec.UsualFreezePeriod));
+        BoundaryCalls contract = new(VersionTable.Of(snapshot.Boundaries, head, ContractsSpec.DefaultFreezePeriod));
         Rejection = contract.Execute(new ContractCall.SetBoundary(new(Height, version.ToString())), head.Next);
         if (Rejection is not null) return;
         Beacon = contract.Table.Heartbeat(head.Next)?.Beacon;

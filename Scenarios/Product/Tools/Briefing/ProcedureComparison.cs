@@ -21,7 +21,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public ScenarioResult? Precautions { get; init; }
 
     /// <summary>The upper confidence limit of a measured share, at which the choice must hold too.</summary>
-    public double MostShare { get; init; }
+    public double MaxShare { get; init; }
 
     /// <summary>The procedure whose largest regret is the smallest.</summary>
     public VerifierTiming Best => field ??= BestAt(Shares);
@@ -43,7 +43,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
             .. Timings.Select(IReadOnlyList<string> (one) =>
             [
                 $"{one.Name}{(one == Best ? " (this plan)" : "")}: verifiers restart {one.Text}",
-                .. Of(one).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
+                .. RunsWith(one).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
                     + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
                     + string.Concat(cell.Symptoms
                         .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
@@ -75,41 +75,41 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
     private double[] Shares => !Cells.All(cell => cell.IsEstimated) ? [Share]
         : !IsShareKnown ? HaltRiskResult.Shares
-        : MostShare > Share ? [Share, MostShare] : [Share];
+        : MaxShare > Share ? [Share, MaxShare] : [Share];
 
     private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
 
     private IEnumerable<VerifierTiming> Eligible => Cells.All(cell => cell.Unverified == 0) ? Timings
-        : Timings.GroupBy(one => Of(one).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
+        : Timings.GroupBy(one => RunsWith(one).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
 
     /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
     public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
 
     /// <summary>A procedure's runs under each condition, the healthy network first.</summary>
-    public ProcedureRuns[] Of(VerifierTiming timing) => [.. Cells.Where(cell => cell.Timing == timing)];
+    public ProcedureRuns[] RunsWith(VerifierTiming timing) => [.. Cells.Where(cell => cell.Timing == timing)];
 
     /// <summary>Whether the best procedure's runs give its risk at a share. Those of a larger share do if that risk is
     /// zero.</summary>
     public bool Covers(double share) => Share == share
-        || (Share > share && Of(Best).All(cell => cell.Risk(Share).Value == 0));
+        || (Share > share && RunsWith(Best).All(cell => cell.Risk(Share).Value == 0));
 
     private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
-    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(one => MostRegret(one, shares))!;
+    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(one => MaxRegret(one, shares))!;
 
-    private double MostRegret(VerifierTiming one, double[] shares) => Regrets(one, shares).Max(Enumerable.Average);
+    private double MaxRegret(VerifierTiming one, double[] shares) => Regrets(one, shares).Max(Enumerable.Average);
 
     /// <summary>A procedure's regret in each run, for each share, length of a halt and condition.</summary>
     private IEnumerable<double[]> Regrets(VerifierTiming timing, double[] shares) =>
         from share in shares
         from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
-        from own in Of(timing)
+        from own in RunsWith(timing)
         select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Stress == own.Stress)
             .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
     private string Lead()
     {
-        double regret = MostRegret(Best, Shares);
+        double regret = MaxRegret(Best, Shares);
         if (Timings.Except(Eligible).Any())
         {
             return $"No procedure halts or seals unverified blocks in fewer runs than '{Best.Name}'."
@@ -126,7 +126,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     /// condition under which a rival avoids the symptom takes precedence.
     /// </summary>
     private IEnumerable<string> SymptomsOfBest() =>
-        from cell in Of(Best)
+        from cell in RunsWith(Best)
         from symptom in cell.Symptoms
         where !symptom.IsConsequence
         let spared = Cells.Where(rival => rival.Stress == cell.Stress && !rival.Has(symptom.Kind))
@@ -161,7 +161,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     }
 
     private static string Impact(ScenarioResult result, string set) =>
-        $"{Counts(ArmOf(result, set).Of(Role.Execution)!.Nodes)} execution nodes diverged and "
+        $"{Counts(ArmOf(result, set).Find(Role.Execution)!.Nodes)} execution nodes diverged and "
             + $"{HaltRisk.Runs(ArmOf(result, set).RunsHalted)} halted";
 
     private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");

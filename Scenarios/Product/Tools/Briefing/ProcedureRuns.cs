@@ -14,7 +14,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
 
     public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
 
-    public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Of(Runs);
+    public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Detect(Runs);
 
     /// <summary>The runs that sealed a block without approvals.</summary>
     public int Unverified => Runs.Count(RunbookResult.IsUnverified);
@@ -37,7 +37,7 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
         ? [.. At(share).Runs.Select(run => ((RiskBasis.Counted)run.Risk! with
         {
             OutageSeconds = outage.TotalSeconds,
-        }).Of(WindowMetrics.Downtime)!.Value)]
+        }).Estimate(WindowMetrics.Downtime)!.Value)]
         : [.. Runs.Select(run =>
             RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
 

@@ -27,7 +27,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
 
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
-    private const int FewestSeeds = 4;
+    private const int MinSeeds = 4;
 
     /// <summary>The part of <see cref="Outage"/> after the alert.</summary>
     private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(40 * 60);
@@ -71,7 +71,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
                 [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
             .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Stress, done.Runs)),
         ], order.IsShareKnown)
-        { MostShare = (double)order.MostAffected / StudyFormat.Everything };
+        { MaxShare = (double)order.MostAffected / StudyFormat.Everything };
         if (order.Chosen is not null) return compared;
         if (ChoosesForAnyShare && Share < 1 && !compared.Cells.All(cell => cell.IsEstimated))
             return new ProcedureStudy(order with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
@@ -111,7 +111,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
             + Rest.Times(order.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
         return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
-            Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
+            Math.Max(MinSeeds, order.Seeds)).With(Mapping(
                 ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
                 ("upgrade", plan.Written(images, "new", RunbookScenario.Text)),
                 ("faults", stress == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
@@ -123,7 +123,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
 
     /// <summary>The study of all procedures on a healthy network.</summary>
     private YamlMapping Healthy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
-        "Which procedure loses the least time on a healthy network?", Math.Max(FewestSeeds, order.Seeds)).With(Mapping(
+        "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, order.Seeds)).With(Mapping(
             ("decides", List(DivergenceMetrics.SealingLost.Name)),
             (StudyFormat.Key.Key, Study(Affected, Diagnosis).With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
@@ -132,7 +132,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
                 Early > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 
     private YamlMapping Study(long affected, SimDuration diagnosis) => Mapping(
-        ("strategies", List(order.Playbook.Name)),
+        ("strategies", List(order.Strategy.Name)),
         ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
             (ImageFormat.SystemChunk.Key, order.ChangesSystemChunk))),
         ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
@@ -141,7 +141,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
     /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
     private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
-        Math.Clamp(FewestSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
+        Math.Clamp(MinSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
             // Restores this frequent would leave no node to seal if each loaded its state for minutes.
             ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.Diverged.Name)),
             (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), FailureCause.Diagnosis)
@@ -159,7 +159,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
 
     private long HeightAt(SimDuration time) => (long)order.Lengths.ViewsIn((long)time.TotalSeconds);
 
-    private int Staked(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
+    private int Staked(Role role) => order.Inventory.NodesOf(role).Count(node => node.Weight > 0);
 
     private YamlMapping Scenario(string name, string question, int seeds) => Mapping(("name", name),
         ("question", Quoted(question)), ("profile", order.Profile),

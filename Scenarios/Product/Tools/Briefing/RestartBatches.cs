@@ -10,17 +10,17 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
 {
     /// <summary>The least time allowed for catching up, since syncing takes a few rounds however short the downtime.
     /// </summary>
-    private static readonly SimDuration LeastCatchUp = SimDuration.FromSeconds(20);
+    private static readonly SimDuration MinCatchUp = SimDuration.FromSeconds(20);
 
     public Role Role => Nodes[0].Role;
 
     public int Count => (Nodes.Count + Size - 1) / Size;
 
     /// <summary>The batches of each role among some nodes.</summary>
-    public static RestartBatches[] Of(IEnumerable<NodeSpec> nodes, RestartRule rule) =>
+    public static RestartBatches[] Split(IEnumerable<NodeSpec> nodes, RestartRule rule) =>
     [
         .. nodes.Where(RestartRule.Covers).GroupBy(node => node.Role)
-            .Select(role => new RestartBatches([.. role], rule.MostTogether(role.Key))),
+            .Select(role => new RestartBatches([.. role], rule.MaxTogether(role.Key))),
     ];
 
     /// <summary>The time allowed for all batches. Each waits for its slowest node, and a quarter more for catching up.
@@ -28,7 +28,7 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
     public SimDuration LengthWith(SimDuration medianDowntime)
     {
         SimDuration slowest = RestartTimes.SlowestOf(Math.Min(Size, Nodes.Count), medianDowntime);
-        return (slowest + SimDuration.Max(slowest.Times(1, 4), LeastCatchUp)).Times(Count);
+        return (slowest + SimDuration.Max(slowest.Times(1, 4), MinCatchUp)).Times(Count);
     }
 
     /// <summary>Gives a rollout a wave per batch, with pauses that spread the waves over its window.</summary>

@@ -46,7 +46,7 @@ internal static class RestartText
     /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
     public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest order)
     {
-        if (order.Playbook is not NodeByNode || order.Plan.End <= order.Window) yield break;
+        if (order.Strategy is not NodeByNode || order.Plan.End <= order.Window) yield break;
         yield return ("The window is too short", $"The schedule takes {RollingText.Exact(order.Plan.End)}, not "
             + $"{RollingText.Exact(order.Window)}. Keep every wait and every limit all the same.");
     }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal sealed class RestartTimes
 {
     /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
-    public static readonly SimDuration UsualDowntime = StudyClock.Median(new OperatorSpec().Downtime);
+    public static readonly SimDuration DefaultDowntime = StudyClock.Median(new OperatorSpec().Downtime);
 
     private readonly SimDuration loading, reloading, busyPerView, view;
 

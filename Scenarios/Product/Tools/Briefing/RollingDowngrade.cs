@@ -21,8 +21,8 @@ internal static class RollingDowngrade
     /// still run it, they can cause an execution fork, so the rest then return together.</summary>
     public static ExecutionTurns Turns(RunbookRequest order, IEnumerable<NodeSpec> returning)
     {
-        int trusted = order.Inventory.Of(Role.Execution).Except(returning).Count(node => node.Weight > 0);
-        SimDuration restart = RollingTimes.Minutes(new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime));
+        int trusted = order.Inventory.NodesOf(Role.Execution).Except(returning).Count(node => node.Weight > 0);
+        SimDuration restart = RollingTimes.Minutes(new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime));
         return new ExecutionTurns(restart, Plan: null) { Alone = Math.Max(0, ReceiptsPerSeal - trusted) };
     }
 
@@ -34,7 +34,7 @@ internal static class RollingDowngrade
             Mapping(("act", "install"), ("image", RunbookScenario.ImageOf(plan.Inventory.To))),
             Mapping(("act", "roll-back"))))));
         SimDuration reload = RollingTimes.Minutes(new RestartTimes(order).Reload);
-        UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.UsualBugShare));
+        UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.DefaultBugShare));
         yield return planned.Variant(NodeByNode.Bug, $"If {plan.Previous} executes 1 chunk in 500 differently",
             faulty.With(RunbookFormat.Key, repair), reload);
 
@@ -45,7 +45,7 @@ internal static class RollingDowngrade
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
-        bool hasSpare = plan.Inventory.Of(Role.Execution).Count(one => one.Weight > 0) - 1 > ReceiptsPerSeal;
+        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(one => one.Weight > 0) - 1 > ReceiptsPerSeal;
         // With a spare node, the loading overlaps the other nodes' turns.
         if (!hasSpare) rollback += reload;
         UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };

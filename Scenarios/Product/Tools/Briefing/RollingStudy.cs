@@ -11,12 +11,12 @@ internal static class RollingStudy
     /// </summary>
     public static string FileOf(RunbookRequest order, RollingTimes times, string command)
     {
-        int Count(Role role) => order.Inventory.Of(role).Count(node => node.Weight > 0);
+        int Count(Role role) => order.Inventory.NodesOf(role).Count(node => node.Weight > 0);
         long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
         YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(share)), ("difference", "events"));
         YamlMapping study = Mapping(("strategies", List(StrategySetup.Rolling.Name)),
             ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.InStudy),
-            ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.UsualDowntime)))));
+            ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.DefaultDowntime)))));
         YamlMapping scenario = Mapping(("name", "one-by-one"),
             ("question", Quoted("Does the plan stop a bug that changes only events?")), ("profile", order.Profile),
             ("nodes", Mapping(("consensus", 4), ("collection", order.Clusters), ("execution", Count(Role.Execution)),

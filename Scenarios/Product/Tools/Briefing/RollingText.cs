@@ -62,7 +62,7 @@ internal static class RollingText
         SheetPart part = new(Order, Pace(step, turns))
         {
             Table = [["Turn", "Node", "Operator", .. heads],
-                .. turns.Of(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
+                .. turns.Split(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
         };
         return turns.Plan is { } rolling
             ? part with { Steps = [.. RollingSteps.OfUpgrade(order, rolling)] }
@@ -72,7 +72,7 @@ internal static class RollingText
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
     private static string? Unprotected(Inventory inventory)
     {
-        NodeSpec[] all = [.. inventory.Of(Role.Execution).Where(node => node.Weight > 0)];
+        NodeSpec[] all = [.. inventory.NodesOf(Role.Execution).Where(node => node.Weight > 0)];
         if (all.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
         NodeSpec[] ahead = [.. all.Except(inventory.Older)];
         return ahead.Length == 0 ? null

@@ -21,7 +21,7 @@ internal sealed class RollingTimes
     public RollingTimes(RunbookRequest order, int executors, SimDuration leastForVerifiers)
     {
         (this.executors, this.leastForVerifiers) = (executors, Minutes(leastForVerifiers));
-        restart = Minutes(new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime));
+        restart = Minutes(new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime));
         ChunksPerSecond = (1 / order.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(order);
         Wanted = order.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
         Plan = Wanted is not null && LengthOf(Wanted) <= order.Window ? Wanted : LongestIn(order.Window);

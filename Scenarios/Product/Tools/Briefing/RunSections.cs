@@ -17,8 +17,8 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     public SheetPart[] All => isCompressed ? [Wrong(), Hangs()] : [Pause(), Wrong(), Hangs()];
 
     /// <summary>What a rolling plan did under each simulated bug; empty for other strategies.</summary>
-    public string UnderBugs => order.Playbook is not NodeByNode ? "" : string.Join(' ', outcomes
-        .Where(one => one.Rehearsal.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
+    public string UnderBugs => order.Strategy is not NodeByNode ? "" : string.Join(' ', outcomes
+        .Where(one => one.Scenario.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
 
     private RunbookResult Planned => outcomes[0];
 
@@ -27,7 +27,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         int harmed = outcome.Runs.Count(run => RunbookResult.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
         string stopped = NodeByNode.TimesOf(order) is null ? ""
             : $" Operators stopped the rollout in {OfRuns(outcome.Stopped, outcome)}.";
-        return $"{outcome.Rehearsal.If}, the network halted or sealed an incorrect result in "
+        return $"{outcome.Scenario.If}, the network halted or sealed an incorrect result in "
             + $"{OfRuns(harmed, outcome)}.{stopped}";
     }
 
@@ -37,8 +37,8 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     private SheetPart WrongBeforeDowngrade()
     {
         IEnumerable<string> endings = outcomes
-            .Where(one => one.Rehearsal.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
-            .Select(one => $" {one.Rehearsal.If}, it recovers in {OfRuns(one.Runs.Count - one.EndDiverged, one)}.");
+            .Where(one => one.Scenario.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
+            .Select(one => $" {one.Scenario.If}, it recovers in {OfRuns(one.Runs.Count - one.EndDiverged, one)}.");
         return new SheetPart("Does a node diverge?", $"Any execution node that ran {order.Plan.Abandoned} may have "
             + $"diverged already, or may before its restart.{string.Concat(endings)}")
         { IsSimulated = true };
@@ -46,7 +46,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
 
     private SheetPart Pause()
     {
-        RunbookResult[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Rehearsal.Choice.Length > 0)];
+        RunbookResult[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Scenario.Choice.Length > 0)];
         int n = Planned.Runs.Count;
         return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
             + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
@@ -74,7 +74,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     /// <summary>A sentence on how long execution is delayed and when the network is back to normal.</summary>
     private static string Back(RunbookResult outcome)
     {
-        string condition = outcome.Rehearsal.Choice.Length > 0 ? $"{outcome.Rehearsal.Choice}, execution" : "Execution";
+        string condition = outcome.Scenario.Choice.Length > 0 ? $"{outcome.Scenario.Choice}, execution" : "Execution";
         return $"{condition} is delayed for {outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter)}, and the "
             + (Normal(outcome).IsOver
                 ? $"network is back to normal after {BackAfter(outcome)}."
@@ -100,7 +100,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         return new SheetPart("Does a node diverge?", answer)
         {
             Points = where is null || isCompressed ? []
-                : [(where == Planned ? "As planned" : where.Rehearsal.If, Story(where))],
+                : [(where == Planned ? "As planned" : where.Scenario.If, Story(where))],
             IsSimulated = true,
         };
     }
@@ -112,7 +112,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         // A diverged node that restarts with its diverged state counts only once.
         ProcessStart[][] each = [.. outcome.Runs.SelectMany(run => RunbookResult.WrongOf(run)
             .GroupBy(start => start.Node).Select(node => node.ToArray()))];
-        double blocks = Median.Of([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
+        double blocks = Median.Compute([.. each.Select(starts => starts.SelectMany(start => start.Wrong)
             .Sum(wrong => wrong.Last - wrong.First + 1.0))], "")!.Value;
         string story = nodes.Length == 1
             ? FormattableString.Invariant($"{nodes[0]} executes {blocks:0} blocks incorrectly. ")
@@ -124,7 +124,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         double[] delays = [.. each.Where(starts => starts.Any(start => start.By != Detector.Nobody)).Select(starts =>
             starts.Where(start => start.By != Detector.Nobody).Min(start => start.DetectedAtSeconds)
                 - starts.Min(start => start.ManifestAtSeconds))];
-        return $"{story}First detected after {Words.Time(Median.Of(delays, "s")!.Value)}, by {who}.";
+        return $"{story}First detected after {Words.Time(Median.Compute(delays, "s")!.Value)}, by {who}.";
     }
 
     private static string NameOf(Detector by) => by switch
@@ -142,14 +142,14 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         RunbookResult[] others = [.. outcomes.Skip(1)];
         RunbookResult[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
         RunbookResult late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [.. stuck.Select(one => $"{one.Rehearsal.If}, "
+        List<string> turns = [.. stuck.Select(one => $"{one.Scenario.If}, "
             + (one.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
                 : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
         turns.AddRange(VariantSymptoms());
-        if (order.Playbook is NodeByNode && !isCompressed) turns.AddRange(Overruns());
+        if (order.Strategy is NodeByNode && !isCompressed) turns.AddRange(Overruns());
         if (!isCompressed && !stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
-            turns.Add($"{late.Rehearsal.If}, " + (Normal(late).IsOver
+            turns.Add($"{late.Scenario.If}, " + (Normal(late).IsOver
                 ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
                 : "the network is not back to normal when the runs end."));
         return new SheetPart("What would change these answers?",
@@ -162,7 +162,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
                     .. IfActivating("Runs that activated")],
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
-                    outcome == Planned ? "As planned" : outcome.Rehearsal.If,
+                    outcome == Planned ? "As planned" : outcome.Scenario.If,
                     FormattableString.Invariant($"{outcome.Runs.Count(RunbookResult.HasHalted)} of {outcome.Runs.Count}"),
                     .. Delays(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
@@ -180,7 +180,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     private IEnumerable<string> VariantSymptoms() => outcomes
         .Where(variant =>
             variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
-        .Select(variant => SymptomSentences.Under(variant.Rehearsal.If, variant.OtherSymptoms));
+        .Select(variant => SymptomSentences.Under(variant.Scenario.If, variant.OtherSymptoms));
 
     /// <summary>A sentence for each variant whose rollout exceeds the schedule by a quarter.</summary>
     private IEnumerable<string> Overruns()
@@ -189,12 +189,12 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         foreach (RunbookResult variant in outcomes.Skip(1))
         {
             if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
-            yield return $"{variant.Rehearsal.If}, the rollout can take {Words.Pause(longest.Value, longest.Bound)} "
+            yield return $"{variant.Scenario.If}, the rollout can take {Words.Pause(longest.Value, longest.Censoring)} "
                 + $"instead of {RollingText.Exact(planned)}.";
         }
     }
 
-    private string[] IfActivating(string cell) => order.Playbook is ByProtocolVersion ? [cell] : [];
+    private string[] IfActivating(string cell) => order.Strategy is ByProtocolVersion ? [cell] : [];
 
     private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
         : ["Execution delayed for (median)", "Back to normal after (median)"];
@@ -203,13 +203,13 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         : [outcome.HalfText(DivergenceMetrics.ExecutionNormalAfter), BackAfter(outcome)];
 
     private static string BackAfter(RunbookResult outcome) =>
-        outcome.Normal is { } half ? Words.Pause(half.Value, half.Bound) : "";
+        outcome.Normal is { } half ? Words.Pause(half.Value, half.Censoring) : "";
 
     private static double Share(RunbookResult outcome) => outcome.Stuck / (double)outcome.Runs.Count;
 
     /// <summary>The median time until the network is back to normal. A censored value ranks as the longest.</summary>
     private static (bool IsOver, double Seconds) Normal(RunbookResult outcome) =>
-        outcome.Normal is { } half ? (half.Bound == CensoringKind.None, half.Value) : (true, 0);
+        outcome.Normal is { } half ? (half.Censoring == CensoringKind.None, half.Value) : (true, 0);
 
     private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
         one.IsOver == other.IsOver ? one.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;

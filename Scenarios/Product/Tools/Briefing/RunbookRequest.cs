@@ -8,14 +8,14 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate.</summary>
 /// <param name="Inventory">The nodes and their target version.</param>
-/// <param name="Playbook">The upgrade strategy.</param>
+/// <param name="Strategy">The upgrade strategy.</param>
 /// <param name="Window">The time that operators have to restart their nodes.</param>
 /// <param name="At">The upgrade's time, UTC; null if not given.</param>
 /// <param name="Epoch">The upgrade's epoch; null if not given.</param>
 /// <param name="Profile">The name of the network profile.</param>
 /// <param name="Seeds">The number of seeds for the planned upgrade.</param>
 internal sealed record RunbookRequest(
-    Inventory Inventory, StrategyRunbook Playbook, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
+    Inventory Inventory, StrategyRunbook Strategy, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
     int Seeds)
 {
     /// <summary>The user's overrides for the profile's <c>network</c> section; null if there are none.</summary>
@@ -93,13 +93,13 @@ internal sealed record RunbookRequest(
     }
 
     /// <summary>Whether the plan is an HCU by a drain.</summary>
-    internal bool Drains => Playbook is ByHeight && Timing.Drains;
+    internal bool Drains => Strategy is ByHeight && Timing.Drains;
 
     /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes.</summary>
-    internal bool HasNodeSteps => Playbook is not BySpork;
+    internal bool HasNodeSteps => Strategy is not BySpork;
 
     /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
-    internal bool IsRollingDowngrade => Playbook is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
+    internal bool IsRollingDowngrade => Strategy is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
 
     internal RestartRule RestartRule => new(Inventory, Clusters);
 
@@ -108,7 +108,7 @@ internal sealed record RunbookRequest(
         IsRollingDowngrade ? (Plan.Abandoned, Inventory.To) : (Inventory.To.ToString(), Plan.Previous);
 
     /// <summary>The version that a repaired node starts, as a phrase.</summary>
-    internal string AfterRepair => Playbook is ByProtocolVersion
+    internal string AfterRepair => Strategy is ByProtocolVersion
         ? $"{Replaced} (once the view is set, {Inventory.To} or its fix)"
         : Suspicion.Trusted.ToString();
 
@@ -116,14 +116,14 @@ internal sealed record RunbookRequest(
     internal string Replaced => Plan.Steps.Count == 0 ? "the previous version" : Plan.Previous.ToString();
 
     /// <summary>Which node starts which version, and when.</summary>
-    internal FleetSchedule Plan => Playbook.PlanFor(this);
+    internal FleetSchedule Plan => Strategy.PlanFor(this);
 
     /// <summary>A copy with the upgrade strategy that applies to the nodes' current versions.</summary>
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
     public RunbookRequest Checked()
     {
-        RunbookRequest order = this with { Playbook = Playbook.For(Inventory) };
-        return order.Plan.Steps.Count > 0 || Playbook.HasDeadline ? order : throw new ScenarioException(
+        RunbookRequest order = this with { Strategy = Strategy.For(Inventory) };
+        return order.Plan.Steps.Count > 0 || Strategy.HasDeadline ? order : throw new ScenarioException(
             $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
     }
 
@@ -178,7 +178,7 @@ internal sealed record RunbookRequest(
     /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
     /// would stall on every restart.
     /// </summary>
-    public int Clusters => Inventory.Of(Role.Collection).Count() < 12 ? 1
+    public int Clusters => Inventory.NodesOf(Role.Collection).Count() < 12 ? 1
         : PipelineFormat.Section.Read(Pipeline).Spec.Clusters.Count;
 
     /// <summary>The profile's transactions per second, verbatim.</summary>
@@ -189,9 +189,9 @@ internal sealed record RunbookRequest(
 
     /// <summary>The profile's processing times.</summary>
     internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
-        [NamedProfile.World.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(one => one.Layer)]);
+        [NamedProfile.Model.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(one => one.Layer)]);
 
-    private YamlMapping Pipeline => (YamlMapping)NamedProfile.World.Find(ModelFormat.Pipeline.Key)!;
+    private YamlMapping Pipeline => (YamlMapping)NamedProfile.Model.Find(ModelFormat.Pipeline.Key)!;
 
     private Profile NamedProfile => Format.Profile.Named(Profile);
 
@@ -199,29 +199,29 @@ internal sealed record RunbookRequest(
     /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or
     /// where <c>EpochAhead.FirstState</c> gives null.
     /// </summary>
-    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasUsualKeys
-        ? epoch.FirstState(at.AddSeconds(-Playbook.MomentIn(this).TotalSeconds), length, Lengths)
+    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasDefaultKeys
+        ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, Lengths)
         : null;
 
     /// <summary>
     /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
     /// </summary>
-    public bool HasUsualKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
+    public bool HasDefaultKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
         (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
 
     /// <summary>These inputs as a playbook simulates them. The built-in ones compress their own schedule. A user's
     /// playbook cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
     public RunbookRequest Rehearsed =>
-        IsShort || Playbook.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
+        IsShort || Strategy.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
 
     /// <summary>Real seconds of the schedule per simulated second.</summary>
-    internal int Factor => Playbook.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / Rehearsed.Window.Nanoseconds);
+    internal int Factor => Strategy.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / Rehearsed.Window.Nanoseconds);
 
     /// <summary>Whether the restart window is at most 4 h, and so is never compressed.</summary>
     public bool IsShort => Window <= BriefClock.LongestReal;
 
     /// <summary>Formats the runbook's times.</summary>
-    public Clock Clock => new(Playbook.Moment, At);
+    public Clock Clock => new(Strategy.Moment, At);
 }
 
 /// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.

@@ -8,7 +8,7 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The results of the runs of one upgrade scenario.</summary>
-internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Measurement> Runs)
+internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
     public int Halted => Runs.Count(IsHalted);
@@ -20,7 +20,7 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
     public int Stuck => Halted + Unsealed;
 
     /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
-    internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Of(Runs)
+    internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Detect(Runs)
         .Select(shared => shared with { Each = [.. shared.Each.Where(one => !IsCountedAsStuck(one))] })
         .Where(shared => shared.Each.Count > 0 && !shared.IsImplied);
 
@@ -38,22 +38,22 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
         start is { IsManifest: true, Role: Role.Verification }));
 
     /// <summary>A metric's median over runs; null if no run has the metric.</summary>
-    public Estimate? Half(MetricDefinition metric) => Median.Of(Of(metric), metric.Unit);
+    public Estimate? Half(MetricDefinition metric) => Median.Compute(ValuesOf(metric), metric.Unit);
 
     /// <summary>A metric's 90th percentile over runs, as text; its maximum if there are fewer than ten runs.</summary>
     public string MostText(MetricDefinition metric) =>
-        RunQuantile.Of(Of(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Bound) : "";
+        RunQuantile.Of(ValuesOf(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Censoring) : "";
 
     /// <summary>A metric's median over runs, as text.</summary>
     public string HalfText(MetricDefinition metric) =>
-        Half(metric) is { } half ? Words.Pause(half.Value, half.Bound) : "";
+        Half(metric) is { } half ? Words.Pause(half.Value, half.Censoring) : "";
 
     /// <summary>The number of runs in which a gate stopped the rollout.</summary>
     internal int Stopped => Runs.Count(IsStopped);
 
     /// <summary>The median time until the network is back to normal. The metric leaves out collection, so a longer
     /// stall of collection replaces it.</summary>
-    internal Estimate? Normal => Median.Of([.. Runs.Select(NormalOf).OfType<CensoredValue>()], "s");
+    internal Estimate? Normal => Median.Compute([.. Runs.Select(NormalOf).OfType<CensoredValue>()], "s");
 
     /// <summary>The longest time that the rollouts took in a run that neither halted nor stopped them; null without
     /// such a run.</summary>
@@ -69,7 +69,7 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
 
     /// <summary>The longest stall of sealing in any run, in real time.</summary>
     internal string LongestSealingStall => Longest(Runs, StalledStage.Sealing) is { } longest
-        ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Bound)
+        ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Censoring)
         : "none";
 
     /// <summary>The diverged execution node processes of one run.</summary>
@@ -78,13 +78,13 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
     public static bool IsStuck(Measurement run) =>
-        run.ForkedSince is not null || RunStalls.Of(run).Any(RunStalls.EndsRun);
+        run.ForkedSince is not null || RunStalls.FindAll(run).Any(RunStalls.EndsRun);
 
     /// <summary>Whether a run is stuck, or had a halt that operators repaired.</summary>
     internal static bool HasHalted(Measurement run) => IsStuck(run) || RunStalls.HasHalt(run);
 
     /// <summary>Whether a run sealed a block without approvals.</summary>
-    internal static bool IsUnverified(Measurement run) => HealthIndicators.Of(run).UnverifiedSeals > 0;
+    internal static bool IsUnverified(Measurement run) => HealthIndicators.Compute(run).UnverifiedSeals > 0;
 
     private static bool IsStopped(Measurement run) =>
         RecordedTimeline.Of(run.Course)?.Events.Exists(one => one.Kind is TimelineEventKind.WaveReviewed) is true;
@@ -96,13 +96,13 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
     private CensoredValue? RolloutOf(Measurement run)
     {
         if (run.Divergence?.Waves is not [_, ..] waves) return null;
-        SimTime end = waves.Max(wave => wave.Until ?? SimTime.Zero + Rehearsal.Length);
+        SimTime end = waves.Max(wave => wave.Until ?? SimTime.Zero + Scenario.Length);
         return new CensoredValue((end - waves.Min(wave => wave.From)).TotalSeconds,
             waves.Any(wave => wave.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }
 
     private static bool IsHalted(Measurement run) => run.ForkedSince is not null
-        || RunStalls.Of(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
+        || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
 
     /// <remarks>A measurement that a user's program made has only the metric, which leaves out 10 s.</remarks>
     private static double? PauseOf(Measurement run)
@@ -113,11 +113,11 @@ internal sealed record RunbookResult(RunbookScenario Rehearsal, IReadOnlyList<Me
     }
 
     private static RunStall? Longest(IEnumerable<Measurement> runs, StalledStage stage) =>
-        runs.SelectMany(RunStalls.Of).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
+        runs.SelectMany(RunStalls.FindAll).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
 
     private static bool IsCountedAsStuck(RunSymptom symptom) =>
         symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);
 
-    private CensoredValue[] Of(MetricDefinition metric) =>
+    private CensoredValue[] ValuesOf(MetricDefinition metric) =>
         [.. Runs.Select(run => run.Find(metric.Name)).OfType<CensoredValue>()];
 }

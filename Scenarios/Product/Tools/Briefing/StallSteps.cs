@@ -40,7 +40,7 @@ internal static class StallSteps
                     $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
                 ],
                 .. NotVoting(order), .. NotCollecting(order),
-                .. FailureCause.Of(order, outcomes)
+                .. FailureCause.FindAll(order, outcomes)
                     .Select(one => (string[])[one.Cause.Seen(order), one.Cause.Remedy(order)]),
                 [
                     "Anything else", $"Call {order.Contact ?? BriefSheet.Blank}, who may order all nodes to "
@@ -87,7 +87,7 @@ internal static class StallSteps
         yield return
         [
             NoTransactions,
-            order.Playbook is ByHeight or AfterHeight
+            order.Strategy is ByHeight or AfterHeight
                 ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
                 : !order.Plan.IsDowngrade ? back
                 : $"If that began before the downgrade, continue with the {nodes}. If it began later: {back}",

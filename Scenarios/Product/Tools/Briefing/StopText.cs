@@ -17,8 +17,8 @@ internal static class StopText
 
     /// <summary>The sentence that keeps enough beacon keys online, with a leading space; empty if the committee is so
     /// small that no node could ever stop.</summary>
-    public static string Keys(RestartRule rule) => rule.LeastKeyHolders >= rule.Count(Role.Consensus) ? ""
-        : Invariant($" A node with a beacon key stops only if {rule.LeastKeyHolders} others with one keep running.");
+    public static string Keys(RestartRule rule) => rule.MinKeyHolders >= rule.Count(Role.Consensus) ? ""
+        : Invariant($" A node with a beacon key stops only if {rule.MinKeyHolders} others with one keep running.");
 
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
     public static string Warning(RunbookRequest order) => RestartWarning(order) + BackupWarning(order);
@@ -48,7 +48,7 @@ internal static class StopText
         }
 
         if (role == Role.Execution) return "A working execution node stops only while two others work.";
-        int most = rule.MostTogether(role);
+        int most = rule.MaxTogether(role);
         return most == 1 ? $"A working {name} node stops only while all others work."
             : Invariant($"At most {most} {name} nodes may be offline, failing or catching up, including those that ")
                 + "stop.";
@@ -70,10 +70,10 @@ internal static class StopText
     /// together by design, and the simulation gives that cost.</summary>
     private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest order) => Needed(order, order.Plan.Steps
         .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
-        .Where(step => order.Playbook is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
+        .Where(step => order.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
 
     private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(RunbookRequest order) =>
-        Needed(order, CommonSteps.BacksUp(order) ? BackedUp.SelectMany(order.Inventory.Of) : []);
+        Needed(order, CommonSteps.BacksUp(order) ? BackedUp.SelectMany(order.Inventory.NodesOf) : []);
 
     private static IEnumerable<IGrouping<Role, NodeSpec>> Needed(RunbookRequest order, IEnumerable<NodeSpec> nodes)
     {
@@ -93,7 +93,7 @@ internal static class StopText
     private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, RunbookRequest order, string network)
     {
         Role role = needed.Key;
-        (int count, int least) = (order.RestartRule.Count(role), RestartRule.LeastNodes(role));
+        (int count, int least) = (order.RestartRule.Count(role), RestartRule.MinNodes(role));
         if (count >= least)
         {
             string committee = role == Role.Consensus ? "the consensus" : "a cluster's";
@@ -104,7 +104,7 @@ internal static class StopText
         string whole = role == Role.Collection && order.Clusters > 1
             ? Invariant($"The smallest of its {order.Clusters} clusters (as in {order.Profile})")
             : network;
-        string counted = order.Inventory.Of(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
+        string counted = order.Inventory.NodesOf(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
         return Invariant($"{whole} has {RestartText.Nodes(count, role)}{counted}, and needs {least} to spare one.");
     }
 }

@@ -53,7 +53,7 @@ internal abstract class StrategyRunbook(string name, string moment)
     public abstract string WithManyExecutionNodes { get; }
 
     /// <summary>An introduction to the procedure for first-time operators.</summary>
-    public abstract string Told(RunbookRequest order);
+    public abstract string Introduce(RunbookRequest order);
 
     /// <summary>Roles whose outdated nodes stop, or reject other nodes' work.</summary>
     public virtual IReadOnlyList<Role> Needed => AllRoles;
@@ -99,7 +99,7 @@ internal abstract class StrategyRunbook(string name, string moment)
     /// Which node starts which version, and when. By default, outdated nodes restart in their role's window.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
-    internal virtual FleetSchedule PlanFor(RunbookRequest order) => new(order.Inventory, order.Inventory.Usual,
+    internal virtual FleetSchedule PlanFor(RunbookRequest order) => new(order.Inventory, order.Inventory.CommonVersion,
     [
         .. Duties(order).Where(duty => duty.From != duty.Until).SelectMany(duty =>
             Restarts(order, order.Inventory.Older.Where(node => node.Role == duty.Role), duty.From, duty.Until)),
@@ -123,7 +123,7 @@ internal abstract class StrategyRunbook(string name, string moment)
             Limits =
             [
                 .. from ofRole in all.Where(RestartRule.Covers).GroupBy(node => node.Role)
-                   let most = rule.MostTogether(ofRole.Key)
+                   let most = rule.MaxTogether(ofRole.Key)
                    from own in ofRole.GroupBy(node => node.Operator)
                    where own.Count() > most
                    select new OperatorLimit([.. own], most),
@@ -137,7 +137,7 @@ internal abstract class StrategyRunbook(string name, string moment)
         RunbookRequest order, IEnumerable<NodeSpec> nodes, SimDuration period, SimDuration medianDowntime)
     {
         if (nodes.ToArray() is not { Length: > 0 } all) yield break;
-        RestartBatches[] batches = RestartBatches.Of(all, order.RestartRule);
+        RestartBatches[] batches = RestartBatches.Split(all, order.RestartRule);
         SimDuration end = batches.Select(role => RollingTimes.Minutes(role.LengthWith(medianDowntime)))
             .Aggregate(period, SimDuration.Max);
         yield return new(StepKind.Restart, all, order.Inventory.To, SimDuration.Zero, end) { Batches = batches };
@@ -156,7 +156,7 @@ internal abstract class StrategyRunbook(string name, string moment)
 
     /// <summary>The time that a run needs in addition if execution nodes load their state.</summary>
     private protected static SimDuration Loading(RunbookRequest order) =>
-        order.LoadState is null ? SimDuration.Zero : new RestartTimes(order).CaughtUp(RestartTimes.UsualDowntime);
+        order.LoadState is null ? SimDuration.Zero : new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime);
 
     /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
     private protected static RunbookScenario SlowBlocks(RunbookScenario planned) =>

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class VersionChecks
 {
     /// <summary>The applicable checks, most urgent first.</summary>
-    public static IEnumerable<(string Name, string Text)> Of(RunbookRequest order, FleetSchedule plan)
+    public static IEnumerable<(string Name, string Text)> Select(RunbookRequest order, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         if (Reverting(Role.Execution) is { Length: > 0 } early)
@@ -22,15 +22,15 @@ internal static class VersionChecks
         if (Reverting(Role.Verification) is { Length: > 0 } verifiers)
         {
             double share = Preparations.AllAmong(verifiers.Count(node => node.Weight > 0),
-                inventory.Of(Role.Verification).Count(node => node.Weight > 0));
+                inventory.NodesOf(Role.Verification).Count(node => node.Weight > 0));
             yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until they "
                 + "revert, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
                     : share >= 1 ? "every chunk is " : FormattableString.Invariant($"1 chunk in {1 / share:N0} is "))
                 + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
                 + $"{PerHour(share)} per hour.");
         }
-        else if (order.Playbook is ByHeight
-            && inventory.Of(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
+        else if (order.Strategy is ByHeight
+            && inventory.NodesOf(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
         {
             yield return ("Verification nodes upgraded early", $"{Run(few)} {inventory.To} or newer. Sealing can halt "
                 + "if three verification nodes run the wrong version, so upgrade no other before the time in the "
@@ -38,7 +38,7 @@ internal static class VersionChecks
         }
 
         if (!plan.IsDowngrade && inventory.LeftBehind.ToArray() is { Length: > 0 } old)
-            yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.Usual}. Confirm that "
+            yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.CommonVersion}. Confirm that "
                 + "their operators receive the announcements.");
 
         NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];

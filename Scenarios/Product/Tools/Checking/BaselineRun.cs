@@ -12,13 +12,13 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>A run as stored in a baseline.</summary>
 /// <remarks>Values are rounded to the file's precision, so that they round-trip exactly.</remarks>
 /// <param name="Key">Scenario, set and seed.</param>
-/// <param name="Asked">A hash of the run's inputs, independent of the build.</param>
+/// <param name="InputHash">A hash of the run's inputs, independent of the build.</param>
 /// <param name="Digest">The digest of the whole trace.</param>
 /// <param name="Checkpoints">The first digits of the digest at every thousandth view.</param>
 /// <param name="Wrong">The run's <see cref="RunFailureCode"/> failure codes; usually none.</param>
 /// <param name="Figures">The measured values, by metric.</param>
 /// <param name="Plan">The parameters and scenario as text, used to describe edits.</param>
-internal sealed record BaselineRun(RunKey Key, string Asked, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
+internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
     IReadOnlyList<string> Wrong, IReadOnlyDictionary<string, CensoredValue> Figures, IReadOnlyList<string> Plan)
 {
     /// <summary>Whether the digest is in an earlier format and cannot be compared.</summary>
@@ -45,7 +45,7 @@ internal sealed record BaselineRun(RunKey Key, string Asked, string Digest, IRea
     /// <summary>
     /// Whether the run was generated from an <c>upgrade-study</c>; always false for a run read from a baseline file.
     /// </summary>
-    internal bool IsOfStudy => Planned?.Scenario.IsStudy is true;
+    internal bool BelongsToStudy => Planned?.Scenario.IsStudy is true;
 
     /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
     internal PlannedRun? Planned { get; private init; }
@@ -59,13 +59,13 @@ internal sealed record BaselineRun(RunKey Key, string Asked, string Digest, IRea
             .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
         let value = run.Find(metric.Name)
         where value is not null
-        select new MetricValue(metric.Name, value.Value.Value, value.Value.Bound));
+        select new MetricValue(metric.Name, value.Value.Value, value.Value.Censoring));
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
     /// <param name="unmet">The expectations that the run does not meet, as a part of its set.</param>
     internal static BaselineRun Of(
         PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet) => new(
-        run.Key, Build.ShortOf(run.Asked), record.Digest,
+        run.Key, Build.ShortOf(run.InputHash), record.Digest,
         [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
         [.. RunFailureCode.Words(run, record, unmet)],
         ValuesOf(run, record.Measurement).Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
@@ -73,7 +73,7 @@ internal sealed record BaselineRun(RunKey Key, string Asked, string Digest, IRea
         {
             Planned = run,
             Counts = record.Measurement.Counts,
-            EndsHalted = RunStalls.Of(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
+            EndsHalted = RunStalls.FindAll(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
             Unexpected = unmet.Any(one => one.Limit.IsFailedBySymptom(record.Measurement))
             ? Symptoms.InSet(record.Measurement)
             : [],
@@ -84,31 +84,31 @@ internal sealed record BaselineRun(RunKey Key, string Asked, string Digest, IRea
     /// tolerates.
     /// </summary>
     public static BaselineRun OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
-        run.Key, Build.ShortOf(run.Asked),
+        run.Key, Build.ShortOf(run.InputHash),
         failure.Digest!, [], [RunFailureCode.Broken], new Dictionary<string, CensoredValue>(), plan)
     {
         Planned = run,
     };
 
     /// <summary>Whether a planned run has this run's key or inputs.</summary>
-    public bool IsOf(PlannedRun run) => run.Key == Key || HasInputsOf(run);
+    public bool Matches(PlannedRun run) => run.Key == Key || HasInputsOf(run);
 
     /// <summary>
     /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
     /// </summary>
-    internal bool HasInputsOf(BaselineRun now) => now.Planned is { } run ? HasInputsOf(run) : Asked == now.Asked;
+    internal bool HasInputsOf(BaselineRun now) => now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
 
     /// <summary>Whether the run has the given <see cref="RunFailureCode"/> failure code.</summary>
     public bool Is(string word) => Wrong.Contains(word);
 
     /// <summary>Converts the run to a measurement for paired tests.</summary>
     public Measurement As(string set) => new(Key with { Set = set },
-        [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Bound))],
+        [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Censoring))],
         new DurationHistogram(), new ViewSeries(1, []))
     {
         Digest = Digest,
         Counts = Counts,
     };
 
-    private bool HasInputsOf(PlannedRun run) => run.AskedByAnyRelease.Any(asked => Build.ShortOf(asked) == Asked);
+    private bool HasInputsOf(PlannedRun run) => run.InputHashesOfAllReleases.Any(asked => Build.ShortOf(asked) == InputHash);
 }

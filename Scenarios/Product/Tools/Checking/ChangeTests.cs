@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Checking;
 internal sealed class ChangeTests
 {
     private const string Baseline = "baseline";
-    private const string Tonight = "tonight";
+    private const string Current = "tonight";
 
     private readonly ChangedMetric[] judged, divergedRuns;
 
@@ -34,9 +34,9 @@ internal sealed class ChangeTests
         Moved =
         [
             .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
-                .ThenByDescending(one => (one.Claim is VerdictKind.Worse, one.IsLikelyLoss))
-                .ThenBy(one => PlaceOf(one.Claim))
-                .ThenByDescending(one => one.Metric.IsOfWindow)
+                .ThenByDescending(one => (one.VerdictKind is VerdictKind.Worse, one.IsLikelyLoss))
+                .ThenBy(one => PlaceOf(one.VerdictKind))
+                .ThenByDescending(one => one.Metric.IsWindowMetric)
                 .ThenByDescending(one => one.Metric.IsHeadline)
                 .ThenBy(one => places[one.Metric]),
         ];
@@ -89,7 +89,7 @@ internal sealed class ChangeTests
     private static (SetSample Before, SetSample Now) Sides(
         ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> completed)
     {
-        return (Side(Baseline, run => run.Before!), Side(Tonight, run => run.Now!));
+        return (Side(Baseline, run => run.Before!), Side(Current, run => run.Now!));
 
         // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
         SetSample Side(string name, Func<ComparedRun, BaselineRun> line) => new(name, [.. set.Select(run =>
@@ -99,7 +99,7 @@ internal sealed class ChangeTests
     private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
     {
         (SetSample before, SetSample now) = Sides(set, SafetyMeasure.WithHalt);
-        int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Tells, criteria, 0) is { Differences: var waits }
+        int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, 0) is { Differences: var waits }
             ? StallGuard.Longer(waits)
             : 0;
         Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
@@ -132,7 +132,7 @@ internal sealed class ChangeTests
         private (Estimate Before, Estimate Now)? Absolute { get; init; }
 
         /// <summary>Whether the change exceeds the equivalence margin, or the value's censoring changed.</summary>
-        public bool IsBeyondMargin => Now.Bound != Before.Bound
+        public bool IsBeyondMargin => Now.Censoring != Before.Censoring
             || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
 
         public static Pairs? Of(
@@ -140,7 +140,7 @@ internal sealed class ChangeTests
         {
             if (SetEstimate.Of(before, metric) is not { Estimate: { } was } then
                 || SetEstimate.Of(now, metric) is not { Estimate: { } value } current) return null;
-            Criterion criterion = criteria.Of(metric);
+            Criterion criterion = criteria.Get(metric);
             var differences = Differences.Of(
                 now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
             return differences.Typical is null

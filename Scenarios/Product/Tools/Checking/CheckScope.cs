@@ -91,6 +91,6 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         return successors[name] = planned[name].FirstOrDefault() ?? planned.Where(runs => !accepted.Contains(runs.Key))
             .SelectMany(runs => runs).OrderByDescending(run => selection.IsTagged(run.Scenario))
             .FirstOrDefault(run => accepted[name].Take(1).Any(first =>
-                first.Key.Seed == run.Spec.Seed && first.IsOf(run)));
+                first.Key.Seed == run.Spec.Seed && first.Matches(run)));
     }
 }

@@ -42,6 +42,6 @@ internal static class CheckStory
 
         bool IsTroubled(PlannedRun run) => records.Find(run) is { } record
             && RunCompletion.CompleteAlone(run, record).Measurement is var measured
-            && (Symptoms.Of(measured).Count > 0 || measured.Divergence?.DivergedNodes > 0);
+            && (Symptoms.Detect(measured).Count > 0 || measured.Divergence?.DivergedNodes > 0);
     }
 }

@@ -10,34 +10,34 @@ namespace FlowSim.Scenarios.Checking;
 internal static class CheckSummary
 {
     /// <summary>Limits the listed changes, to leave room for the plots.</summary>
-    private const int MostLines = 4;
+    private const int MaxLines = 4;
 
-    private const int MostSentences = 3;
+    private const int MaxSentences = 3;
 
-    private const int MostSets = 3;
+    private const int MaxSets = 3;
 
-    private const int MostPictures = 2;
+    private const int MaxPictures = 2;
 
-    public static PageNews Of(Check check)
+    public static PageNews ValuesOf(Check check)
     {
         (ScenarioName Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
-            .Take(MostSentences)];
+            .Take(MaxSentences)];
         (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
-        ChangedMetric[] moved = [.. check.Moved.Where(one => one.Difference.Bound is not CensoringKind.InPart)
-            .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsOfWindow || one.Claim is VerdictKind.Worse)
+        ChangedMetric[] moved = [.. check.Moved.Where(one => one.Difference.Censoring is not CensoringKind.InPart)
+            .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsWindowMetric || one.VerdictKind is VerdictKind.Worse)
             .DistinctBy(one => one.Metric.Name)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
         string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
             : HaltSummary.Opening(check) + CheckText.Lead(check, most: 1) + NewSeedText.Clause(check);
         MetricHistory[] charts = [.. check.History.Where(one => one.HasCourse).SelectMany(one => one.Charts())];
-        return new PageNews($"Check of {check.Night:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
+        return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
-            Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MostSentences))
-                .Concat(others.Take(MostSentences - wrong.Length).Select(change => change.Text))
-                .Concat(moved.Skip(MostPictures).Select(Line)).Take(MostLines), .. check.Searches,
+            Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MaxSentences))
+                .Concat(others.Take(MaxSentences - wrong.Length).Select(change => change.Text))
+                .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
                 .. check.HistoryNotes.Take(1)],
-            Pictures = [.. moved.Take(MostPictures).Select(one => Picture(check, one))],
+            Pictures = [.. moved.Take(MaxPictures).Select(one => Picture(check, one))],
             Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Origin
                 ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
@@ -55,7 +55,7 @@ internal static class CheckSummary
 
     private static IEnumerable<KeyNumber> Numbers(Check check)
     {
-        int worse = check.Moved.Count(one => one.Claim is VerdictKind.Worse);
+        int worse = check.Moved.Count(one => one.VerdictKind is VerdictKind.Worse);
         int likely = check.Moved.Count(one => one.IsLikelyLoss);
         int failed = check.Changed.Count(run => run.NewlyWrong.Any()) + check.Found.Count;
         if (check.Safety is [var lead, ..])
@@ -119,12 +119,12 @@ internal static class CheckSummary
             ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
             return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all, hasSafety: false).First()}");
         })
-        .Concat(check.Beginning.Take(1).Select(line => (check.Asked!.Key.Origin, line)));
+        .Concat(check.Beginning.Take(1).Select(line => (check.RunToReplay!.Key.Origin, line)));
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
     private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
         : check.Edits.Count > 0 ? check.Edits
-        : check.Changed.Where(run => run is { IsAskedOtherwise: true, Before: not null, Now: not null })
+        : check.Changed.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
             .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
 
     private static string Line(ChangedMetric moved) => $"{moved.Verdict}: "
@@ -140,10 +140,10 @@ internal static class CheckSummary
             ? ""
             : $"{moved.Scenario}, ";
         return new BeforeAfterChart($"{moved.Verdict}: {PageNews.NameOf(moved.Metric)} "
-            + $"({scenario}set {moved.Set})", moved.Metric, Of(run => run.Before!), Of(run => run.Now!))
-        { Censoring = (moved.Before.Bound, moved.Now.Bound) };
+            + $"({scenario}set {moved.Set})", moved.Metric, ValuesOf(run => run.Before!), ValuesOf(run => run.Now!))
+        { Censoring = (moved.Before.Censoring, moved.Now.Censoring) };
 
-        double[] Of(Func<ComparedRun, BaselineRun> night) =>
+        double[] ValuesOf(Func<ComparedRun, BaselineRun> night) =>
         [
             .. from run in runs
                where night(run).Figures.ContainsKey(moved.Metric.Name)
@@ -155,7 +155,7 @@ internal static class CheckSummary
     {
         string[] sets = [.. runs.Select(run => run.Key.Set).Distinct()];
         return $"{runs[0].Key.Scenario}, " + (sets.Length == 1 ? $"set {sets[0]}"
-            : sets.Length <= MostSets ? $"sets {string.Join(", ", sets)}"
+            : sets.Length <= MaxSets ? $"sets {string.Join(", ", sets)}"
             : Invariant($"{sets.Length} sets"));
     }
 }

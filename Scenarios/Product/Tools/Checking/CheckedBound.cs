@@ -21,5 +21,5 @@ internal sealed record CheckedBound(string Scenario, BoundResult Result)
 
     public bool FailsRun => Result is { Key: BoundKey.Expect, Verdict: not BoundVerdict.Met };
 
-    public bool IsOf(string scenario, string set) => (Scenario, Result.Set) == (scenario, set);
+    public bool Matches(string scenario, string set) => (Scenario, Result.Set) == (scenario, set);
 }

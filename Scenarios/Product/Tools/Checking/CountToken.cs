@@ -19,7 +19,7 @@ internal static class CountToken
             ? name[..^Suffix.Length]
             : null;
 
-    public static string Of(RateCount? count) => count switch
+    public static string Format(RateCount? count) => count switch
     {
         null => MetricToken.None,
         { Censored: 0 } exact => FormattableString.Invariant($"{exact.Events}/{exact.Total}"),

@@ -15,7 +15,7 @@ internal sealed record PooledHalts(string Scenario, string Set, int Count, int R
 /// <summary>The halts with which a check's verdict opens, in every format.</summary>
 internal static class HaltSummary
 {
-    private const int MostSets = 3;
+    private const int MaxSets = 3;
 
     /// <summary>The clauses on halts, each followed by a semicolon; empty without any.</summary>
     public static string Opening(Check check) =>
@@ -44,14 +44,14 @@ internal static class HaltSummary
         RunKey[] all = [.. check.Runs.Where(run => run.Now is not null).Select(run => run.Key with { Seed = 0 })
             .Distinct()];
         bool isOneScenario = all.DistinctBy(set => set.Origin.InFile).Count() == 1;
-        foreach (PooledHalts set in sets.Take(MostSets))
+        foreach (PooledHalts set in sets.Take(MaxSets))
         {
             if (all.Length == 1) yield return set.Text;
             else yield return $"{set.Text} in {(isOneScenario ? "" : $"{set.Scenario}, ")}set {set.Set}";
         }
 
-        if (sets.Length > MostSets)
-            yield return $"pooled runs halted in {Words.Count(sets.Length - MostSets, "more set")}";
+        if (sets.Length > MaxSets)
+            yield return $"pooled runs halted in {Words.Count(sets.Length - MaxSets, "more set")}";
     }
 
     /// <summary>The count of halted runs, if any of them is new or cannot be accepted.</summary>

@@ -89,7 +89,7 @@ internal sealed partial class HistoryFolder(string folder)
         try
         {
             using var json = JsonDocument.Parse(
-                InputFile.Read(path, path, said => new ScenarioException(said), InputFile.MostData).Text);
+                InputFile.Read(path, path, said => new ScenarioException(said), InputFile.MaxData).Text);
             if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
                 return (null, format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
                     && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
@@ -119,7 +119,7 @@ internal sealed partial class HistoryFolder(string folder)
                 && Each(set.NewSeeds, run => run.Seed, run =>
                     AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
                 && Each([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
-                    (ulong seed) => NewSeeds.IsOf(entry.Night, seed)));
+                    (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed)));
 
         static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
             all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;

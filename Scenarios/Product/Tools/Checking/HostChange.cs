@@ -14,7 +14,7 @@ internal sealed record HostChange(string Rules, bool IsCertain)
         $"the program with {Rules} changed" + (IsCertain ? "" : ", or was built with another FlowSim");
 
     /// <summary>The plan line of a run, if it has such rules.</summary>
-    public static string[] Lines(PlannedRun run) => OwnRules.Of(run) is [_, ..] rules
+    public static string[] Lines(PlannedRun run) => OwnRules.Select(run) is [_, ..] rules
         ? [$"{Mark}{Build.Id} {string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))}"]
         : [];
 
@@ -23,7 +23,7 @@ internal sealed record HostChange(string Rules, bool IsCertain)
     public static HostChange? Between(BaselineRun? before, BaselineRun now, bool mayBeEdited)
     {
         if (before is null || now.Planned is not { } run || WordsOf(now) is not [var build, .. var rules]) return null;
-        HostChange change = new(OwnRules.Text(OwnRules.Of(run)), IsCertain: false);
+        HostChange change = new(OwnRules.Text(OwnRules.Select(run)), IsCertain: false);
         // Without the line, only the inputs can show a change.
         if (WordsOf(before) is not [var older, .. var accepted])
             return mayBeEdited || before.HasInputsOf(now) ? null : change;

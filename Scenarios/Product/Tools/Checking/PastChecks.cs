@@ -1,7 +1,7 @@
 namespace FlowSim.Scenarios.Checking;
 
 /// <summary>One check of a scenario in the history.</summary>
-internal sealed record PastCheck(DateOnly Night, HistoryEntry.Checked Stored);
+internal sealed record PastCheck(DateOnly Date, HistoryEntry.Checked Stored);
 
 /// <summary>One set in such a check.</summary>
 internal sealed record PastSet(PastCheck Check, HistoryEntry.OfSet Stored);
@@ -47,7 +47,7 @@ internal sealed class PastChecks
 
     /// <summary>The pooled runs of a set's date, which several checks of that date may have added.</summary>
     public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) =>
-        new SetPool([.. Alike(set).Where(one => one.Check.Night == set.Check.Night)], null).Runs;
+        new SetPool([.. Alike(set).Where(one => one.Check.Date == set.Check.Date)], null).Runs;
 
     /// <summary>For each date, a scenario's last check and the current sets in it. A renamed scenario or set is
     /// recognized by its inputs.</summary>
@@ -57,7 +57,7 @@ internal sealed class PastChecks
         string name = current[0].Check.Stored.Scenario;
         IEnumerable<PastCheck> related =
             current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, one) => one.Check);
-        return Named(name).Concat(related).GroupBy(check => check.Night).OrderBy(date => date.Key)
+        return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
             .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
             .Select(check => (check, Array.ConvertAll(current, set => Counterpart(check, set.Stored))));
 
@@ -98,8 +98,8 @@ internal sealed class SetPool(PastSet[] members, string? change)
     public string? Change => change;
 
     /// <summary>The dates that added new seeds, in order.</summary>
-    public IReadOnlyList<DateOnly> Nights { get; } =
-        [.. members.Where(set => set.Stored.HasNewSeeds).Select(set => set.Check.Night).Distinct().Order()];
+    public IReadOnlyList<DateOnly> Dates { get; } =
+        [.. members.Where(set => set.Stored.HasNewSeeds).Select(set => set.Check.Date).Distinct().Order()];
 
     /// <summary>The finished runs. A seed counts once, by its latest result, however many checks or sets ran it.
     /// </summary>
@@ -109,7 +109,7 @@ internal sealed class SetPool(PastSet[] members, string? change)
     /// <summary>The seeds that no check finished.</summary>
     public IReadOnlyList<(DateOnly Night, ulong Seed)> Unfinished => field ??=
     [
-        .. members.SelectMany(set => set.Stored.Unfinished ?? [], (set, seed) => (set.Check.Night, Seed: seed))
+        .. members.SelectMany(set => set.Stored.Unfinished ?? [], (set, seed) => (set.Check.Date, Seed: seed))
             .ExceptBy(Runs.Select(run => run.Seed), run => run.Seed),
     ];
 }

@@ -30,7 +30,7 @@ internal static class PoolKeys
     public static string HashExpectations(PlannedRun set, string? window) => Hash(
     [
         .. ExpectationsFor(set)
-            .Select(one => RunFailureCode.CodeOf(one) + (one.Limit.Metric.IsOfWindow ? $" in {window}" : ""))
+            .Select(one => RunFailureCode.CodeOf(one) + (one.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
             .Distinct().Order(StringComparer.Ordinal),
         // Stored hashes include the first word.
         $"False {set.Scenario.MayHalt}",

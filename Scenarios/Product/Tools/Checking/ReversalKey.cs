@@ -7,10 +7,10 @@ namespace FlowSim.Scenarios.Checking;
 /// Users see a sentence instead.</remarks>
 internal static class ReversalKey
 {
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
 
     /// <summary>The stored line for a verdict that a model variant reverses or may reverse.</summary>
-    public static string Of(string scenario, VariedAnswer answer)
+    public static string Format(string scenario, VariedAnswer answer)
     {
         List<string> turns = [];
         if (answer.Turned.Count > 0)
@@ -31,6 +31,6 @@ internal static class ReversalKey
     }
 
     private static string Named(IReadOnlyList<VariantAnswer> variants, Func<VariantAnswer, string> name) =>
-        string.Join(", ", variants.Take(MostNamed).Select(name))
-        + (variants.Count > MostNamed ? FormattableString.Invariant($" and {variants.Count - MostNamed} more") : "");
+        string.Join(", ", variants.Take(MaxNamed).Select(name))
+        + (variants.Count > MaxNamed ? FormattableString.Invariant($" and {variants.Count - MaxNamed} more") : "");
 }

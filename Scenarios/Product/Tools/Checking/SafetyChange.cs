@@ -61,21 +61,21 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
 
     /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
     public SafetyTally? In(BaselineRun run) => !run.Figures.TryGetValue(Metric.Name, out CensoredValue value) ? null
-        : value is { Value: 0, Bound: not CensoringKind.None } && UnobservedZeros.Concern(Metric.Name) ? null
+        : value is { Value: 0, Censoring: not CensoringKind.None } && UnobservedZeros.Concern(Metric.Name) ? null
         : Among is null ? new SafetyTally((int)value.Value, null)
         : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
         : null;
 }
 
 /// <summary>A count, with its denominator if it has one.</summary>
-internal readonly record struct SafetyTally(int Count, int? Of)
+internal readonly record struct SafetyTally(int Count, int? Total)
 {
-    public double Rate => (double)Count / (Of ?? 1);
+    public double Rate => (double)Count / (Total ?? 1);
 
     public static SafetyTally operator +(SafetyTally one, SafetyTally other) =>
-        new(one.Count + other.Count, one.Of + other.Of);
+        new(one.Count + other.Count, one.Total + other.Total);
 
-    public override string ToString() => Of is null ? Invariant($"{Count}") : Invariant($"{Count} of {Of}");
+    public override string ToString() => Total is null ? Invariant($"{Count}") : Invariant($"{Count} of {Total}");
 }
 
 /// <summary>A change in halts, incorrect seals or divergence of one set, significant or not.</summary>
@@ -95,7 +95,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
 
     public bool IsRise => Now.Rate > Before.Rate;
 
-    public bool IsSignificant => Test?.Claim is VerdictKind.Worse or VerdictKind.Better;
+    public bool IsSignificant => Test?.VerdictKind is VerdictKind.Worse or VerdictKind.Better;
 
     public string Significance => Test switch
     {
@@ -126,7 +126,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <param name="runs">The runs, compared with the baseline.</param>
     /// <param name="tests">The paired tests of those runs.</param>
     /// <param name="screened">The names of the <c>rare-cause</c> studies.</param>
-    public static IReadOnlyList<SafetyChange> Of(
+    public static IReadOnlyList<SafetyChange> FindAll(
         IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
     {
         List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(one => one.InWindow.Concat(one.InRun))];
@@ -138,7 +138,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
                     Test = tests.Find(one.Run, one.Measure.Metric),
                     IsScreened = screened.Contains(one.Run.Scenario),
                     IsDetail = one.CountsDivergedNodes && !screened.Contains(one.Run.Scenario)
-                        && tests.Find(one.Run, RateMetrics.DivergedRun)?.Claim == one.Direction,
+                        && tests.Find(one.Run, RateMetrics.DivergedRun)?.VerdictKind == one.Direction,
                 })
                 .OrderByDescending(one => one.IsRise).ThenBy(one => order.IndexOf(one.Measure))
                 .ThenByDescending(one => Math.Abs(one.Now.Rate - one.Before.Rate)),

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Checking;
 /// <summary>The past checks of a scenario: pooled runs with new seeds, and metrics over time.</summary>
 internal sealed class ScenarioHistory
 {
-    private const int MostNights = 90;
+    private const int MaxChecks = 90;
 
     /// <summary>The maximum number of parameter sets per chart, for legibility.</summary>
-    private const int MostSets = 6;
+    private const int MaxSets = 6;
 
     private readonly PlannedRun[] sets;
 
@@ -37,7 +37,7 @@ internal sealed class ScenarioHistory
         PastSet[] current = [.. sets.Select(run => new PastSet(now, now.Stored.Find(run.Set.Name)!))];
         pools = [.. current.Select(past.PoolFor)];
         course = [.. past.CourseFor(current)];
-        Nights = [.. pools.SelectMany(pool => pool.Nights).Distinct().Order()];
+        Dates = [.. pools.SelectMany(pool => pool.Dates).Distinct().Order()];
         Rates = [.. sets.Index().SelectMany(set =>
             RatesOf(set.Item, pools[set.Index], past.PoolUnderSameExpectations(current[set.Index])))];
     }
@@ -45,7 +45,7 @@ internal sealed class ScenarioHistory
     public string Name => sets[0].Scenario.Name;
 
     /// <summary>The dates whose new seeds are in the pool of any set.</summary>
-    public IReadOnlyList<DateOnly> Nights { get; }
+    public IReadOnlyList<DateOnly> Dates { get; }
 
     /// <summary>The pooled event rates of each set. Sets share their seeds, so their counts are never summed.</summary>
     public IReadOnlyList<PooledRate> Rates { get; }
@@ -54,13 +54,13 @@ internal sealed class ScenarioHistory
     public IEnumerable<PooledRate> Halts => Rates.Where(rate => rate.Event == RunEvent.Halt && rate.Count > 0);
 
     /// <summary>Whether any check had new seeds.</summary>
-    public bool HasPool => Nights.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
+    public bool HasPool => Dates.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
 
     /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
     public bool HasCourse => course.Length > 1 || HasPool;
 
     /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
-    public string Heading => Nights switch
+    public string Heading => Dates switch
     {
         [] when Change is null => $"{Name}: no new seeds with the current scenario and simulator",
         [] => $"{Name}: no new seeds since the {Change} changed",
@@ -91,21 +91,21 @@ internal sealed class ScenarioHistory
 
     /// <summary>A rate as a line under the <see cref="Heading"/>, which may have nights that this rate lacks.</summary>
     public string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}"
-        + (rate.Nights.Count < Nights.Count ? Invariant($"; from {rate.Nights.Count} of these nights") : "");
+        + (rate.Dates.Count < Dates.Count ? Invariant($"; from {rate.Dates.Count} of these nights") : "");
 
     /// <summary>A chart for each metric that is primary or has an expectation.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
-        (PastCheck Check, PastSet?[] Sets)[] shown = [.. course.TakeLast(MostNights)];
+        (PastCheck Check, PastSet?[] Sets)[] shown = [.. course.TakeLast(MaxChecks)];
         return
             from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
-            from places in Enumerable.Range(0, sets.Length).Chunk(MostSets)
+            from places in Enumerable.Range(0, sets.Length).Chunk(MaxSets)
             let some = Array.ConvertAll(places, place => sets[place].Set.Name)
             let chart = MetricHistory.Of(
-                sets.Length <= MostSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
+                sets.Length <= MaxSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
                 metric, some,
                 [
-                    .. shown.Select((one, i) => new HistoryPoint(one.Check.Night, i == 0 ? null : ChangeBefore(i),
+                    .. shown.Select((one, i) => new HistoryPoint(one.Check.Date, i == 0 ? null : ChangeBefore(i),
                         [.. places.Index().SelectMany(place => Marks(metric, place.Index, one.Sets[place.Item]))])),
                 ])
             where chart.Nights.Any(night => night.Marks.Count > 0)
@@ -139,7 +139,7 @@ internal sealed class ScenarioHistory
                 Unfinished = pool.Unfinished.Count,
                 Broken = untold,
                 Unjudged = unjudged,
-                Nights = pool.Nights,
+                Dates = pool.Dates,
                 Change = pool.Change,
             }
             where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
@@ -179,8 +179,8 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     /// <summary>Runs that could not show the event, not counted in <see cref="Runs"/>.</summary>
     public int Unjudged { get; init; }
 
-    /// <inheritdoc cref="SetPool.Nights"/>
-    public IReadOnlyList<DateOnly> Nights { get; init; } = [];
+    /// <inheritdoc cref="SetPool.Dates"/>
+    public IReadOnlyList<DateOnly> Dates { get; init; } = [];
 
     /// <inheritdoc cref="SetPool.Change"/>
     public string? Change { get; init; }

@@ -20,12 +20,12 @@ internal sealed class InputSensitivity
     {
         this.scenario = scenario;
         SourceFiles files = SourceFiles.Unpack(source.Files);
-        IReadOnlyList<Assumption> all = StudyInputs.Of(source.Text, source.Profile, files);
+        IReadOnlyList<Assumption> all = StudyInputs.Select(source.Text, source.Profile, files);
         Unused = [.. all.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
         double[]? assumed = IsDecidedByDivergence ? SharesIn(scenario) : null;
         (List<string> estimated, List<EstimatedReversal> reversals, List<SkippedVariant> skipped) = ([], [], []);
         List<(string Name, string Assumption, string Instead)> simulated = [];
-        foreach ((string name, string input, string instead) in ModelVariants.Of(all))
+        foreach ((string name, string input, string instead) in ModelVariants.List(all))
         {
             try
             {
@@ -48,7 +48,7 @@ internal sealed class InputSensitivity
 
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
-        foreach ((string name, _, _) in ModelVariants.Of(source.Text.Assumed
+        foreach ((string name, _, _) in ModelVariants.List(source.Text.Assumed
             .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
         {
             if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
@@ -78,7 +78,7 @@ internal sealed class InputSensitivity
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
-        Premises = ScenarioAssumptions.Of(scenario, conditions: [], release: []),
+        AssumptionRows = ScenarioAssumptions.List(scenario, conditions: [], release: []),
         Nodes = scenario.Nodes.Count,
         Seeds = 0,
         Runs = 0,
@@ -115,7 +115,7 @@ internal sealed class InputSensitivity
         IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;
         double?[] shares = [.. scenario.Sets.Select((set, arm) =>
             assumed.FirstOrDefault(one => one.Set == set.Name) is { } estimate
-                ? ScheduleEstimator.Of(study, arm, estimate.Schedules)?.Share
+                ? ScheduleEstimator.Estimate(study, arm, estimate.Schedules)?.Share
                 : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
         return shares.Contains(null) ? null : [.. shares.OfType<double>()];
     }
@@ -128,7 +128,7 @@ internal sealed class InputSensitivity
         select reversal;
 
     private VerdictKind Verdict(double[] shares, int arm) =>
-        Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Of(WindowMetrics.Diverged).Margin.InUnit(shares[0])
+        Math.Abs(shares[arm] - shares[0]) <= scenario.Criteria.Get(WindowMetrics.Diverged).Margin.InUnit(shares[0])
             ? VerdictKind.Equivalent
             : shares[arm] < shares[0] ? VerdictKind.Better : VerdictKind.Worse;
 }

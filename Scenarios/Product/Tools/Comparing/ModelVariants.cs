@@ -18,8 +18,8 @@ internal sealed class ModelVariants
     public ModelVariants(
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
-        alternatives.AddRange(Of(scenario.Assumed).Concat(more));
-        Unfit = [.. Of(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
+        alternatives.AddRange(List(scenario.Assumed).Concat(more));
+        Unfit = [.. List(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
             .Select(variant => variant.Name).Where(variant => !Fits(file, scenario, variant))];
         alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
@@ -69,11 +69,11 @@ internal sealed class ModelVariants
     /// </summary>
     private static bool Fits(ScenarioFile file, Scenario scenario, string variant)
     {
-        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Of(file.Files.Root, scenario));
+        WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Read(file.Files.Root, scenario));
         try
         {
             ScenarioResolver resolver = new(file.Files, scenario.Format);
-            foreach (string name in text.Conditions.Where(one => one.World.Entries.Count > 0)
+            foreach (string name in text.Conditions.Where(one => one.Model.Entries.Count > 0)
                 .Select(one => $"{one.Name.Text},{variant}").Prepend(variant))
                 resolver.Resolve(text with { Seeds = [scenario.Seeds[0]] }, name);
             return true;
@@ -86,13 +86,13 @@ internal sealed class ModelVariants
     }
 
     /// <summary>A variant for each alternative of each assumption.</summary>
-    public static IEnumerable<(string Name, string Assumption, string Instead)> Of(IEnumerable<Assumption> assumed) =>
+    public static IEnumerable<(string Name, string Assumption, string Instead)> List(IEnumerable<Assumption> assumed) =>
         from one in assumed
         from other in one.Instead
         select (ScenarioVariants.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
 
     /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
-    public static void TellCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
+    public static void PrintCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
     {
         RecordStore known = RecordStore.In(options.Out, _ => { });
         PlannedRun[] missing = [.. runs.Concat(batch.FindVariantRuns(runs)).Where(run => !known.Has(run.Id))];
@@ -106,12 +106,12 @@ internal sealed class ModelVariants
     public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
     {
         var file = ScenarioFile.Load(options.File, new Selection(null, null, null) { Seeds = options.Selection.Seeds });
-        Scenario[] scenarios = [.. options.Selection.Of(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
+        Scenario[] scenarios = [.. options.Selection.Filter(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
         if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
                 + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
-        Array.ForEach(scenarios, scenario => CommitteeFormat.RefuseFor("A test of the assumptions", scenario));
-        Array.ForEach(scenarios, scenario => SweepRules.RefuseFor("a test of the assumptions", scenario));
+        Array.ForEach(scenarios, scenario => CommitteeFormat.ValidateFor("A test of the assumptions", scenario));
+        Array.ForEach(scenarios, scenario => SweepRules.ValidateFor("a test of the assumptions", scenario));
         Array.ForEach(scenarios, check);
         return scenarios.Aggregate(ExitCode.Ok, (code, scenario) =>
             code > ExitCode.ExpectationMissed ? code : Math.Max(code, vary(file, scenario)));
@@ -134,7 +134,7 @@ internal sealed class ModelVariants
     /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
     /// key.
     /// </summary>
-    public bool IsOfInput(string? variant) => variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
+    public bool VariesStudyInput(string? variant) => variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
 
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
@@ -142,7 +142,7 @@ internal sealed class ModelVariants
     public SensitivityStudy Listed(SensitivityStudy study) => study with
     {
         Answers = [.. study.Answers.Select(answer =>
-            answer with { Others = [.. answer.Others.Where(other => !IsOfInput(other.Name))] })],
+            answer with { Others = [.. answer.Others.Where(other => !VariesStudyInput(other.Name))] })],
     };
 
     /// <summary>The variants that change several assumptions at once.</summary>
@@ -172,7 +172,7 @@ internal sealed class ModelVariants
     [
         .. from variant in alternatives
            from other in made.Others
-           where other.Scenario.World == variant.Name
+           where other.Scenario.Variant == variant.Name
            select new OtherRuns(variant.Assumption, variant.Instead, other.Comparable),
     ], made.Scenario.Criteria);
 }

@@ -116,7 +116,7 @@ internal sealed class CandidateModels(
         ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
     {
         // Suppress the notes on the plan: they would be about files that the user did not write.
-        Batch batch = new(file, how, output, error, columns) { TellsPage = false, IsContinued = true, Worlds = [] };
+        Batch batch = new(file, how, output, error, columns) { PrintsPage = false, IsContinued = true, Variants = [] };
         PlannedRun[] chosen = [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name))];
         Dictionary<(string, string), Candidate> made = [];
         foreach (PlannedRun run in chosen)
@@ -145,7 +145,7 @@ internal sealed class CandidateModels(
     {
         string profilePath = ProfileOf(path);
         long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
-        NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Of(profile)}");
+        NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Format(profile)}");
         StringBuilder text = new($"{Heading.TrimEnd('.')}; 'flowsim run' runs it.\nformat: 2\nscenarios:\n");
         foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
         {
@@ -163,7 +163,7 @@ internal sealed class CandidateModels(
 
                 """));
             foreach ((string set, YamlMapping parameters) in sets)
-                text.Append($"      - name: {set}\n{BlockText.Of(parameters)}".TrimEnd()
+                text.Append($"      - name: {set}\n{BlockText.Format(parameters)}".TrimEnd()
                     .Replace("\n", "\n        ")).Append('\n');
         }
 
@@ -181,7 +181,7 @@ internal sealed class CandidateModels(
     /// </summary>
     private static UncertainProcessingTime? CostOf(Assumption assumption, YamlMapping sections)
     {
-        YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.World.Entries is
+        YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.Model.Entries is
             [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
         if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
         YamlNode? now = (sections.Find("processing") as YamlMapping)?.Find(key)

@@ -11,10 +11,10 @@ internal sealed class Dashboard
     /// The most timeouts or failed views per 1,000 views at which the means of gauges are used. At higher rates the
     /// means reflect outages.
     /// </summary>
-    public const double MostLost = 10;
+    public const double MaxLost = 10;
 
     /// <summary>The fewest changes of a gauge from which its mean is estimated.</summary>
-    private const int Fewest = 5;
+    private const int Min = 5;
 
     /// <summary>Nodes whose rates are within this share of each other agree.</summary>
     private const double SameRate = 0.05;
@@ -44,7 +44,7 @@ internal sealed class Dashboard
     {
         this.use = use;
         metrics.ListOthers();
-        series = OfOneNetwork([.. metrics.Series.Where(IsOfMainChain).Where(HasTimes)], chain)
+        series = OfOneNetwork([.. metrics.Series.Where(IsMainChain).Where(HasTimes)], chain)
             .ToLookup(one => one.Name);
         Speed = SpeedOf(MetricSamples.View);
         if (Speed is null && Change is null) Speed = SpeedOf(MetricSamples.Height);
@@ -66,7 +66,7 @@ internal sealed class Dashboard
     /// <param name="lost">Failed views per 1,000 according to headers; null if unknown.</param>
     public IReadOnlyList<IObservation> Figures(double viewSeconds, double? lost)
     {
-        bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MostLost;
+        bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MaxLost;
         List<IObservation> figures = [];
         foreach (string name in ((string[])[MetricSamples.Target, MetricSamples.Delay]).Where(series.Contains))
         {
@@ -86,7 +86,7 @@ internal sealed class Dashboard
     /// Whether a series is from the main chain. Collection nodes report their cluster's HotStuff instance under the
     /// same metric names.
     /// </summary>
-    private bool IsOfMainChain(MetricSeries one)
+    private bool IsMainChain(MetricSeries one)
     {
         bool isCluster = one["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
             || (one["chain"].Length == 0 && one.Name is not MetricSamples.Height
@@ -284,7 +284,7 @@ internal sealed class Dashboard
         // Count the independent samples. Each leader has its own publication delay, so the nodes' counts add up. For
         // target durations take the largest count, as all controllers see the same blocks.
         int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
-        if (independent < Fewest)
+        if (independent < Min)
         {
             if (changes.Count > 0) use.Ignore(IgnoredAs.TooFew, name, $"{name}: too few values; {RangeQuery}");
             return null;

@@ -38,7 +38,7 @@ internal sealed record IgnoredData(IgnoredAs Reason, string Text, int Count)
 /// <summary>Records which parts of the input were used or ignored.</summary>
 internal sealed class DataUse
 {
-    private const int MostShown = 20;
+    private const int MaxShown = 20;
 
     private readonly List<string> used = [];
     private readonly List<IgnoredData> ignored = [];
@@ -86,8 +86,8 @@ internal sealed class DataUse
     private static void Write(TextWriter output, string heading, List<string> lines)
     {
         output.Write(lines.Count == 0 ? $"{heading}: nothing\n" : $"{heading}:\n");
-        foreach (string line in lines.Take(MostShown)) output.Write($"  {line}\n");
-        if (lines.Count > MostShown)
-            output.Write(FormattableString.Invariant($"  and {lines.Count - MostShown:N0} more\n"));
+        foreach (string line in lines.Take(MaxShown)) output.Write($"  {line}\n");
+        if (lines.Count > MaxShown)
+            output.Write(FormattableString.Invariant($"  and {lines.Count - MaxShown:N0} more\n"));
     }
 }

@@ -36,11 +36,11 @@ internal sealed class Fit
             [Held, .. assumptions.SelectMany(uncertain => uncertain.Choices.Where((_, i) => i != uncertain.Held))];
         this.observations = observations;
         covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, Held))];
-        double[][] middle = [.. observations.Select(observation => observation.Of(Held))];
+        double[][] middle = [.. observations.Select(observation => observation.Predict(Held))];
         double[] Apart(Func<IObservation, double[]> figures) => [.. observations.SelectMany((observation, i) =>
             covariances[i].Scaled([.. figures(observation).Zip(middle[i], (one, other) => one - other)]))];
         mixture = new Mixture([.. assumptions.Select(uncertain =>
-            uncertain.Choices.Select(choice => Apart(observation => observation.Of(choice))).ToArray())]);
+            uncertain.Choices.Select(choice => Apart(observation => observation.Predict(choice))).ToArray())]);
         data = Apart(observation => observation.Measured);
         nearest = mixture.Nearest(data);
         Misfit = nearest.Distance / data.Length;
@@ -103,7 +103,7 @@ internal sealed class Fit
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds) => new(
         observations.SelectMany((observation, i) => covariances[i].Scaled(
-            [.. observation.Measured.Zip(observation.Of(model), (one, other) => one - other)])).Sum(gap => gap * gap),
+            [.. observation.Measured.Zip(observation.Predict(model), (one, other) => one - other)])).Sum(gap => gap * gap),
         data.Length, viewSeconds,
         model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
 
@@ -175,7 +175,7 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
-    public AssumptionVerdict Saying => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
+    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
 
     /// <summary>
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
@@ -211,7 +211,7 @@ internal sealed record CostRange(double? Low, double Likeliest, double? High);
 /// <param name="shifts">Each choice's effect on the statistics, by assumption.</param>
 internal sealed class Mixture(double[][][] shifts)
 {
-    private const int MostRounds = 2_000;
+    private const int MaxRounds = 2_000;
     private const double Negligible = 1e-7;
 
     /// <summary>The least-squares fit.</summary>
@@ -229,7 +229,7 @@ internal sealed class Mixture(double[][][] shifts)
         }
 
         double distance = Product(left, left);
-        for (int round = 0; round < MostRounds; round++)
+        for (int round = 0; round < MaxRounds; round++)
         {
             for (int a = 0; a < shifts.Length; a++)
             {

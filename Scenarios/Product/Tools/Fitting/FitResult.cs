@@ -68,8 +68,8 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
     public static KnownNetwork Of(MeasuredData data, Profile profile)
     {
         ObservedChain chain = data.Chain;
-        double planned = (double)EpochFormat.Section.Read(profile.World.Find(ModelFormat.Epoch.Key)!).TargetViewTime;
-        int assumed = NodesFormat.Shape.Read(profile.World.Find(ModelFormat.Nodes.Key)!).Counts
+        double planned = (double)EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!).TargetViewTime;
+        int assumed = NodesFormat.Shape.Read(profile.Model.Find(ModelFormat.Nodes.Key)!).Counts
             .FirstOrDefault(count => count.Role == Role.Consensus).Count;
         SteadyIntervals steady = data.Steady;
         ChainSpeed? speed = steady.Stretches > 0

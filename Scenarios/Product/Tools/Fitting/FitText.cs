@@ -103,11 +103,11 @@ internal static class FitText
     {
         string[] known = [.. fit.Figures.Select(figure => figure.Name)];
         string[] figures = [.. MetricCatalogue.All
-            .Where(metric => metric is { FlowGo: not null, IsHeadline: true, IsOccasional: false }
+            .Where(metric => metric is { FlowGo: not null, IsHeadline: true, IsHiddenIfUnmeasured: false }
                 && !known.Any(name => name.Contains(metric.FlowGo!))
                 && fit.Held.Runs.Any() && fit.Held.Runs.All(run => run[metric.Name] is not null))
             .Select(metric => FormattableString.Invariant($"{metric.FlowGo} {fit.Held.Runs.Average(run =>
-                run[metric.Name]!.Value):0.###} ({metric.Called}, {metric.Unit})"))];
+                run[metric.Name]!.Value):0.###} ({metric.DisplayName}, {metric.Unit})"))];
         return figures.Length == 0 ? "nothing that was simulated" : string.Join("; ", figures);
     }
 
@@ -130,7 +130,7 @@ internal static class FitText
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
         fit is null or { IsStrange: true } ? []
-        : Headings.Select(one => (one.Heading, fit.Findings.Where(finding => finding.Saying == one.Saying).ToArray()));
+        : Headings.Select(one => (one.Heading, fit.Findings.Where(finding => finding.Verdict == one.Saying).ToArray()));
 
     private static IEnumerable<string> Between(Indication finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);

@@ -35,7 +35,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// <summary>The fitted profile's YAML text, with explanatory comments.</summary>
     public string Text(YamlMapping parameters, FitResult result)
     {
-        YamlMapping profile = Of(parameters);
+        YamlMapping profile = Build(parameters);
         if (result.Check is { IsReproduced: false })
             profile = profile.With("description", Yaml.Word($"{Warning}. {Description}"));
         string[] comments =
@@ -48,7 +48,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
             FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
             FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
             $"- parameters: {FitText.Parameters(result)}",
-            .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Saying switch
+            .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Verdict switch
             {
                 AssumptionVerdict.Open => "open; see 'assumed'",
                 AssumptionVerdict.Settled => FitText.Answer(finding),
@@ -56,11 +56,11 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
                     + finding.Assumption.Choices[finding.InProfile].Name,
             }),
         ];
-        return string.Concat(comments.Select(Comment)) + BlockText.Of(profile);
+        return string.Concat(comments.Select(Comment)) + BlockText.Format(profile);
     }
 
     /// <summary>The profile with the given node parameters.</summary>
-    public YamlMapping Of(YamlMapping parameters)
+    public YamlMapping Build(YamlMapping parameters)
     {
         YamlMapping changed = from.With("profile", Name).With("description", Description);
         YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
@@ -68,7 +68,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
         if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
         List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
-        foreach (Indication finding in Findings.Where(finding => finding.Saying == AssumptionVerdict.Contradicted))
+        foreach (Indication finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
         {
             foreach (YamlEntry part in SectionsOf(finding))
             {

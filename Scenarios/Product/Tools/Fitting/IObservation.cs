@@ -13,7 +13,7 @@ internal interface IObservation
     bool NeedsRuns { get; }
 
     /// <summary>The measurement's statistics as a candidate model predicts them.</summary>
-    double[] Of(Candidate choice);
+    double[] Predict(Candidate choice);
 
     /// <summary>
     /// The covariance of the difference between measured and predicted statistics, from sampling and model error.

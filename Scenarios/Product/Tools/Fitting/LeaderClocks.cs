@@ -17,7 +17,7 @@ internal sealed class LeaderClocks
     /// A block interval implies an inaccurate timestamp if it is below both this fraction of the median interval and
     /// <see cref="Soonest"/>. On a very fast network, <see cref="Fastest"/> lowers the threshold.
     /// </summary>
-    private const double ShareOfUsual = 0.1;
+    private const double ShareOfTypical = 0.1;
 
     private const double Soonest = 0.1;
 
@@ -28,7 +28,7 @@ internal sealed class LeaderClocks
     private const double Clamped = 0.0025;
 
     /// <summary>The smallest clock lag that is reported, in seconds.</summary>
-    private const double Least = 0.08;
+    private const double Min = 0.08;
 
     private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
     private readonly List<WrongClock> wrong = [];
@@ -40,7 +40,7 @@ internal sealed class LeaderClocks
         if (steps.Count == 0) return;
         double[] times = [.. steps.Select(step => step.Seconds).Order()];
         double late = At(0.75, times);
-        double soonest = Math.Min(Math.Min(Soonest, ShareOfUsual * At(0.5, times)),
+        double soonest = Math.Min(Math.Min(Soonest, ShareOfTypical * At(0.5, times)),
             Math.Max(Clamped, Fastest(steps) / 2));
         foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < soonest))
         {
@@ -67,7 +67,7 @@ internal sealed class LeaderClocks
             // write the parent's timestamp plus 1 ms.
             if (IsAhead([.. leader.Where(one => !one.IsPushed).Select(one => one.Seconds)], soonest))
                 wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
-            else if (Behind(first, then, late) is > Least and var behind)
+            else if (Behind(first, then, late) is > Min and var behind)
                 wrong.Add(new WrongClock(leader.Key, -behind, IsMore: At(0.5, first) < soonest));
         }
     }

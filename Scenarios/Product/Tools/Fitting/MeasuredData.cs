@@ -93,11 +93,11 @@ internal sealed class MeasuredData
         if (Steady.Dropped > 0)
             Use.Ignore(IgnoredAs.Disturbed, "", FormattableString.Invariant(
                 $"{Steady.Dropped:N0} of {Chain.Intervals.Count:N0} block intervals: near lost views or stalls"));
-        if (Steady.Seconds.Count >= BlockIntervalStatistics.Fewest) observations.Add(new BlockTimes(Steady.Seconds));
+        if (Steady.Seconds.Count >= BlockIntervalStatistics.Min) observations.Add(new BlockTimes(Steady.Seconds));
         else if (Chain.Count > 0 && !Chain.IsCoarse && !Steady.IsDisturbed)
             Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
                 $"{Steady.Seconds.Count} block intervals: too few to test assumptions, ")
-                + FormattableString.Invariant($"which takes {BlockIntervalStatistics.Fewest} ")
+                + FormattableString.Invariant($"which takes {BlockIntervalStatistics.Min} ")
                 + "(better 1,000)");
         observations.AddRange(Dashboard.Figures(viewSeconds, Chain.Lost));
         observations.AddRange(Paths.Select(path => new Pings(path.Times, path.Rounding)));
@@ -154,7 +154,7 @@ internal sealed class MeasuredData
                 @"""[^""]*""|[-\w.+](?:[-\w.+/=]|:(?=\S))*", word => word.Value[0] == '"' ? word.Value
                     : word.Value is "None" or "null" ? "null" : $"\"{word.Value}\"");
             json.Write(Encoding.UTF8.GetBytes(quoted + "\n"));
-            if (json.Length > InputFile.MostData)
+            if (json.Length > InputFile.MaxData)
                 throw new ScenarioException($"{file.Name}: not JSON, and too large to convert; save it as JSON");
         }
 

@@ -62,7 +62,7 @@ internal sealed class MetricSamples(DataUse use)
     /// </summary>
     private const string BlockRate = "consensus_compliance_finalized_blocks_per_second";
 
-    private const int Most = 20_000_000;
+    private const int Max = 20_000_000;
 
     private readonly Dictionary<string, MetricSeries> known = [];
     private readonly List<MetricSeries> series = [];
@@ -114,9 +114,9 @@ internal sealed class MetricSamples(DataUse use)
     /// <summary>Counts one more sample, and throws if the input has too many.</summary>
     public void Reserve(string file)
     {
-        if (++count > Most)
+        if (++count > Max)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{file}: more than {Most:N0} samples; query fewer nodes, or use a larger step"));
+                $"{file}: more than {Max:N0} samples; query fewer nodes, or use a larger step"));
     }
 
     /// <summary>Records the metrics that <c>fit</c> does not read as ignored input.</summary>

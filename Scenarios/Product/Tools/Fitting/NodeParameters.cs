@@ -33,7 +33,7 @@ internal sealed record GivenParameters(
     private static IReadOnlyList<YamlEntry> FlagsOf(string text)
     {
         YamlMapping flags = Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
-        flags.RefuseDuplicates();
+        flags.RejectDuplicates();
         return flags.Entries;
     }
 
@@ -50,7 +50,7 @@ internal sealed record GivenParameters(
             gains.Add(new YamlEntry(new YamlScalar(at, name, false), new YamlScalar(at, value, false)));
         }
 
-        new YamlMapping(at, gains).RefuseDuplicates();
+        new YamlMapping(at, gains).RejectDuplicates();
         return gains;
     }
 }
@@ -79,7 +79,7 @@ internal sealed class NodeParameters
     /// Mainnet's values, in seconds. The headroom is the maximum view duration minus the target view time. The margin
     /// is the minimum timeout minus the maximum view duration.
     /// </summary>
-    private const double UsualHeadroom = 0.110, UsualMargin = 0.135;
+    private const double DefaultHeadroom = 0.110, DefaultMargin = 0.135;
 
     private static readonly SourcePosition Here = new("the fitted parameters", 1, 1);
 
@@ -93,20 +93,20 @@ internal sealed class NodeParameters
     /// <exception cref="ScenarioException">A node would not start with the given parameters.</exception>
     public NodeParameters(Profile profile, GivenParameters given, double viewSeconds)
     {
-        EpochPlan epoch = EpochFormat.Section.Read(profile.World.Find(ModelFormat.Epoch.Key)!);
-        YamlMapping own = profile.World.Find(ModelFormat.Parameters.Key) is YamlMapping section
+        EpochPlan epoch = EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!);
+        YamlMapping own = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
             ? Flags.Expand(section)
             : new YamlMapping(Here, []);
         Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(own, epoch.TargetView));
         written = Over(own, given.Flags, given.Gains);
-        roleFlags = Flags.Remaining(profile.World.Find(ModelFormat.Parameters.Key),
+        roleFlags = Flags.Remaining(profile.Model.Find(ModelFormat.Parameters.Key),
             Yaml.Mapping(("flags", given.Line)));
         start = ParameterFormat.Section.Read(
             RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
         knowsTimeout = given.Has(Timeout);
         double usualLongest = usual.CruiseControl.MaxViewDuration.TotalSeconds;
-        margin = Positive(usual.Pacemaker.MinTimeout.TotalSeconds - usualLongest, UsualMargin);
-        double headroom = Positive(usualLongest - (double)epoch.TargetViewTime, UsualHeadroom);
+        margin = Positive(usual.Pacemaker.MinTimeout.TotalSeconds - usualLongest, DefaultMargin);
+        double headroom = Positive(usualLongest - (double)epoch.TargetViewTime, DefaultHeadroom);
         CruiseControlConfig cruise = start.CruiseControl;
         double floor = given.Has(Shortest) ? cruise.MinViewDuration.TotalSeconds : 0;
         double ceiling = given.Has(Longest) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;

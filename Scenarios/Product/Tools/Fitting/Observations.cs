@@ -22,7 +22,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
 
     public bool NeedsRuns => true;
 
-    public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(OfEach(choice, length));
+    public double[] Predict(Candidate choice) => BlockIntervalStatistics.Mean(OfEach(choice, length));
 
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held)
     {
@@ -37,7 +37,7 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
     [
         // A run with many failed views may have too few intervals for one window, so use the intervals that it has.
         .. choice.Runs.Select(CandidateModels.TimesOf).SelectMany(run =>
-            run.Length < length ? [BlockIntervalStatistics.Of(run.Length > 0 ? run : [1.0])]
+            run.Length < length ? [BlockIntervalStatistics.Compute(run.Length > 0 ? run : [1.0])]
                 : BlockIntervalStatistics.OfEach(run, length)),
     ];
 
@@ -66,7 +66,7 @@ internal static class BlockIntervalStatistics
     /// The fewest block intervals that distinguish models. In a trial with only 23 intervals per sample, 2 of 15
     /// samples were assigned to the wrong model.
     /// </summary>
-    public const int Fewest = 100;
+    public const int Min = 100;
 
     private static readonly double[] Quantiles = [0.02, 0.05, 0.1, 0.5, 0.65, 0.8, 0.9, 0.95];
     private static readonly double[] OfMean = [0.5, 0.75, 1];
@@ -83,7 +83,7 @@ internal static class BlockIntervalStatistics
     public static IReadOnlyList<double> Resolution { get; } =
         [.. Quantiles.Select(_ => 0.005), .. OfMean.Select(_ => 0.01), 0.02, 0.02];
 
-    public static double[] Of(IReadOnlyList<double> intervals)
+    public static double[] Compute(IReadOnlyList<double> intervals)
     {
         double[] sorted = [.. intervals];
         Array.Sort(sorted);
@@ -102,7 +102,7 @@ internal static class BlockIntervalStatistics
     /// Splits block intervals into windows of the given length, and returns the statistics of each complete one.
     /// </summary>
     public static double[][] OfEach(IReadOnlyList<double> intervals, int length) =>
-        [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Of)];
+        [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Compute)];
 
     public static double[] Mean(IReadOnlyList<double[]> all) =>
         [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(one => one[i]))];
@@ -130,13 +130,13 @@ internal static class BlockIntervalStatistics
 internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObservation
 {
     /// <summary>The fewest pings from which tail quantiles are estimated.</summary>
-    public const int Fewest = 50;
+    public const int Min = 50;
 
     private const int Sets = 50;
     private const double Million = 1e6;
 
     /// <summary>The most pings in a simulated sample. Beyond that, model error exceeds sampling error.</summary>
-    private const int MostDrawn = 2_000;
+    private const int MaxDrawn = 2_000;
 
     private static readonly double[] Shares = [0.9, 0.95, 0.99];
 
@@ -149,12 +149,12 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
 
     public bool NeedsRuns => false;
 
-    public double[] Of(Candidate choice) => BlockIntervalStatistics.Mean(Drawn(choice));
+    public double[] Predict(Candidate choice) => BlockIntervalStatistics.Mean(Drawn(choice));
 
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held) =>
         new([Drawn(held)], 1, [.. Shares.Select(_ => 0.005 + rounding)]);
 
-    /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MostDrawn"/>.</summary>
+    /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MaxDrawn"/>.</summary>
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.Scenario.Network;
@@ -164,7 +164,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
             network.SpikeExtraPerMillion);
         if (drawn.TryGetValue(jitter, out double[][]? known)) return known;
         return drawn[jitter] = [.. Enumerable.Range(0, Sets).Select(set => Tail([.. Enumerable
-            .Range(0, Math.Min(times.Count, MostDrawn)).Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))]))];
+            .Range(0, Math.Min(times.Count, MaxDrawn)).Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))]))];
 
         double OneWay(int set, int ping, int way)
         {
@@ -188,13 +188,13 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
 /// <param name="error">Its standard error.</param>
 internal sealed class DashboardFigure(MetricDefinition metric, double value, double error) : IObservation
 {
-    public IReadOnlyList<string> Names { get; } = [$"{metric.Called}, {metric.Unit} ({metric.FlowGo})"];
+    public IReadOnlyList<string> Names { get; } = [$"{metric.DisplayName}, {metric.Unit} ({metric.FlowGo})"];
 
     public double[] Measured { get; } = [value];
 
     public bool NeedsRuns => true;
 
-    public double[] Of(Candidate choice) => [choice.Runs.Average(Sampled)];
+    public double[] Predict(Candidate choice) => [choice.Runs.Average(Sampled)];
 
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate held) => new(
         [.. choices.Select(choice => choice.Runs.Select(run => (double[])[Sampled(run)]).ToArray())],

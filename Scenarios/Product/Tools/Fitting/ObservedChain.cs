@@ -41,10 +41,10 @@ internal sealed class ObservedChain
         headers.Sort((one, other) => one.Header.Height.CompareTo(other.Header.Height));
         NotesOfFiles = [.. notes];
         Header[] all = [.. headers.Select(one => one.Header)];
-        RefuseViewJumps(all);
+        RejectViewJumps(all);
         bool IsRounded(double step) => Array.TrueForAll(all, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
-        IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Fewest ? 0.1 : 1);
+        IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Min ? 0.1 : 1);
         all = LimitedTimestamps.Restored(all);
         for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
         if (IsCoarse)
@@ -107,7 +107,7 @@ internal sealed class ObservedChain
         .Select(pair => (pair.First.Header, pair.Second.Header,
             pair.Second.Header.Seconds - pair.First.Header.Seconds));
 
-    private static void RefuseViewJumps(Header[] all)
+    private static void RejectViewJumps(Header[] all)
     {
         // The most views between consecutive blocks: a day of timeouts.
         const ulong MostLost = 100_000;

@@ -54,7 +54,7 @@ internal sealed class OfflineInference
         Unexplained = missed.Count;
         silences = [.. Silences().Select(one => new Silence(one.Leader, one.From, one.Until,
                 TurnsBefore(turn => turn.View <= one.From.View), TurnsBefore(turn => turn.View < one.Until.View)))
-            .Where(one => one.End > one.First && missed[one.End - 1].View - missed[one.First].View >= LeastBetween)];
+            .Where(one => one.End > one.First && missed[one.End - 1].View - missed[one.First].View >= MinBetween)];
         absences.ForEach(Explain);
         while (Clearest() is { } found) Add(found);
         Several().ForEach(Add);
@@ -85,13 +85,13 @@ internal sealed class OfflineInference
     /// The shortest outage, in views, that can be attributed to a node. An outage extends beyond its first and last
     /// missed turn, so this adds the mean gap between a node's turns at each end.
     /// </summary>
-    public double ShortestNamed => LeastBetween + 2 * Leaders.Count;
+    public double ShortestNamed => MinBetween + 2 * Leaders.Count;
 
     /// <summary>
     /// The fewest views that an outage's missed turns must span to identify the offline node. An online node is
     /// unlikely to propose nothing for so long.
     /// </summary>
-    private double LeastBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
+    private double MinBetween => Leaders.Count * Math.Log(Leaders.Count / Mistaken);
 
     /// <summary>Binary search: the index of the first missed turn that fails the predicate.</summary>
     private int TurnsBefore(Predicate<MissedTurn> isBefore)
@@ -126,7 +126,7 @@ internal sealed class OfflineInference
             double share = absence.ShareOf(silence.From.Seconds, silence.Until.Seconds);
             if (!(share > 0)) continue;
             silence.Explained += absence.Nodes * share;
-            silence.IsTaken |= absence.IsOf(silence.Leader);
+            silence.IsTaken |= absence.Matches(silence.Leader);
         }
     }
 
@@ -161,14 +161,14 @@ internal sealed class OfflineInference
         var last = Leaders.ToDictionary(leader => leader, _ => blocks[0]);
         foreach (Header block in blocks)
         {
-            if (block.View - last[block.Proposer!].View >= LeastBetween)
+            if (block.View - last[block.Proposer!].View >= MinBetween)
                 yield return (block.Proposer!, last[block.Proposer!], block);
             last[block.Proposer!] = block;
         }
 
         foreach ((string leader, Header from) in last)
         {
-            if (blocks[^1].View - from.View >= LeastBetween) yield return (leader, from, blocks[^1]);
+            if (blocks[^1].View - from.View >= MinBetween) yield return (leader, from, blocks[^1]);
         }
     }
 
@@ -258,7 +258,7 @@ internal sealed record Absence(string? Node, int Nodes, double From, double Unti
 
     public double Seconds => Until - From;
 
-    public bool IsOf(string node) => Node == node;
+    public bool Matches(string node) => Node == node;
 
     /// <summary>The fraction of a period that the outage covers.</summary>
     public double ShareOf(double from, double until) =>

@@ -28,7 +28,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
 /// <remarks>Words differ by language, so a reply is recognized by its form: an address and a single time.</remarks>
 internal sealed class PingLog(DataUse use)
 {
-    private const int Most = 10_000_000;
+    private const int Max = 10_000_000;
     private const int LongestLine = 500;
 
     /// <summary>
@@ -85,9 +85,9 @@ internal sealed class PingLog(DataUse use)
 
     public void Add(string file, string host, double time)
     {
-        if (++count > Most)
+        if (++count > Max)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{file}: more than {Most:N0} pings; 1,000 per path are enough"));
+                $"{file}: more than {Max:N0} pings; 1,000 per path are enough"));
         if (!open.TryGetValue((file, host), out PingPath? path))
             paths.Add(open[(file, host)] = path = new PingPath(file, host, []));
         path.Times.Add(time);
@@ -102,9 +102,9 @@ internal sealed class PingLog(DataUse use)
             string what = FormattableString.Invariant($"{path.File}: {path.Times.Count:N0} ping")
                 + (path.Times.Count == 1 ? "" : "s")
                 + (path.Host.Length == 0 ? "" : $" ({DataUse.Excerpt(path.Host)})");
-            if (path.Times.Count < Pings.Fewest)
+            if (path.Times.Count < Pings.Min)
                 use.Ignore(IgnoredAs.TooFew, path.File,
-                    FormattableString.Invariant($"{what}: too few; a path needs {Pings.Fewest}"));
+                    FormattableString.Invariant($"{what}: too few; a path needs {Pings.Min}"));
             else if (path.Rounding > CoarsestRounding)
                 use.Ignore(IgnoredAs.TooCoarse, path.File, $"{what}: the times are too coarse to show jitter; use a "
                     + "ping that prints fractions of a millisecond, or a path of 20 ms or more");

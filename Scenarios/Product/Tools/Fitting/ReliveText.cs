@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Fitting;
 /// <param name="days">The generated scenario.</param>
 internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, OfflineInference who, PastDays days)
 {
-    private const int MostRows = 28;
+    private const int MaxRows = 28;
 
     /// <summary>
     /// The warning that the effect of alternative flags is unreliable, if the simulation misses the recorded period.
@@ -96,7 +96,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
         KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
-        string[] match = AnswerLines.Of(Match(runs));
+        string[] match = AnswerLines.Split(Match(runs));
         return answer with
         {
             Answer = [.. match, .. answer.Answer],
@@ -164,7 +164,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
     private SheetPart Course(IReadOnlyList<Measurement> runs)
     {
         (long length, string name) = Periods.FirstOrDefault(
-            period => days.Seconds / period.Seconds < MostRows, Periods[^1]);
+            period => days.Seconds / period.Seconds < MaxRows, Periods[^1]);
         string[] sets = SetsOf(runs);
         int rows = (int)Math.Max(1, Math.Round(days.Seconds / (double)length));
         double[] real = new double[rows + 1];

@@ -25,7 +25,7 @@ internal sealed class SteadyIntervals
     {
         IReadOnlyList<BlockInterval> all = chain.Intervals;
         Seconds = [.. all.Select(interval => interval.Seconds)];
-        if (all.Count < BlockIntervalStatistics.Fewest) return;
+        if (all.Count < BlockIntervalStatistics.Min) return;
         // Estimate the usual interval. Outages inflate the mean, and the median is near the controllers' upper limit,
         // so take the smaller.
         double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
@@ -43,7 +43,7 @@ internal sealed class SteadyIntervals
             if (from > 0) from += Memory;
             while (from > 0 && from + 2 * Memory <= until && !(IsSettled(from) && IsSettled(from + Memory)))
                 from += Memory / 2;
-            if (until - from >= BlockIntervalStatistics.Fewest)
+            if (until - from >= BlockIntervalStatistics.Min)
             {
                 for (int i = from; i < until; i++) kept.Add(all[i].Seconds);
                 Stretches++;

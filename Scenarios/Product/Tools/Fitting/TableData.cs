@@ -17,7 +17,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     /// </summary>
     private const int FewDamaged = 3;
 
-    private const int FewestGood = 5;
+    private const int MinGood = 5;
 
     private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
@@ -48,7 +48,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         foreach (string line in file.Lines())
         {
             // A quoted cell may span lines; an unclosed quote must not block the stream.
-            if (size > BlockSize && block.Count > FewestGood && (quotes % 2 == 0 || size > 4 * BlockSize))
+            if (size > BlockSize && block.Count > MinGood && (quotes % 2 == 0 || size > 4 * BlockSize))
             {
                 ReadBlock(block, first, isCut: false);
                 if (readRow is null) return false;
@@ -61,7 +61,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         }
 
         ReadBlock(block, first, file.EndsWithinLine);
-        return firstDamage is null || good >= FewestGood ? readRow is not null : throw firstDamage;
+        return firstDamage is null || good >= MinGood ? readRow is not null : throw firstDamage;
     }
 
     private void ReadBlock(List<string> lines, int first, bool isCut)
@@ -133,12 +133,12 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         if (columns[(int)HeaderField.Height] < 0 || columns[(int)HeaderField.Time] < 0) return null;
         return row =>
         {
-            YamlScalar? Of(HeaderField field) => Cell(row, columns[(int)field]);
+            YamlScalar? ScalarOf(HeaderField field) => Cell(row, columns[(int)field]);
             Header header;
             try
             {
-                header = Of(HeaderField.Height) is { Text.Length: > 0 } height && Of(HeaderField.Time) is { } time
-                    ? headers.Parse(height, time, Of(HeaderField.View), Of(HeaderField.Proposer))
+                header = ScalarOf(HeaderField.Height) is { Text.Length: > 0 } height && ScalarOf(HeaderField.Time) is { } time
+                    ? headers.Parse(height, time, ScalarOf(HeaderField.View), ScalarOf(HeaderField.Proposer))
                     : throw row[0].At.Error("this line has no height or no time");
                 if (IsSpliced(row, columns[(int)HeaderField.Time], header))
                     throw row[0].At.Error("this line looks like two lines joined by an interrupted download");
@@ -149,7 +149,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
                 return;
             }
 
-            headers.Add(header, Of(HeaderField.Chain)?.Text);
+            headers.Add(header, ScalarOf(HeaderField.Chain)?.Text);
             good++;
         };
     }

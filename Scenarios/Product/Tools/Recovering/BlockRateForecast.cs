@@ -22,18 +22,18 @@ internal sealed class BlockRateForecast
     {
         this.viewSeconds = viewSeconds;
         planned = order.At.Lengths.ViewTime.TotalSeconds;
-        Usual = config.MinViewDuration;
+        Default = config.MinViewDuration;
         SimDuration[] tried = [.. ShortestViews.Below(order.At.Lengths.ViewTime, config)];
-        Tried = [.. tried.Append(Usual).Select(
+        Tried = [.. tried.Append(Default).Select(
             one => new TriedView(one, SecondsOf(one), order.CanLoseANode ? SecondsOf(one, isAway: true) : null))];
         // Keep only minimum view durations with which the network does not fall behind schedule.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
-        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(one => one > Steps[0]), Usual];
-        var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Usual) * 1e9) - Usual.Nanoseconds));
-        Deadlines = new Deadlines(order, config, SecondsOf(Usual));
+        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(one => one > Steps[0]), Default];
+        var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
+        Deadlines = new Deadlines(order, config, SecondsOf(Default));
         FallbackState at = order.IsMissed ? order.At with { Now = Deadlines.Earliest(order.At.View) } : order.At;
-        Unmoved = Follow([Usual], isMoved: false);
-        Moved = Follow([Usual], isMoved: true);
+        Unmoved = Follow([Default], isMoved: false);
+        Moved = Follow([Default], isMoved: true);
         Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
 
         Forecast Follow(IReadOnlyList<SimDuration> shortest, bool isMoved) =>
@@ -44,7 +44,7 @@ internal sealed class BlockRateForecast
     public Deadlines Deadlines { get; }
 
     /// <summary>The nodes' configured minimum view duration.</summary>
-    public SimDuration Usual { get; }
+    public SimDuration Default { get; }
 
     /// <summary>Each simulated minimum view duration, longest first, with the mean view time that it yields.</summary>
     public IReadOnlyList<TriedView> Tried { get; }
@@ -91,7 +91,7 @@ internal sealed class BlockRateForecast
     private bool IsTooFast(SimDuration shortest) => planned / SecondsOf(shortest) > Forecast.TooFast;
 
     private double SecondsOf(SimDuration shortest, bool isAway = false) =>
-        viewSeconds[(shortest == Usual ? ShortestViews.Usual : ShortestViews.SetOf(shortest), isAway)];
+        viewSeconds[(shortest == Default ? ShortestViews.Default : ShortestViews.SetOf(shortest), isAway)];
 }
 
 /// <summary>A minimum view duration, and the resulting view time while behind schedule.</summary>
@@ -103,7 +103,7 @@ internal sealed record TriedView(SimDuration Shortest, double Seconds, double? S
 internal static class ShortestViews
 {
     /// <summary>The name of the parameter set with the profile's minimum view duration.</summary>
-    public const string Usual = "usual";
+    public const string Default = "usual";
 
     /// <summary>The name of the condition with one consensus node offline.</summary>
     public const string Away = "one-away";
@@ -152,7 +152,7 @@ internal static class ShortestViews
                 List(Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."))))))),
             ("sets", steps.Select(step =>
                     Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))))
-                .Prepend(Mapping(("name", Usual)))));
+                .Prepend(Mapping(("name", Default)))));
         return BlockText.OfCommand(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
             "epoch", "conditions", "conditions[]", "sets");
     }

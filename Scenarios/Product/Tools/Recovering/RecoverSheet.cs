@@ -54,7 +54,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
                     + "than their target."
                 : "";
         return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
-            + (order.HasClock ? $" Relative times count from {Short(order.Asked)} UTC, when the view was read." : "")
+            + (order.HasClock ? $" Relative times count from {Short(order.RequestedAt)} UTC, when the view was read." : "")
             + (memberProblems.Count == 0 ? ""
                 : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
     }
@@ -259,9 +259,9 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
             {
                 (null, null) => FormattableString.Invariant(
                     $"No. It peaks at {forecast.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
-                ({ } away, null) => $"Yes, unless you update the timing config: {Told(forecast.Unmoved, away)} The "
+                ({ } away, null) => $"Yes, unless you update the timing config: {Describe(forecast.Unmoved, away)} The "
                     + $"target is {target}.",
-                (_, { } away) => $"Yes, because the network is behind schedule: {Told(forecast.Moved, away)} The "
+                (_, { } away) => $"Yes, because the network is behind schedule: {Describe(forecast.Moved, away)} The "
                     + $"target is {target}.",
             })
         {
@@ -274,7 +274,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
                 ],
                 .. forecast.Tried.Select(IReadOnlyList<string> (tried) =>
                 [
-                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == forecast.Usual ? " (profile)" : "")}",
+                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
                     FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
                     tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
                     forecast.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
@@ -301,7 +301,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
         return new SheetPart("What is this based on?", "") { Points = points };
     }
 
-    private string Told(Forecast forecast, (long From, long Until) away) =>
+    private string Describe(Forecast forecast, (long From, long Until) away) =>
         FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
         + $"{From(away.From)}, for {(forecast.IsOver ? Words.Time(away.Until - away.From) : "two weeks or more")}.";
 
@@ -312,7 +312,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
         return order.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
     }
 
-    private string From(long time) => time <= order.Asked ? "starting now" : $"starting {Short(time)}";
+    private string From(long time) => time <= order.RequestedAt ? "starting now" : $"starting {Short(time)}";
 
     private string Short(long time) => order.HasClock
         ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
@@ -321,7 +321,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
     /// <summary>Formats the time left, rounded down to the precision shown, so that a deadline is never late.</summary>
     private string After(long time)
     {
-        long seconds = time - order.Asked;
+        long seconds = time - order.RequestedAt;
         long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
         return $"in {Words.Time(seconds / step * step)}";
     }

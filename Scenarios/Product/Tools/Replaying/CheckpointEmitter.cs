@@ -19,7 +19,7 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     /// </summary>
     /// <param name="view">The view to trace in detail; null for the whole run's checkpoints.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Tell(View? view, TextWriter output, CancellationToken cancel)
+    public int Print(View? view, TextWriter output, CancellationToken cancel)
     {
         if (view is { } wanted)
         {
@@ -46,12 +46,12 @@ internal sealed class CheckpointEmitter(PlannedRun run)
         View newest = default;
         try
         {
-            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { Deeds = Hear }, stop.Token);
+            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, stop.Token);
             return goesOn(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer) : null;
         }
         catch (InvariantViolation broken)
         {
-            goesOn(Of(broken));
+            goesOn(CheckpointOf(broken));
             return null;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -80,16 +80,16 @@ internal sealed class CheckpointEmitter(PlannedRun run)
         SimTime last = default;
         try
         {
-            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { Deeds = Hear }, cancel);
+            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, cancel);
             if (newest == view) deeds.Add(new DigestCheckpoint(result.Digest, "the run ends"));
         }
         catch (InvariantViolation broken)
         {
-            if (newest == view) deeds.Add(Of(broken));
+            if (newest == view) deeds.Add(CheckpointOf(broken));
             observer.End(last);
         }
 
-        return new ViewStory(deeds, Explanation.Of(observer.Facts));
+        return new ViewStory(deeds, Explanation.Describe(observer.Facts));
 
         void Hear(in DigestEntry deed, TraceDigest digest)
         {
@@ -97,11 +97,11 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             View before = newest;
             if (deed.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
             if (before == view || (newest == view && before < view))
-                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(deed.At)}  {DigestEntryText.Of(deed, directory)}"));
+                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(deed.At)}  {DigestEntryText.Describe(deed, directory)}"));
         }
     }
 
-    private static DigestCheckpoint Of(InvariantViolation broken) =>
+    private static DigestCheckpoint CheckpointOf(InvariantViolation broken) =>
         new(broken.Digest!, $"the run breaks off: {ScenarioException.OneLine(broken.Message)}");
 }
 
@@ -118,12 +118,12 @@ internal readonly record struct DigestCheckpoint(string Digest, string Name)
 }
 
 /// <summary>One build's trace and explanation of a view.</summary>
-/// <param name="Deeds">The events from its first entry until a higher view is entered.</param>
+/// <param name="DigestEntries">The events from its first entry until a higher view is entered.</param>
 /// <param name="Sentences">The output of <c>explain</c>.</param>
-internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> Deeds, IReadOnlyList<string> Sentences)
+internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, IReadOnlyList<string> Sentences)
 {
     /// <summary>The serialized form: the events, an empty line, the explanation.</summary>
-    public IEnumerable<string> Lines => [.. Deeds.Select(deed => deed.ToString()), "", .. Sentences];
+    public IEnumerable<string> Lines => [.. DigestEntries.Select(deed => deed.ToString()), "", .. Sentences];
 
     /// <summary>Parses the output of <c>Lines</c>.</summary>
     public static ViewStory Of(IReadOnlyList<string> lines)
@@ -136,25 +136,25 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> Deeds, IReadOnl
     public IEnumerable<string> Since(ViewStory older)
     {
         // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
-        int same = older.Deeds.Zip(Deeds).TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
+        int same = older.DigestEntries.Zip(DigestEntries).TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
         int first = Math.Max(same - 1, 0);
         int named = first;
-        while (named < older.Deeds.Count && named < Deeds.Count && older.Deeds[named].Name == Deeds[named].Name)
+        while (named < older.DigestEntries.Count && named < DigestEntries.Count && older.DigestEntries[named].Name == DigestEntries[named].Name)
             named++;
-        if (named < older.Deeds.Count && named < Deeds.Count)
+        if (named < older.DigestEntries.Count && named < DigestEntries.Count)
         {
-            yield return $"older build:  {older.Deeds[named].Name}";
-            yield return $"this build:   {Deeds[named].Name}";
+            yield return $"older build:  {older.DigestEntries[named].Name}";
+            yield return $"this build:   {DigestEntries[named].Name}";
         }
         else
-            yield return $"same event, different content:  {Deeds[first].Name}";
+            yield return $"same event, different content:  {DigestEntries[first].Name}";
         yield return "";
-        if (older.Deeds.Zip(Deeds).Take(first).Any(pair => pair.First.Name != pair.Second.Name))
+        if (older.DigestEntries.Zip(DigestEntries).Take(first).Any(pair => pair.First.Name != pair.Second.Name))
             yield return "The two builds word their output differently, so lines may differ in wording only.";
         yield return Sentences.SequenceEqual(older.Sentences)
             ? "Both builds explain the view the same way:"
             : "Explanation of the view (- older build only, + this build only):";
-        foreach (string line in LineDifference.Of(older.Sentences, Sentences)) yield return line;
+        foreach (string line in LineDifference.Compare(older.Sentences, Sentences)) yield return line;
     }
 }
 
@@ -162,7 +162,7 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> Deeds, IReadOnl
 internal static class LineDifference
 {
     /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
-    public static IEnumerable<string> Of(IReadOnlyList<string> older, IReadOnlyList<string> newer)
+    public static IEnumerable<string> Compare(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
         int[,] shared = Shared(older, newer);
         int i = 0;

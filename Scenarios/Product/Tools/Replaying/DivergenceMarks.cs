@@ -31,7 +31,7 @@ internal sealed class DivergenceMarks : IProbe
         {
             Diverged = one =>
             {
-                if (IsShown(one)) due.Enqueue(one);
+                if (IsReported(one)) due.Enqueue(one);
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
@@ -66,7 +66,7 @@ internal sealed class DivergenceMarks : IProbe
         if (log?.Heights?.UnplannedChange is { } height)
             text.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
-        foreach (DivergenceCase one in (log?.Cases ?? []).Where(one => one.IsStuck && IsShown(one))
+        foreach (DivergenceCase one in (log?.Cases ?? []).Where(one => one.IsStuck && IsReported(one))
             .DistinctBy(one => one.Node))
         {
             text.Write(FormattableString.Invariant(
@@ -82,7 +82,7 @@ internal sealed class DivergenceMarks : IProbe
         $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
         + CaseOf(one);
 
-    private bool IsShown(DivergenceCase one) => node is null || node == one.Node;
+    private bool IsReported(DivergenceCase one) => node is null || node == one.Node;
 
     private static string CaseOf(DivergenceCase one) => FormattableString.Invariant(
         $"(case: {Strings.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");

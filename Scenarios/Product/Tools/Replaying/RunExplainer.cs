@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Replaying;
 internal static class RunExplainer
 {
     /// <summary>The length of a printed story, with the run's name and the command that follows it.</summary>
-    private const int MostLines = 20;
+    private const int MaxLines = 20;
 
     /// <remarks>A cached run has passed its checks. In any other, a violation by too many faulty nodes ends the story.
     /// </remarks>
@@ -33,7 +33,7 @@ internal static class RunExplainer
         catch (InvariantViolation broken) when (RunRecorder.IsResult(broken, observer))
         {
             observer.End(last.At);
-            return Of(observer.Measure()) with
+            return StoryOf(observer.Measure()) with
             {
                 Headline = $"More nodes were faulty than the protocol tolerates: {broken.Message.TrimEnd('.')}.",
                 View = observer.HighestView,
@@ -41,9 +41,9 @@ internal static class RunExplainer
         }
 
         one.Confirm(result.Digest, error, cancel);
-        return Of(observer.Measure(result));
+        return StoryOf(observer.Measure(result));
 
-        RunStory Of(Measurement measured) =>
+        RunStory StoryOf(Measurement measured) =>
             RunStory.Of(run.Spec, complete(run, measured), RecordedTimeline.Of(measured.Course)!);
     }
 
@@ -52,7 +52,7 @@ internal static class RunExplainer
     /// <param name="columns">The terminal's width; null for none.</param>
     public static IReadOnlyList<string> Lines(RunStory story, string title, string replay, int? columns) =>
     [
-        title, .. story.Lines(MostLines - 2, columns),
+        title, .. story.Lines(MaxLines - 2, columns),
         .. story.View is { } view
             ? [FormattableString.Invariant($"Events: {replay} --views {Math.Max(view, 6) - 5}..{view + 1}")]
             : (string[])[],

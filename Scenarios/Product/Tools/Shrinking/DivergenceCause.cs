@@ -29,7 +29,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// execution nodes first, then by time of divergence, as later divergences often follow from the first.
     /// </summary>
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
-        (attempt.Ending.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
+        (attempt.Outcome.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
             .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
 
     /// <summary>
@@ -45,7 +45,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
             || !operators.Entries.Any(IsRandom)) yield break;
         YamlMapping rest = operators.With("quiet-dkg", null);
         rest = rest with { Entries = [.. rest.Entries.Where(entry => !IsRandom(entry))] };
-        IReadOnlyList<DivergenceCase> all = attempt.Ending.Record!.Measurement.Divergence!.Cases;
+        IReadOnlyList<DivergenceCase> all = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
         foreach (int count in (int[])[1, 2])
         {
             foreach (DivergenceCase diverged in CasesOf(attempt).Where(one => Of(one) == this))
@@ -69,7 +69,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
     {
-        ProcessStart? ended = attempt.Ending.Record!.Measurement.Starts.LastOrDefault(start =>
+        ProcessStart? ended = attempt.Outcome.Record!.Measurement.Starts.LastOrDefault(start =>
             start.Node == one.Node && start.EndedAtSeconds <= one.BeganAt.TotalSeconds);
         if (ended is null || (one.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
         long at = long.Max(1, (long)ended.EndedAtSeconds);

@@ -34,13 +34,13 @@ internal abstract record FailureSignature
     /// <summary>An expectation is not met.</summary>
     /// <param name="Metric">Its metric.</param>
     /// <param name="How">Which limit is missed.</param>
-    /// <param name="Bound">Whether and how the value is censored.</param>
+    /// <param name="Censoring">Whether and how the value is censored.</param>
     /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
-    public sealed record Missed(string Metric, Miss How, CensoringKind? Bound, bool IsStill) : FailureSignature
+    public sealed record Missed(string Metric, Miss How, CensoringKind? Censoring, bool IsStill) : FailureSignature
     {
         /// <summary>For an expectation on symptoms, the gravest, so that shrinking does not trade it for another.
         /// </summary>
-        internal SymptomKind? Gravest { get; init; }
+        internal SymptomKind? MostSevere { get; init; }
 
         /// <summary>If that is an overload, its cause, as a smaller network may have another bottleneck.</summary>
         internal StallCause? Bottleneck { get; init; }
@@ -73,9 +73,9 @@ internal abstract record FailureSignature
         if (BrokenChains.FailsBySeal(scenario, run)) return new SealedIncorrectly();
         if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
         CensoredValue? figure = missed.Limit.ValueOf(run);
-        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Bound, run.Halted is not null)
+        return new Missed(missed.Metric, MissOf(missed, figure), figure?.Censoring, run.Halted is not null)
         {
-            Gravest = missed.Limit.SymptomsIn([run]) is [var gravest, ..] ? gravest.Kind : null,
+            MostSevere = missed.Limit.SymptomsIn([run]) is [var gravest, ..] ? gravest.Kind : null,
             Bottleneck = missed.Limit.SymptomsIn([run]) is [{ Kind: SymptomKind.Overload } overload, ..]
                 ? overload.Worst.Cause!.Cause
                 : null,

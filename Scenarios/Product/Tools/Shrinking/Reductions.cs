@@ -33,7 +33,7 @@ internal static class Reductions
     private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
 
     private static readonly string[] PlainProfiles =
-        [.. Profile.BuiltIn.Where(name => Profile.Named(name).World.Find(ModelFormat.Pipeline.Key) is null)];
+        [.. Profile.BuiltIn.Where(name => Profile.Named(name).Model.Find(ModelFormat.Pipeline.Key) is null)];
 
     private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
     private static readonly decimal[] Parts = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
@@ -47,7 +47,7 @@ internal static class Reductions
         Edits.Without(scenario, path => Cause.IsMatch(path));
 
     /// <summary>Removes all possible causes of failure.</summary>
-    public static YamlMapping Calm(YamlMapping scenario)
+    public static YamlMapping RemoveFaults(YamlMapping scenario)
     {
         while (FewerCauses(scenario).FirstOrDefault() is { } calmer) scenario = calmer;
         return scenario;

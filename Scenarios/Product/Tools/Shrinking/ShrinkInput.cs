@@ -24,23 +24,23 @@ internal static class ShrinkInput
     /// <summary>Builds a standalone scenario that reproduces a run with an identical trace.</summary>
     /// <param name="question">The question of its report.</param>
     /// <exception cref="ScenarioException">The run is a cell of a map or a grid.</exception>
-    public static YamlMapping Of(InputFile file, PlannedRun run, string question)
+    public static YamlMapping Build(InputFile file, PlannedRun run, string question)
     {
         Scenario scenario = run.Scenario;
         if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
         StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
-        YamlMapping written = SweepLines.SpeltOut(LoneVariant.Of(file, scenario), scenario);
+        YamlMapping written = SweepLines.SpeltOut(LoneVariant.Build(file, scenario), scenario);
         if (arm is not null) written = Alone(written, arm);
-        YamlMapping source = arm is null ? LoneScenario.Of(file, scenario) : written;
+        YamlMapping source = arm is null ? LoneScenario.Read(file, scenario) : written;
         WrittenSet set = Overrides.Under(ScenarioFormat.Section.Read(source).Sets
             .First(set => arm is not null || Is(set.Name, run.Set.Name)), scenario.VariantLayers.Above);
         set = set.Overridden(run.Set.EditedLists!);
         foreach (string key in OfReports) written = written.With(key, null);
         // The reductions look for these under the scenario.
-        written = run.Set.Troubles?.Into(written) ?? written;
-        if (set.Surroundings.Find("network") is { } network)
+        written = run.Set.InjectedFaults?.Into(written) ?? written;
+        if (set.Environment.Find("network") is { } network)
             written = written.With("network",
                 Layers.Merged(NetworkFormat.Section, written.At, written.Find("network"), network));
         return WithSharedWindow(written, run)
@@ -50,7 +50,7 @@ internal static class ShrinkInput
             .With("seeds", Yaml.List(run.Spec.Seed))
             .With("warmup-views", scenario.WarmupViews)
             .With("sets",
-                Yaml.List(Set(set with { SetConfig = null, Surroundings = Yaml.Mapping() }, written.Find("sets"))))
+                Yaml.List(Set(set with { SetConfig = null, Environment = Yaml.Mapping() }, written.Find("sets"))))
             .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
             .With("expect", Expectations(written.Find("expect"), set.Name).Where(one => CanMeasure(run, one)));
     }
@@ -61,10 +61,10 @@ internal static class ShrinkInput
     {
         Scenario scenario = run.Scenario;
         if (run.Spec.Upgrade is null || scenario.DivergenceWindow is not null) return written;
-        if (!scenario.Expectations.Any(one => one.Limit.Metric.IsOfWindow)) return written;
+        if (!scenario.Expectations.Any(one => one.Limit.Metric.IsWindowMetric)) return written;
         DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
         // The file gets a written duration, and so no longer has the window of a script's default length.
-        bool isOwn = shared == PlannedWindow.Of([run with { Scenario = scenario with { ScriptWindow = null } }]);
+        bool isOwn = shared == PlannedWindow.Compute([run with { Scenario = scenario with { ScriptWindow = null } }]);
         return isOwn ? written : written.With(DivergenceWindowFormat.Key.Key, DivergenceWindowFormat.Written(shared));
     }
 

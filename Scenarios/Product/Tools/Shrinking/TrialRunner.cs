@@ -54,7 +54,7 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks seams, Cancellati
         {
             byte[] text = Encoding.UTF8.GetBytes(LoneScenario.TextOf(scenario));
             return Plan.Of(ScenarioFile.Of(SourceFiles.Unpack(files with { Root = text })))
-                .SingleOrDefault(run => run.Scenario.World is null);
+                .SingleOrDefault(run => run.Scenario.Variant is null);
         }
         catch (ScenarioException refused)
         {
@@ -149,23 +149,23 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
 
 /// <summary>A single-run scenario and its outcome.</summary>
 /// <param name="Scenario">The scenario as written.</param>
-internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcome Ending)
+internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcome Outcome)
 {
     /// <summary>How the run fails; null if it does not.</summary>
-    public FailureSignature? Symptom { get; } = Ending.Broken is { } broken
+    public FailureSignature? Signature { get; } = Outcome.Broken is { } broken
         ? Shrinking.FailureSignature.Of(broken)
-        : Shrinking.FailureSignature.Of(Run.Scenario, RunCompletion.CompleteAlone(Run, Ending.Record!).Measurement);
+        : Shrinking.FailureSignature.Of(Run.Scenario, RunCompletion.CompleteAlone(Run, Outcome.Record!).Measurement);
 
     /// <summary>The text of a file with only this scenario.</summary>
     public string Text => LoneScenario.TextOf(Scenario);
 
     /// <summary>The failure message of 'run', without the file position.</summary>
-    public string Told => Ending switch
+    public string FailureMessage => Outcome switch
     {
         { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Symptom is FailureSignature.Missed =>
+        { Record: { } record } when Signature is FailureSignature.Missed =>
             MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
-        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Ending.Record!.Measurement], []).First(),
+        _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Outcome.Record!.Measurement], []).First(),
             namesSet: Run.Scenario.Sets.Count > 1),
     };
 

@@ -27,7 +27,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// <exception cref="ScenarioException">The search cannot be run as written.</exception>
     public static ScenarioOutcome InMemory(ScenarioFile file, Scenario scenario, CancellationToken cancel)
     {
-        new TuneBudget(scenario).Refuse();
+        new TuneBudget(scenario).Validate();
         TunedScenario tuned = new(file, scenario);
         MemoryRuns source = new();
         SearchLog log = new(tuned);
@@ -36,7 +36,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (on.Completed.Count > 0)
-            return new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Of(on);
+            return new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Evaluate(on);
         ScenarioOutcome failed = Evaluator.CommonOutcome(on);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
@@ -44,33 +44,33 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// <summary>
     /// Evaluates the confirmation runs. A verdict that a model variant reverses is not treated as a failure.
     /// </summary>
-    public ScenarioOutcome Of(ScenarioRuns on)
+    public ScenarioOutcome Evaluate(ScenarioRuns on)
     {
         StudyComparison judged = on.Judged;
         ScenarioOutcome outcome = Evaluator.EvaluateSets(on, judged.WithDefaultMetric());
         Log.Add("confirmation", on);
         return outcome with
         {
-            Result = Of(on, judged, outcome.Result),
+            Result = Evaluate(on, judged, outcome.Result),
             Rows = Log.Rows,
             Judged = judged,
-            Complaints = new BoundEvaluation(on).Complaints,
+            FailureMessages = new BoundEvaluation(on).FailureMessages,
         };
     }
 
-    private ScenarioResult Of(ScenarioRuns on, StudyComparison judged, ScenarioResult result)
+    private ScenarioResult Evaluate(ScenarioRuns on, StudyComparison judged, ScenarioResult result)
     {
         bool hasDefault = judged.Decisive == 0;
         judged = judged.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
         if (judged.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
-        TuneResult tune = TuneEvaluation.Of(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
+        TuneResult tune = TuneEvaluation.Evaluate(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
         ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
         if (varied is not null) Log.Add("robustness", varied);
-        IReadOnlyList<VariantComparison> variants = varied?.Robustness.Worlds ?? [];
+        IReadOnlyList<VariantComparison> variants = varied?.Robustness.Variants ?? [];
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
@@ -154,9 +154,9 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
         PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
-            (run.Scenario.World is not { } variant || variants.Contains(variant))
+            (run.Scenario.Variant is not { } variant || variants.Contains(variant))
             && sets.Contains(run.Set.Name)
-            && scenario.Seeds.Take(TuneBudget.WorldSeeds).Contains(run.Spec.Seed))];
+            && scenario.Seeds.Take(TuneBudget.VariantSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
         ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);

@@ -45,7 +45,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     public void Add(string phase, PlannedRun run, RunRecord? record)
     {
         FactorLevel[] levels = LevelsOf(run.Set);
-        rows.Add(RunRows.Of(run, record) with
+        rows.Add(RunRows.List(run, record) with
         {
             Key = run.Key with { Set = NameOf(run.Set, levels) },
             Factors = levels,
@@ -58,7 +58,7 @@ internal sealed class SearchLog(TunedScenario tuned)
     public void Add(string phase, ScenarioRuns on)
     {
         var levels = on.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf);
-        rows.AddRange(RunRows.Of(on, null, set => levels[set]).Select(row => row with { Phase = phase }));
+        rows.AddRange(RunRows.List(on, null, set => levels[set]).Select(row => row with { Phase = phase }));
     }
 
     private FactorLevel[] LevelsOf(ParameterSet set) => [.. tuned.Scenario.Tune!.Ranges.Select(range =>

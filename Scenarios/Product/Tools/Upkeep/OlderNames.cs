@@ -37,7 +37,7 @@ internal sealed class OlderNames
                 Add(record, key);
         }
 
-        AddConsistent(RecordsOf(new NameFiles(results).Of(build.Hash)));
+        AddConsistent(RecordsOf(new NameFiles(results).Parse(build.Hash)));
         AddConsistent(build.Copies.SelectMany(one => one.Names, (one, key) => (one, key)));
         foreach ((RunRecord record, RunKey key) in RecordsOf(build.Plans.SelectMany(plan => plan.Ids())))
             Add(record, key);
@@ -51,13 +51,13 @@ internal sealed class OlderNames
     /// listed under each, and different runs may share a name.
     /// </summary>
     public IReadOnlyList<Measurement> Named => [.. build.Records
-        .SelectMany(Of, (record, key) => record.Measurement with { Key = key })
+        .SelectMany(FindAll, (record, key) => record.Measurement with { Key = key })
         .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed)];
 
     private bool IsComplete => names.Count == build.Records.Count;
 
     /// <summary>Every (scenario, set, seed) that a run is known by; empty if unknown.</summary>
-    public IEnumerable<RunKey> Of(RunRecord record) => names.GetValueOrDefault(record.Id, []);
+    public IEnumerable<RunKey> FindAll(RunRecord record) => names.GetValueOrDefault(record.Id, []);
 
     /// <summary>
     /// Identifies by name the runs with a host's rules, where no plan was stored: their ids cover the rules' code.
@@ -65,10 +65,10 @@ internal sealed class OlderNames
     /// </summary>
     public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
     {
-        ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Of(run).Length > 0);
+        ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
         if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
-        ILookup<RunKey, UInt128> latest = new NameFiles(results).Of(build.Hash).ToLookup(one => one.Key, one => one.Id);
-        ILookup<RunKey, RunRecord> any = build.Records.SelectMany(Of, (record, key) => (record, key))
+        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash).ToLookup(one => one.Key, one => one.Id);
+        ILookup<RunKey, RunRecord> any = build.Records.SelectMany(FindAll, (record, key) => (record, key))
             .ToLookup(one => one.key, one => one.record);
         PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
         return (others.Length > 0 ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())

@@ -22,7 +22,7 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
         (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, [], false);
         foreach (ScenarioFile file in files.All.Where(one => !taken.Contains(one.Name) && Has(one)))
         {
-            foreach (StoredPlan plan in plans.Where(plan => plan.IsOf(file))) OfferStored(plan, file.Name);
+            foreach (StoredPlan plan in plans.Where(plan => plan.Matches(file))) OfferStored(plan, file.Name);
             if (covered.Count < wanted.Count && best is not { Stored: not null, IsStratified: true }
                 && StoredScenarioFiles.OrNothing(() => PlannedAgain(file, named)) is { } found)
                 Offer(found.Digests, () => found, winsTie: false);

@@ -72,7 +72,7 @@ internal sealed class StoredBuild
     /// The ids that the stored build may have given a planned run, with and without invariant checks.
     /// </summary>
     public IEnumerable<UInt128> IdsOf(PlannedRun run) =>
-        from asked in run.AskedByAnyRelease
+        from asked in run.InputHashesOfAllReleases
         from isWatched in (bool[])[true, false]
         select RunId.Short(RunId.Recorded(Hash, asked, isWatched));
 

@@ -26,7 +26,7 @@ internal sealed class StoredScenario
     public StoredScenario(StoredBuild build, ScenarioFile file, string name, IReadOnlyList<Measurement> named,
         Func<PlannedRun[], IEnumerable<(UInt128 Id, RunKey Key)>> idsOf)
     {
-        RunLimits.RefusePlan(file);
+        RunLimits.ValidatePlan(file);
         (this.build, this.file) = (build, file);
         variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
         // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
@@ -74,7 +74,7 @@ internal sealed class StoredScenario
     public ScenarioRuns Runs => field ??= ScenarioRuns.LoadWithVariants(variants[0],
         variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
             .Concat(variants[0].Challenge.SelectMany(one.Chances.VariantsUnder))
-            .Contains(one.World)),
+            .Contains(one.Variant)),
         plan, run => records.GetValueOrDefault(run.Key), violations, asked: null)
         .WithControl(control => build.RecordOf(build.IdsOf(control)));
 

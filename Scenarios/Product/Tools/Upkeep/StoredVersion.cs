@@ -10,18 +10,18 @@ namespace FlowSim.Scenarios.Upkeep;
 internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
 {
     /// <summary>Whether the answer is printed. A scenario's earlier edits only get report files.</summary>
-    public bool IsShown => Number == 1 || Scenario is not { Source: null };
+    public bool IsReported => Number == 1 || Scenario is not { Source: null };
 
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
         names.Named.GroupBy(run => run.Key.Origin.InFile)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
-            .SelectMany(runs => Of(new PlanSearch(build, files, names, runs.Key), [.. runs]));
+            .SelectMany(runs => FindAll(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 
     /// <summary>Whether a run may have used time compression. Every compressed run has a divergence log.</summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
-    private static List<StoredVersion> Of(PlanSearch search, Measurement[] named)
+    private static List<StoredVersion> FindAll(PlanSearch search, Measurement[] named)
     {
         List<StoredVersion> versions = [];
         Measurement[] left = named;

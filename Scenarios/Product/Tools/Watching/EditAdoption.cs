@@ -18,7 +18,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         {
             string name = scenario.FreeName(pin.Name, named);
             if (name != pin.Name) notices.Add($"Another set is called {pin.Name}, so the pin is now {name}.");
-            bool isBase = pin.IsCalled(edits.From) && (edits.FromKeys ?? pin.KeysText) == pin.KeysText;
+            bool isBase = pin.HasName(edits.From) && (edits.FromKeys ?? pin.KeysText) == pin.KeysText;
             named = named with { Pins = [.. named.Pins, pin with { Name = name }], From = isBase ? name : named.From };
         }
 
@@ -41,8 +41,8 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
     private LiveEdits FindBase(LiveEdits edits)
     {
         if (edits.From is not { } name) return edits;
-        NamedSet? found = scenario.SetsOf(edits).Where(set => set.IsCalled(name) || set.KeysText == edits.FromKeys)
-            .MaxBy(set => (set.KeysText == edits.FromKeys, set.IsCalled(name)));
+        NamedSet? found = scenario.SetsOf(edits).Where(set => set.HasName(name) || set.KeysText == edits.FromKeys)
+            .MaxBy(set => (set.KeysText == edits.FromKeys, set.HasName(name)));
         if (found is null && edits.Candidate is not null)
         {
             string pin = scenario.FreeName("former-candidate", edits);
@@ -56,7 +56,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
             return edits.Remembering(edits.CandidateText).StartingAt(null);
         }
 
-        if (!found.IsCalled(name)) notices.Add($"The candidate's base {name} is now called {found.Name}.");
+        if (!found.HasName(name)) notices.Add($"The candidate's base {name} is now called {found.Name}.");
         else if (edits.Candidate is not null && found.KeysText != edits.FromKeys)
             notices.Add($"The file changed the candidate's base {name}, and so the candidate.");
         return edits with { From = found.Name };

@@ -12,14 +12,14 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
 {
     public const string SeedsId = "seeds";
 
-    private const int MostSeeds = 1_000;
+    private const int MaxSeeds = 1_000;
 
     public static LiveControl Seeds { get; } = new(SeedsId, "Seeds",
         at => Invariant($"{SeedsFormat.Count(at.Written.Find(SeedsId))}"),
-        (keys, value) => SeedChoice.WrittenOut((int)Scalars.Whole(1, MostSeeds).Read(Yaml.Word(value)), keys))
+        (keys, value) => SeedChoice.WrittenOut((int)Scalars.Whole(1, MaxSeeds).Read(Yaml.Word(value)), keys))
     { Stops = _ => ["1", "2", "5", "10", "20", "40", "100", "200"] };
 
-    public LiveControl Offline => Of(LastingFault.Offline,
+    public LiveControl Offline => CreateControl(LastingFault.Offline,
         new("offline", "Nodes always offline", at => Invariant($"{CountOffline(at)}"), PutOffline)
         {
             Stops = at => Steps(0, CountConsensusNodes(at) / 2, 1),
@@ -27,7 +27,7 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
                 + (HasOtherOutages(at) ? ", in addition to the file's other outages." : "."),
         });
 
-    public LiveControl Delay => Of(LastingFault.Delay,
+    public LiveControl Delay => CreateControl(LastingFault.Delay,
         new("delay", "Latency always added", ReadDelay, (keys, value) => LastingFault.Delay.Put(keys,
             InputNumber.Of(Yaml.Word(value)) is { Amount: 0 } ? null : Yaml.Mapping(("extra", value))))
         {
@@ -41,9 +41,9 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] swept)
             ? $"A change also replaces the value of {names}."
             : null;
 
-    private LiveControl Of(LastingFault fault, LiveControl control) => control with
+    private LiveControl CreateControl(LastingFault fault, LiveControl control) => control with
     {
-        IsOfEnvironment = true,
+        IsEnvironment = true,
         AddsFault = true,
         Disabled = at => WhyFixed(fault, at.Scenario),
         Caveat = at => $"{control.Caveat(at)} {NameOverriding(set => fault.IsOverriddenBy(set, at.Written))}".Trim(),

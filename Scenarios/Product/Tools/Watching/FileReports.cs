@@ -38,7 +38,7 @@ internal sealed class FileReports(
         catch (ScenarioException wrong)
         {
             // The scenario file or the results folder changed meanwhile.
-            server.Tell(wrong.Report(), isWrong: true);
+            server.SetStatus(wrong.Report(), isWrong: true);
             warn(wrong.Message);
         }
     }
@@ -53,7 +53,7 @@ internal sealed class FileReports(
         {
             Selection = options.Selection with { FirstSeeds = seeds },
             // Omit the simulation cost: runs that the live page simulated would count as cached.
-            TellsCost = false,
+            PrintsCost = false,
             OnResult = result =>
             {
                 results.Add(result);
@@ -62,13 +62,13 @@ internal sealed class FileReports(
         };
         RunCommand command = new(some, said, wrong, null)
         {
-            Progressed = progress => server.Tell(
+            Progressed = progress => server.SetStatus(
                 FormattableString.Invariant($"{progress} for {seeds} of {all} seeds"), isWrong: false),
         };
         int code = command.Run(cancel);
         if (code == ExitCode.Interrupted)
         {
-            server.Tell("paused for the live page; the report may be outdated", isWrong: false);
+            server.SetStatus("paused for the live page; the report may be outdated", isWrong: false);
             return false;
         }
 
@@ -81,7 +81,7 @@ internal sealed class FileReports(
 
         if (command.PageFile is { } page) server.Show(page);
         string told = wrong.ToString().TrimEnd();
-        server.Tell(told.Length > 0 ? told : FormattableString.Invariant($"{seeds} of {all} seeds"),
+        server.SetStatus(told.Length > 0 ? told : FormattableString.Invariant($"{seeds} of {all} seeds"),
             isWrong: code != ExitCode.Ok);
         string[] failing = [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
         warn(code > ExitCode.ExpectationMissed ? told

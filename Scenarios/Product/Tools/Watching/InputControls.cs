@@ -14,10 +14,10 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 {
     private const string Automatic = "auto", Conditions = "conditions";
 
-    private const int MostEntries = 3;
+    private const int MaxEntries = 3;
 
     private static readonly string Study = StudyFormat.Key.Key;
-    private static readonly InputPath Load = InputList.Called("pipeline.workload.rate")!;
+    private static readonly InputPath Load = InputList.FindByName("pipeline.workload.rate")!;
     private static readonly decimal[] Factors = [0.1m, 0.2m, 0.5m, 1, 1.5m, 2, 3, 5, 10];
 
     private readonly ConditionalWeakTable<ControlSource, YamlMapping> shown = [];
@@ -32,20 +32,20 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private readonly InputPath[] swept =
     [
         .. SweepFactors.In(written).Select(factor => factor.Input)
-            .Where(input => input.IsOfEnvironment || SweepFactors.AreCrossed(written)),
+            .Where(input => input.IsEnvironment || SweepFactors.AreCrossed(written)),
         .. ((YamlScalar?[])[scenario.Map?.Text.X.Input, scenario.Map?.Text.Y.Input]).OfType<YamlScalar>()
-            .Select(name => InputList.Called(name.Text)!),
+            .Select(name => InputList.FindByName(name.Text)!),
     ];
 
     /// <summary>The controls in display order; a study begins with what its sets vary.</summary>
     public IEnumerable<LiveControl> All => (isStudy ? [] : ParameterControls.All.Select(UnlessSwept))
-        .Concat([Usual.Offline, Usual.Delay]).Concat(
+        .Concat([Default.Offline, Default.Delay]).Concat(
         from input in Inputs
         where IsOffered(input) && !IsCovered(input.Entry)
         orderby !sets.Any(set => IsIn(input, set.Keys)), !IsIn(input, layers[^1])
         select input.Field == CanaryFormat.Key ? Canaries(input)
             : isStudy && input.Root == ModelFormat.Epoch ? Target(input)
-            : input.IsOfEnvironment ? OfAllSets(input)
+            : input.IsEnvironment ? OfAllSets(input)
             : OfSet(input)).Concat(
         from condition in conditions.Index()
         from input in Inputs
@@ -53,7 +53,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         select OfCondition(input, condition.Index)).Concat(isStudy ? [Strategies()] : [])
         .Append(EnvironmentControls.Seeds).DistinctBy(control => control.Id);
 
-    private EnvironmentControls Usual => field ??= new(sets, swept);
+    private EnvironmentControls Default => field ??= new(sets, swept);
 
     /// <summary>All inputs, with the rows of tables and the numbered entries that the file has.</summary>
     private InputPath[] Inputs => field ??=
@@ -66,19 +66,19 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         .Where(table => table.Field.Rows is not null)
         .SelectMany(table => (table.WrittenIn(layer) as YamlMapping)?.Entries ?? [],
             (table, row) => table.Row(row.Key.Text)!)
-        .Concat(OverrideLayer.EntryEdits(layer).Entries.Select(edit => InputList.Called(edit.Key.Text)!));
+        .Concat(OverrideLayer.EntryEdits(layer).Entries.Select(edit => InputList.FindByName(edit.Key.Text)!));
 
     /// <summary>Adds the values of the first few faults and Byzantine behaviours of each kind under their paths.
     /// </summary>
     private static YamlMapping WithEntries(YamlMapping keys) => EntryPaths.OfTroubles
-        .SelectMany(key => key.EachIn(keys).Take(MostEntries))
+        .SelectMany(key => key.EachIn(keys).Take(MaxEntries))
         .Aggregate(keys, (all, key) => all.With(key.Path, key.ValueIn(keys)));
 
     private bool IsOffered(InputPath input)
     {
         if (layers.Any(layer => IsIn(input, layer))) return true;
         if (input == Load) return IsIn(input, scenario.Inherited) && scenario.Nodes.Any(IsAccess);
-        return isStudy && input.IsOfStudy && CanVary(input) && !input.Field.IsOnlyIfWritten
+        return isStudy && input.BelongsToStudy && CanVary(input) && !input.Field.IsOnlyIfWritten
             && (hasOrderings ? input.Field.Default : input.Field.Stops) is not null;
 
         static bool IsAccess(NodeSpec node) => node.Role == Role.Access;
@@ -88,9 +88,9 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// </summary>
     private bool IsCovered(EntryKey? key) => key?.EntryIn(written) is not null
         && (LastingFault.Offline.IsAt(key, written) || LastingFault.Delay.IsAt(key, written)
-            || (key is { IsSize: true, IsOfTrouble: true } && key.ValueIn(written) is null));
+            || (key is { IsSize: true, IsFault: true } && key.ValueIn(written) is null));
 
-    private LiveControl UnlessSwept(LiveControl control) => InputList.Called(control.Id) is { } input
+    private LiveControl UnlessSwept(LiveControl control) => InputList.FindByName(control.Id) is { } input
         && swept.Any(factor => factor.Contains(input) || input.Contains(factor) || factor.Overlaps(input))
             ? control with { Read = _ => "swept", Disabled = _ => "The sweep varies this." }
             : control;
@@ -103,13 +103,13 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         bool isOwn = input.Entry is null && writer is not null && !IsIn(input, layers[^1])
             && !Fits(input, layers[^1], Text(input, input.WrittenIn(writer.Keys)));
         YamlMapping[] writers = layers.Any(layer => IsIn(input, layer)) ? layers : [scenario.Inherited];
-        return UnlessSwept(Of(input, writers, Shared) with
+        return UnlessSwept(CreateControl(input, writers, Shared) with
         {
-            IsOfEnvironment = true,
+            IsEnvironment = true,
             Anchor = AnchorOf(input, written),
             Write = (keys, value) => EnvironmentEdit.Put(keys, input, NodeOf(value)),
             Disabled = _ => isOwn ? $"Only set '{writer!.Name}' has this; change it in the file." : null,
-            Caveat = _ => Usual.NameOverriding(set => input.WrittenIn(set) is not null),
+            Caveat = _ => Default.NameOverriding(set => input.WrittenIn(set) is not null),
         });
 
         YamlMapping Shared(ControlSource at) => input.Entry is not { } entry
@@ -126,7 +126,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
     private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } own
-        && (input is { IsOfSurroundings: false, IsScripted: false } || InputNumber.Of(own) is not null)
+        && (input is { IsExternal: false, IsScripted: false } || InputNumber.Of(own) is not null)
         && CanVary(input) && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
         && !input.Parts.Any(part => part.WrittenIn(layer) is not null);
 
@@ -139,7 +139,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         string[] stops = [.. StopsOf(input.Field).Where(stop => stop is [.., '0' or '5', '0', 'm', 's']
             && sets.All(set => Holds(Effective(scenario, written, set.Keys), GoDuration.Parse(stop))))];
-        return Of(input, layers, at => at.Written) with { Stops = _ => stops };
+        return CreateControl(input, layers, at => at.Written) with { Stops = _ => stops };
     }
 
     /// <summary>Whether a set's cruise control can hold a target view time, as a study requires.</summary>
@@ -159,10 +159,10 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     private LiveControl OfSet(InputPath input)
     {
         string parameters = ModelFormat.Parameters.Key;
-        LiveControl control = Of(input, layers, Shown);
+        LiveControl control = CreateControl(input, layers, ForDisplay);
         return UnlessSwept(control with
         {
-            IsOfSet = true,
+            ChangesCandidate = true,
             Write = addsSets || !isStudy || !ParameterFormat.Written.Contains(input.Root) ? control.Write
                 : (keys, value) => keys.With(parameters,
                     control.Write(Flags.Expand(keys.Find(parameters) as YamlMapping ?? Yaml.Mapping()), value)
@@ -180,7 +180,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
         // A condition has faults of its own, and may also change the scenario's by their paths.
         EntryKey? own = IsIn(input, conditions[index]) ? null : input.Entry;
-        LiveControl control = Of(input, [WithEntries(conditions[index])],
+        LiveControl control = CreateControl(input, [WithEntries(conditions[index])],
             at => own is null ? Effective(at.Scenario, at.Written, Keys(at.Written)) : Keys(at.Written));
         string name = scenario.Conditions[index];
         return control with
@@ -197,11 +197,11 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             : own.Put(condition, Yaml.Word(value), own.PlacesIn(condition, condition.At, $"condition '{name}'"));
     }
 
-    private LiveControl Of(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
+    private LiveControl CreateControl(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
     {
         string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
         string[] stops = hasOrderings ? Words(input)
-            : input is { IsOfStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
+            : input is { BelongsToStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
                 .Union(Words(input).Intersect(values))]
             : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
         // A set cannot unset what the scenario writes.
@@ -233,14 +233,14 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
 
         // Names and counts must fit the network or the epoch, which no control can change.
         bool IsBound(string value) => value is not [>= '0' and <= '9', ..]
-            || ((input.Field is Field<long> || input.Entry is { IsSize: true } or { IsOfTrouble: false })
+            || ((input.Field is Field<long> || input.Entry is { IsSize: true } or { IsFault: false })
                 && !input.IsRule && value.All(char.IsAsciiDigit));
     }
 
     /// <summary>Whether the input's whole section is valid with a value.</summary>
     private bool Fits(InputPath input, YamlMapping layer, string value) => value.Length > 0
         && input.Put(Effective(scenario, written, layer), Yaml.Word(value)) is var keys
-        && (!isStudy || !input.Field.IsOfCruiseControl || Holds(keys, scenario.Sets[0].Epoch.TargetView))
+        && (!isStudy || !input.Field.IsCruiseControl || Holds(keys, scenario.Sets[0].Epoch.TargetView))
         && keys.Find(input.Root.Key) is { } section
         && !(input.Root.Shape is UnreadShape { Inner: [var shape] } ? shape : input.Root.Shape)
             .Mistakes(section, isComplete: true).Any();
@@ -248,20 +248,20 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>The canaries. A number goes under <c>count</c> or <c>share</c>, to keep the file's soak time.</summary>
     private LiveControl Canaries(InputPath input) => OfSet(input) with
     {
-        Read = at => StudyOf(Shown(at)).Rollout.Canary is not { } canary
+        Read = at => StudyOf(ForDisplay(at)).Rollout.Canary is not { } canary
             ? Field.None
             : canary.Share > 0 ? Scalars.Percent.TextOf(canary.Share) : FormattableString.Invariant($"{canary.Count}"),
         Write = (keys, value) => input.Put(keys, NumberOf(value) is null ? Yaml.Word(value)
             : Yaml.Mapping((value.All(char.IsAsciiDigit) ? "count" : "share", value),
                 ("soak", (input.WrittenIn(keys) as YamlMapping)?.Find("soak")))),
-        Stops = at => StudyOf(Shown(at)).Rollout.Canary is { Share: > 0 }
+        Stops = at => StudyOf(ForDisplay(at)).Rollout.Canary is { Share: > 0 }
             ? [Field.None, .. Steps(5, 50, 5, "%")]
             : StopsOf(input.Field),
     };
 
     private LiveControl Strategies()
     {
-        InputPath input = InputList.Called("strategies")!;
+        InputPath input = InputList.FindByName("strategies")!;
         return new LiveControl(input.Names[0], "Strategies",
             at => string.Join(", ", StudyOf(at.Written).Strategies.Select(one => one.Name)),
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
@@ -280,7 +280,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     }
 
     /// <summary>The values of the set that the controls show. Cached, as each update of the page reads all.</summary>
-    private YamlMapping Shown(ControlSource at) =>
+    private YamlMapping ForDisplay(ControlSource at) =>
         shown.GetValue(at, _ => Effective(at.Scenario, at.Written, at.Own.Keys));
 
     private static YamlMapping Effective(Scenario now, YamlMapping keys, params YamlMapping[] top) =>
@@ -307,7 +307,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         _ when input.Field is Field<long> share && share.Shape.Takes(Yaml.Word("1%")) && share.Shape.Takes(value) =>
             Scalars.Percent.TextOf(share.Read(value)),
         YamlScalar { Text: [.., >= 'a'] } when RestoreFormat.Ages.Takes(value) =>
-            FlowText.Of(InputPath.Scaled(value, time => time)),
-        _ => FlowText.Of(value),
+            FlowText.Format(InputPath.Scaled(value, time => time)),
+        _ => FlowText.Format(value),
     };
 }

@@ -30,10 +30,10 @@ internal sealed record LiveControl(
     /// <summary>
     /// Whether the control changes the candidate (the parameter set being edited) rather than the whole scenario.
     /// </summary>
-    public bool IsOfSet { get; init; }
+    public bool ChangesCandidate { get; init; }
 
     /// <summary>Whether it changes the environment of every set.</summary>
-    public bool IsOfEnvironment { get; init; }
+    public bool IsEnvironment { get; init; }
 
     /// <summary>Whether it may add or remove an entry of <c>faults</c>.</summary>
     public bool AddsFault { get; init; }

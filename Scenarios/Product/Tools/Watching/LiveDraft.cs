@@ -19,11 +19,11 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
     /// <summary>Why a pin is invalid in the present file; null if it is valid.</summary>
     public string? Problem { get; init; }
 
-    public bool IsCalled(string? name) => Name == name;
+    public bool HasName(string? name) => Name == name;
 
     private static IEnumerable<string> Words(string path, YamlNode value) => value is YamlMapping section
         ? section.Entries.SelectMany(entry => Words($"{path}.{entry.Key.Text}", entry.Value))
-        : [$"{InputList.Called(path)?.Label ?? path} {FlowText.Inner(value)}"];
+        : [$"{InputList.FindByName(path)?.Label ?? path} {FlowText.Inner(value)}"];
 }
 
 /// <summary>A draft: the scenario as edited on the live page. Its YAML is parsed and planned like any file.</summary>

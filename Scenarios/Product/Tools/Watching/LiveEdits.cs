@@ -22,7 +22,7 @@ internal sealed record DiscardedEdits(string What, LiveEdits Edits);
 /// <summary>All edits made to one scenario on the live page.</summary>
 internal sealed record LiveEdits
 {
-    private const int MostUndos = 20;
+    private const int MaxUndos = 20;
 
     /// <summary>The scenario's entry in <see cref="ScenarioRenaming.Contents"/>.</summary>
     public string? Content { get; init; }
@@ -57,7 +57,7 @@ internal sealed record LiveEdits
     public bool HasWork => Values.Count + Pins.Count + Confirmations.Count > 0;
 
     /// <summary>The values that make the candidate, as text; empty for none.</summary>
-    public string CandidateText => string.Join(", ", Values.Where(value => value.Control.IsOfSet));
+    public string CandidateText => string.Join(", ", Values.Where(value => value.Control.ChangesCandidate));
 
     /// <summary>A copy with one control set; empty text resets the control.</summary>
     public LiveEdits With(LiveControl control, string text) => this with
@@ -75,7 +75,7 @@ internal sealed record LiveEdits
         From = set,
         FromKeys = null,
         Candidate = null,
-        Values = [.. Values.Where(value => !value.Control.IsOfSet)],
+        Values = [.. Values.Where(value => !value.Control.ChangesCandidate)],
     };
 
     /// <summary>A copy in which the candidate is a pin, and the base of the next.</summary>
@@ -85,7 +85,7 @@ internal sealed record LiveEdits
     /// <summary>A copy that can return to the present edits.</summary>
     /// <param name="what">What is about to be discarded; empty for nothing.</param>
     public LiveEdits Remembering(string what) => what is "" ? this
-        : this with { Discarded = [.. Discarded.TakeLast(MostUndos - 1), new(what, this with { Discarded = [] })] };
+        : this with { Discarded = [.. Discarded.TakeLast(MaxUndos - 1), new(what, this with { Discarded = [] })] };
 
     /// <summary>Returns to earlier edits. Newer pins and confirmations stay, and newer values can be restored.
     /// </summary>

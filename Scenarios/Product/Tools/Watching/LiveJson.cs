@@ -11,7 +11,7 @@ internal static class LiveJson
 {
     /// <summary>Serializes the state.</summary>
     /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
-    public static string Of(LiveState state, long drawn) => new JsonObject
+    public static string Serialize(LiveState state, long drawn) => new JsonObject
     {
         ["revision"] = state.Revision,
         ["generation"] = state.Generation,
@@ -55,11 +55,11 @@ internal static class LiveJson
         ["confirmation"] = state.Edits.Confirmations.ToList().FindIndex(other => other == draft.Confirmation) + 1,
         ["freshSeeds"] = draft.Confirmation?.Seeds,
         ["flags"] = FlagWarning(state, draft.Now.Set.Name)
-            + CopiedFlags.Of(draft.Scenario, draft.Now.Set),
+            + CopiedFlags.Format(draft.Scenario, draft.Now.Set),
         ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
-        ["command"] = $"{CommandHint.Program} run {Quote.Argument(scenario.FileName)}"
-            + (draft.Scenario.World is not null || draft.File.Scenarios.Count(one => one.World is null) > 1
+        ["command"] = $"{CommandHint.Executable} run {Quote.Argument(scenario.FileName)}"
+            + (draft.Scenario.Variant is not null || draft.File.Scenarios.Count(one => one.Variant is null) > 1
                 ? $" --scenario {Quote.Argument(scenario.Name)}"
                 : "") + CommandHint.SeedsOption(draft.File.SeedCount),
         ["needs"] = Texts(draft.Needs),
@@ -93,7 +93,7 @@ internal static class LiveJson
         {
             ["id"] = control.Id,
             ["label"] = control.Label,
-            ["isOfSet"] = control.IsOfSet,
+            ["isOfSet"] = control.ChangesCandidate,
             ["value"] = value,
             ["start"] = control.Read(draft.Start),
             ["stops"] = Texts(stops),

@@ -102,7 +102,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         using CancellationTokenSource patience = new(LongestPoll);
         await ((Task)session.Until(state => state.Revision != after, patience.Token))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return new PageResponse(PageResponse.Json, LiveJson.Of(session.State, drawn));
+        return new PageResponse(PageResponse.Json, LiveJson.Serialize(session.State, drawn));
     }
 
     private static PageResponse Report(string file, PageBlock[] blocks)

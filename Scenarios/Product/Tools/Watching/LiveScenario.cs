@@ -30,7 +30,7 @@ internal sealed class LiveScenario
     {
         (this.file, this.scenario) = (file, scenario);
         written = SeedChoice.WrittenOut(file,
-            (YamlMapping)ReplayLog.Applied(LoneScenario.Of(file.Files.Root, scenario), file.Files));
+            (YamlMapping)ReplayLog.Applied(LoneScenario.Read(file.Files.Root, scenario), file.Files));
         plan = RunsOf(scenario, all);
         bySeed = plan.ToLookup(run => run.Spec.Seed);
         YamlMapping keys = (scenario.WithFlagKeys ?? written).With("seeds", written.Find("seeds"));
@@ -86,7 +86,7 @@ internal sealed class LiveScenario
 
     /// <summary>The parameter set from which the user started editing.</summary>
     public NamedSet StartOf(LiveEdits edits) =>
-        SetsOf(edits).FirstOrDefault(set => set.IsCalled(edits.From)) ?? SetsOf(edits).First();
+        SetsOf(edits).FirstOrDefault(set => set.HasName(edits.From)) ?? SetsOf(edits).First();
 
     /// <summary>The name of the parameter set shown in the page's input controls.</summary>
     public string SubjectOf(LiveDraft draft) => IsStudy ? draft.Now.Own.Name : draft.Now.Set.Name;
@@ -97,21 +97,21 @@ internal sealed class LiveScenario
     /// <summary>An unused set name.</summary>
     public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
-        .First(name => !sets.Concat(edits.Pins).Any(set => set.IsCalled(name)));
+        .First(name => !sets.Concat(edits.Pins).Any(set => set.HasName(name)));
 
     /// <summary>A name for the candidate, made of its changes if they fit.</summary>
     public string NameCandidate(LiveEdits edits, LiveDraft draft)
     {
         IEnumerable<string> changes =
             from control in Controls.Intersect(edits.Values.Select(value => value.Control))
-            where control.IsOfSet && draft.IsChanged(control)
+            where control.ChangesCandidate && draft.IsChanged(control)
             let key = control.Id.Split('.')[^1]
             let value = control.Read(draft.Now)
             select control.IsSwitch && value is "true" ? key
                 : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value}";
         string from = StartOf(edits).Name;
         string name = string.Join('+', from == SetsOf(edits).First().Name ? changes : changes.Prepend(from));
-        return FreeName(name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name)) ? Scalars.SetCalled(name)
+        return FreeName(name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name)) ? Scalars.CanonicalSetName(name)
             : FormattableString.Invariant($"pin-{edits.Pins.Count + 1}"), edits);
     }
 
@@ -164,7 +164,7 @@ internal sealed class LiveScenario
         }
 
         ControlSource ofFile = SourceOf(StartOf(edits));
-        if (edits.Values.Select(value => value.Control.IsOfSet ? null : value.Control.Disabled(ofFile))
+        if (edits.Values.Select(value => value.Control.ChangesCandidate ? null : value.Control.Disabled(ofFile))
             .FirstOrDefault(why => why is not null) is { } refusal) throw new ScenarioException(refusal);
         LiveDraft draft = Edited(edits, seeds);
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
@@ -176,11 +176,11 @@ internal sealed class LiveScenario
         }
 
         // An environment that is back at its start gives each set its own value again.
-        if (edits.Values.FirstOrDefault(value => value.Control.IsOfEnvironment && !draft.IsChanged(value.Control))
+        if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control))
             is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
 
         // Drop the edited parameter set if none of its values has changed.
-        return draft.Candidate is not null && !Controls.Any(control => control.IsOfSet && draft.IsChanged(control))
+        return draft.Candidate is not null && !Controls.Any(control => control.ChangesCandidate && draft.IsChanged(control))
             ? Draft(edits.StartingAt(StartOf(edits).Name), seeds)
             : draft;
     }
@@ -193,7 +193,7 @@ internal sealed class LiveScenario
     {
         NamedSet from = StartOf(edits);
         ILookup<bool, ControlValue> ofSet =
-            edits.Values.ToLookup(value => value.Control.IsOfSet && (AddsSets || !IsStudy));
+            edits.Values.ToLookup(value => value.Control.ChangesCandidate && (AddsSets || !IsStudy));
         NamedSet? changed = !ofSet[true].Any() ? null
             : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, Applied(from.Keys, ofSet[true]));
         YamlMapping shown = written.With(TuneFormat.Tune.Key, null);
@@ -208,15 +208,15 @@ internal sealed class LiveScenario
         if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (seeds is not null) keys = keys.With("seeds", seeds);
 
-        string text = BlockText.Of(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
+        string text = BlockText.Format(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
         var read = ScenarioFile.Of(
             SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
         Scenario now = read.Scenarios.First(one => one.Name == Name);
-        IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].IsWatched));
+        IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].ChecksInvariants));
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
-        HashSet<string> known = [.. PlanNotes.Of(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
+        HashSet<string> known = [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
         string[] needs = NeedsOf(read);
         ParameterSet subject = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
         return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start, from),
@@ -227,7 +227,7 @@ internal sealed class LiveScenario
             Notes =
             [
                 .. MovesBaseline(edits, now) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
-                .. PlanNotes.Of(runs.Where(run => run.Scenario == now))
+                .. PlanNotes.Describe(runs.Where(run => run.Scenario == now))
                     .Where(note => !known.Contains(WithoutPlaces(note))),
             ],
         };
@@ -240,7 +240,7 @@ internal sealed class LiveScenario
         string[] changes =
         [
             .. from value in edits.Values
-               where (!value.Control.IsOfSet || !AddsSets) && value.Control != EnvironmentControls.Seeds
+               where (!value.Control.ChangesCandidate || !AddsSets) && value.Control != EnvironmentControls.Seeds
                let was = value.Control.Read(start)
                where was != value.Text
                select $"{value} instead of {was}",
@@ -254,9 +254,9 @@ internal sealed class LiveScenario
     private bool MovesBaseline(LiveEdits edits, Scenario now)
     {
         // The environment is meant to move the baseline.
-        if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsOfEnvironment)) return false;
+        if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsEnvironment)) return false;
         int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(own => own.Strategy == arm.Strategy));
-        return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].IsWatched)(scenario.Seeds[0]));
+        return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].ChecksInvariants)(scenario.Seeds[0]));
     }
 
     /// <summary>Appends sets to the scenario. The baseline stays first.</summary>
@@ -287,7 +287,7 @@ internal sealed class LiveScenario
     {
         if (path.Split('/') is not [_, "expect" or "expect[]" or "limits" or "limits[]", "set" or "than"]) return word;
         if (!IsStudy) return scenario.Factors.Any() ? $"{sets[0].Name}+{word}" : word;
-        string set = StudyArms.SetCalled(word, scenario.Arms);
+        string set = StudyArms.FindSet(word, scenario.Arms);
         if (scenario.Arms is [{ Factors: [] }]) return sets[0].Name;
         if (scenario.Arms.FirstOrDefault(arm => arm.Set == set) is { } named)
             return $"{sets[0].Name}+{named.Label}";
@@ -330,7 +330,7 @@ internal sealed class LiveScenario
     private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
         PlannedRun[] own = [.. all.Where(run => run.Scenario == scenario)];
-        return [.. own, .. ScenarioVariants.Of(own, all)];
+        return [.. own, .. ScenarioVariants.FindAll(own, all)];
     }
 
     private static string[] NeedsOf(ScenarioFile file) =>

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="files">Saves each change; null to save none.</param>
 internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 {
-    public const int MostPins = 12;
+    public const int MaxPins = 12;
 
     private const string NotLoaded = "the scenario file is not loaded";
 
@@ -48,9 +48,9 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         try
         {
             ScenarioFile file = read();
-            RunLimits.RefuseReport(file, selection);
+            RunLimits.ValidateReport(file, selection);
             IReadOnlyList<PlannedRun> plan = Plan.Of(file, isWatched);
-            LiveScenario[] all = [.. selection.Of(plan).Select(run => run.Scenario).Distinct()
+            LiveScenario[] all = [.. selection.Filter(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
             usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
             string[] missing = [.. editsByScenario.Keys.Except(renaming?.Contents.Keys ?? [])];
@@ -75,7 +75,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     /// <summary>Sets the controls to a parameter set's values.</summary>
     public void StartAt(string set) => Edit(now => now.Edits.Remembering(now.Edits.CandidateText).StartingAt(set),
-        now => now.Scenario!.SetsOf(now.Edits).Any(other => other.IsCalled(set)) ? null : "there is no such set");
+        now => now.Scenario!.SetsOf(now.Edits).Any(other => other.HasName(set)) ? null : "there is no such set");
 
     /// <summary>Resets all controls. Pinned sets stay.</summary>
     public void Reset() => Edit(
@@ -85,7 +85,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     /// <summary>Keeps the candidate in the comparison. The controls keep their values.</summary>
     public void Pin() => Edit(now => now.Edits.Pinning(now.Scenario!.NameCandidate(now.Edits, now.Draft!)),
         now => !now.IsValid || now.Draft!.Candidate is null ? "there is no candidate to pin"
-            : now.Edits.Pins.Count >= MostPins ? $"at most {MostPins} sets can be pinned; remove one"
+            : now.Edits.Pins.Count >= MaxPins ? $"at most {MaxPins} sets can be pinned; remove one"
             : null);
 
     /// <summary>Removes a pin, and a candidate that is based on it.</summary>
@@ -93,8 +93,8 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         LiveEdits edits = now.Edits.Remembering($"the pin {set}");
         if (edits.From == set) edits = edits.StartingAt(null);
-        return edits with { Pins = [.. edits.Pins.Where(pin => !pin.IsCalled(set))] };
-    }, now => now.Edits.Pins.Any(pin => pin.IsCalled(set)) ? null : "there is no such pinned set");
+        return edits with { Pins = [.. edits.Pins.Where(pin => !pin.HasName(set))] };
+    }, now => now.Edits.Pins.Any(pin => pin.HasName(set)) ? null : "there is no such pinned set");
 
     /// <summary>Restores what was last discarded.</summary>
     public void Undo() => Change(before =>
@@ -110,7 +110,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     {
         SavedSession saved = before.Offers.First(offer => offer.Name == name);
         List<string> notices = [];
-        string? shown = renaming!.Follow(saved.Edits, saved.Shown, notices);
+        string? shown = renaming!.Follow(saved.Edits, saved.ForDisplay, notices);
         foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
             editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
         return Showing(before with { Offers = [], Notices = notices }, shown);

@@ -79,8 +79,8 @@ internal sealed record LiveState
         get
         {
             if (!IsCurrent) return Edits.Tried;
-            LiveControl[] chosen = [.. Scenario!.Controls.Where(control => control.IsOfSet
-                || (Scenario.IsStudy && !control.IsOfEnvironment && control != EnvironmentControls.Seeds))];
+            LiveControl[] chosen = [.. Scenario!.Controls.Where(control => control.ChangesCandidate
+                || (Scenario.IsStudy && !control.IsEnvironment && control != EnvironmentControls.Seeds))];
             if (!chosen.Any(Draft!.IsChanged)) return Edits.Tried;
             return [.. Edits.Tried.Union([LiveDraft.Hash(chosen.Select(control => control.Read(Draft.Now)))])];
         }

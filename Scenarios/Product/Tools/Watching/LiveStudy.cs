@@ -117,9 +117,9 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     {
         if (runs.Length == 0) return;
         if (draft.IsOriginal)
-            new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Of(draft.File, runs.Where(run => !run.IsControl)));
+            new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Create(draft.File, runs.Where(run => !run.IsControl)));
         IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
-            options with { IsFresh = false, IsWatched = runs[0].IsWatched, Engine = QueueKind.Wheel });
+            options with { IsFresh = false, ChecksInvariants = runs[0].ChecksInvariants, Engine = QueueKind.Wheel });
         source.Simulate(draft.File, runs, done =>
         {
             if (done.Failure is { IsLost: true }) throw new WorkFailedException(done.Failure);
@@ -151,7 +151,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
     private static bool IsBroken(PlannedRun run, Measurement measured) =>
-        Symptoms.Of([measured]).Any(one => run.Scenario.World is null || one.Kind <= SymptomKind.Halt);
+        Symptoms.Detect([measured]).Any(one => run.Scenario.Variant is null || one.Kind <= SymptomKind.Halt);
 
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()

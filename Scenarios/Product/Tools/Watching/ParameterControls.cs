@@ -20,7 +20,7 @@ internal static class ParameterControls
             (set, value) => set.Put(null, "epoch", "target-duration").Put(Yaml.Word(value), "epoch",
                 EpochFormat.TargetViewTime.Key))
         {
-            IsOfSet = true,
+            ChangesCandidate = true,
             Most = LongestView,
             // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
             Stops = at => Milliseconds(at.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
@@ -30,22 +30,22 @@ internal static class ParameterControls
                 ? "This also overrides the target that a condition sets."
                 : null,
         },
-        .. Declared(ParameterFormat.FlagSettings.OrderBy(setting => !setting.Field.IsOfCruiseControl)),
+        .. Declared(ParameterFormat.FlagSettings.OrderBy(setting => !setting.Field.IsCruiseControl)),
     ];
 
     private static IEnumerable<LiveControl> Declared(IEnumerable<Setting<Parameters>> settings) =>
         from setting in settings
         where setting.Field.Stops is not null
-        let input = InputList.Called(setting.Field.Key)!
+        let input = InputList.FindByName(setting.Field.Key)!
         let stops = StopsOf(setting.Field)
         let time = setting as Setting<Parameters, SimDuration>
         select new LiveControl(input.Names[0], input.Label, at => setting.TextIn(at.Set.Parameters),
             (set, value) => input.Put(set, Yaml.Word(value)))
         {
-            IsOfSet = true,
+            ChangesCandidate = true,
             Most = time is null ? null : LongestView,
             Stops = at => time is null ? stops : Milliseconds(time.In(at.Set.Parameters), stops),
-            Disabled = at => setting.Field.IsOfCruiseControl && !at.Set.Parameters.CruiseControl.Enabled
+            Disabled = at => setting.Field.IsCruiseControl && !at.Set.Parameters.CruiseControl.Enabled
                 && !at.Set.LiveValues.Contains(new LiveValue(LiveSetting.CruiseEnabled, 1))
                 ? "Cruise control is disabled in this set."
                 : null,

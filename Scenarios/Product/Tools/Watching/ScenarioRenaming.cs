@@ -11,9 +11,9 @@ internal sealed class ScenarioRenaming(ScenarioFile file)
     public IReadOnlyDictionary<string, string> Contents { get; } =
         file.Scenarios.ToDictionary(scenario => scenario.Name, scenario => LiveDraft.Hash(
         [
-            FlowText.Inner(LoneScenario.Of(file.Files.Root, scenario.NameInFile).With("name", null)
+            FlowText.Inner(LoneScenario.Read(file.Files.Root, scenario.NameInFile).With("name", null)
                 .With("question", null)),
-            scenario.World ?? "",
+            scenario.Variant ?? "",
         ]));
 
     /// <summary>Moves edits to their scenarios' new names. Without a unique match, they wait for their scenario.

@@ -8,10 +8,10 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Watching;
 
 /// <summary>A session that an earlier or another <c>watch</c> saved.</summary>
-/// <param name="Shown">The scenario that was on the page.</param>
+/// <param name="ForDisplay">The scenario that was on the page.</param>
 /// <param name="Edits">By scenario.</param>
 internal sealed record SavedSession(
-    string Path, DateTime Time, string Shown, OrderedDictionary<string, LiveEdits> Edits)
+    string Path, DateTime Time, string ForDisplay, OrderedDictionary<string, LiveEdits> Edits)
 {
     public string Name => System.IO.Path.GetFileName(Path);
 
@@ -61,7 +61,7 @@ internal sealed class SessionFiles(string results, string watched)
             ("shown", draft.Scenario.Name), ("edits", all.Select(pair => Write(pair.Key, pair.Value))));
         string text =
             $"# Written by flowsim watch, which can resume this session ({Format}). 'flowsim run' repeats it.\n"
-            + BlockText.Of(Yaml.Mapping(
+            + BlockText.Format(Yaml.Mapping(
                 ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session)));
         byte[] bytes = Encoding.UTF8.GetBytes($"{text}{Checksum}{Hash(text.Split('\n'))}\n");
         // A file that somebody edited or moved is theirs now.
@@ -81,7 +81,7 @@ internal sealed class SessionFiles(string results, string watched)
     private static YamlMapping Write(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
         ("content", edits.Content),
         ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
-            ("anchor", value.Control.Anchor), ("label", value.Control.Label), ("of-set", value.Control.IsOfSet),
+            ("anchor", value.Control.Anchor), ("label", value.Control.Label), ("of-set", value.Control.ChangesCandidate),
             ("value", Yaml.Quoted(value.Text))))),
         ("from", edits.From), ("from-keys", edits.FromKeys), ("candidate", edits.Candidate?.Written),
         ("pins", edits.Pins.Select(pin => pin.Written)),
@@ -140,7 +140,7 @@ internal sealed class SessionFiles(string results, string watched)
         new LiveControl(TextOf(value, "control"), TextOf(value, "label"), _ => "", (keys, _) => keys)
         {
             Anchor = TextOf(value, "anchor"),
-            IsOfSet = Find(value, "of-set") is not null,
+            ChangesCandidate = Find(value, "of-set") is not null,
         }, TextOf(value, "value"));
 
     private static NamedSet ReadSet(YamlNode set) => new(TextOf(set, "name"), ((YamlMapping)set).With("name", null));

@@ -86,7 +86,7 @@ public sealed class GeneratedStallTests
 
     private static Blocker[] CausesOfLongStalls(Measurement run)
     {
-        RunStall[] stalls = [.. RunStalls.Of(run).Where(one => one.Simulated.Length.TotalSeconds >= 30)];
+        RunStall[] stalls = [.. RunStalls.FindAll(run).Where(one => one.Simulated.Length.TotalSeconds >= 30)];
         foreach (RunStall one in stalls)
             TestContext.Out.WriteLine($"Stall of {one.Stage}: {one.Cause?.Row().Name}");
         Assert.That(stalls.Select(one => one.Cause?.Cause ?? default), Has.None.EqualTo(StallCause.NotIdentified));

@@ -123,7 +123,7 @@ public sealed class PlantedCauseTests
         Assert.That(new Told(keys + "100 }", "consensus-003").Run["longest-finality-gap"], Is.LessThan(20));
         Assert.That(new Told(keys + "100, hotstuff-min-timeout: 12s }", "consensus-003").Story.Headline,
             Does.EndWith("because leaders were unavailable."));
-        Assert.That(told.Story.Chapters.Select(one => one.Text), Has.Some.Contains(". When due to lead, "));
+        Assert.That(told.Story.Events.Select(one => one.Text), Has.Some.Contains(". When due to lead, "));
     }
 
     [Test]
@@ -131,7 +131,7 @@ public sealed class PlantedCauseTests
     {
         const string keys = "faults: [ { crash: NODES, during: 20s..90s } ]";
         Told told = new(keys, "collection-002, collection-004", collectors: 4);
-        Disruption lost = told.Run.Disruptions!.Single(one => one.Of is StalledStage.Collection);
+        Disruption lost = told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Collection);
 
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
@@ -147,7 +147,7 @@ public sealed class PlantedCauseTests
         const string nodes = "consensus-001, consensus-003, consensus-004";
         Told told = new(keys, nodes, seconds: 130);
 
-        told.AssertTold(told.Run.Disruptions!.Single(one => one.Of is StalledStage.Epochs), "epoch-fallback",
+        told.AssertTold(told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Epochs), "epoch-fallback",
             told.Chain.First(one => one.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);
@@ -230,7 +230,7 @@ public sealed class PlantedCauseTests
     {
         string keys = "processing: { load-state: 8s }\n    " + AtHeight60("like-execution", members);
         Told told = new(keys + mistake, "execution-003");
-        StoryEvent chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverges "));
+        StoryEvent chapter = told.Story.Events.First(one => one.Text.Contains(" diverges "));
 
         Assert.That(chapter.Text, Does.Contain(cause));
         Assert.That(chapter.Nodes, Is.EqualTo((string[])["execution-003"]));
@@ -243,7 +243,7 @@ public sealed class PlantedCauseTests
     public void Verifiers_that_stay_on_the_old_version_diverge()
     {
         Told told = new(AtHeight60("none"), "");
-        StoryEvent chapter = told.Story.Chapters.First(one => one.Text.Contains(" diverge"));
+        StoryEvent chapter = told.Story.Events.First(one => one.Text.Contains(" diverge"));
 
         Assert.That(chapter.Text, Does.Contain("by passing the activation on image old"));
         Assert.That(chapter.Nodes, Has.Exactly(4).StartsWith("verification-"));
@@ -323,7 +323,7 @@ public sealed class PlantedCauseTests
 
         public void AssertTold(Disruption found, string cause, Height block, string nodes)
         {
-            StoryEvent chapter = Story.Chapters.Single(one => one.Kind is StoryEventKind.Cause
+            StoryEvent chapter = Story.Events.Single(one => one.Kind is StoryEventKind.Cause
                 && one.Text.Contains(CauseText.Because(found.Obstacle)));
             IEnumerable<string> bystanders =
                 found.Obstacle.Nodes.Where(node => node.How is NodeStallState.Result).Select(node => node.Name);

@@ -48,7 +48,7 @@ public sealed class UpgradeCauseTests
         RunStory story = RunStory.Of(run.Spec, run.Metrics, RecordedTimeline.Of(run.Metrics.Course)!);
 
         Assert.That(string.Join(' ', run.Metrics.HeldRollouts.Select(one => one.Image)), Is.EqualTo(held));
-        Assert.That(story.Chapters.Single(one => one.Text.Contains("stuck", StringComparison.Ordinal)).Text,
+        Assert.That(story.Events.Single(one => one.Text.Contains("stuck", StringComparison.Ordinal)).Text,
             Does.EndWith("after a switch to image old."));
     }
 

@@ -50,7 +50,7 @@ public sealed class WaitingStageTests
             """, 330);
 
         Assert.That(RunStalls.HaltOf(run)?.Cause?.Cause, Is.EqualTo(StallCause.NotExecuted));
-        Assert.That(RunStalls.Of(run).Where(one => one is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
+        Assert.That(RunStalls.FindAll(run).Where(one => one is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
     }
 
     [Test]
@@ -61,7 +61,7 @@ public sealed class WaitingStageTests
               - { crash: { role: verification }, during: 20s..60s }
               - { crash: { role: execution }, during: 55s..180s }
             """, 240);
-        Blocker CauseOf(StalledStage stage) => RunStalls.Of(run).Single(stall => stall.Stage == stage).Cause!;
+        Blocker CauseOf(StalledStage stage) => RunStalls.FindAll(run).Single(stall => stall.Stage == stage).Cause!;
 
         Assert.That(CauseOf(StalledStage.Sealing).Row().Reason, Does.Contain("could supply chunk data"));
         Assert.That(CauseOf(StalledStage.Execution).Row().Reason, Does.Contain("could supply a result"));
@@ -74,7 +74,7 @@ public sealed class WaitingStageTests
         Measurement run = StalledRun.Simulate(
             "network: { sizes: { proposal: 200kB } }\nfaults: [ { packet-loss: 30%, during: 20s.. } ]", 150);
 
-        Blocker found = Stored(run).Disruptions!.Where(one => one.Of is StalledStage.Finalization)
+        Blocker found = Stored(run).Disruptions!.Where(one => one.Stage is StalledStage.Finalization)
             .MaxBy(one => one.Held)!.Obstacle;
         Assert.That((found.Cause, found.Faults), Is.EqualTo((StallCause.TimedOutViews, FaultKinds.PacketLoss)));
     }
@@ -105,7 +105,7 @@ public sealed class WaitingStageTests
         Measurement run = StalledRun.Simulate("faults: [ { crash: { role: verification }, during: 10s.. }, "
             + "{ crash: { role: execution }, during: 30s..100s } ]", 130);
 
-        Assert.That(RunStalls.Of(Stored(run)).Select(one => (one.Stage, one.Cause!.Cause)), Is.EqualTo(
+        Assert.That(RunStalls.FindAll(Stored(run)).Select(one => (one.Stage, one.Cause!.Cause)), Is.EqualTo(
         [
             (StalledStage.Sealing, StallCause.UnavailableVerifiers),
             (StalledStage.Execution, StallCause.TooFewExecutionNodes),
@@ -158,13 +158,13 @@ public sealed class WaitingStageTests
               - { pause: { role: consensus, count: 2 }, during: 40s..135s }
             """, 200);
 
-        Assert.That(RunStalls.Of(run).First(one => one.Stage is StalledStage.Sealing).Cause!.Cause,
+        Assert.That(RunStalls.FindAll(run).First(one => one.Stage is StalledStage.Sealing).Cause!.Cause,
             Is.EqualTo(StallCause.LostQuorum));
     }
 
     private static Measurement Stored(Measurement run)
     {
-        using var json = JsonDocument.Parse(DisruptionJson.Of(run.Disruptions)!.ToJsonString());
+        using var json = JsonDocument.Parse(DisruptionJson.ToJson(run.Disruptions)!.ToJsonString());
         return run with { Disruptions = DisruptionJson.Read(json.RootElement) };
     }
 

@@ -10,7 +10,7 @@ public sealed class AuditTests
         Audit audit = Of(Wait);
         Assert.That(AuditTable.Broken(audit), Is.Empty);
         Assert.That(audit.Coverages.Select(of => of.Seeds), Is.EqualTo(new[] { 5, 10, 20 }));
-        Assert.That(Of(Wait, studies: 50, mostSeeds: 5).Coverages[0].Least, Is.InRange(0.85, 0.99));
+        Assert.That(Of(Wait, studies: 50, mostSeeds: 5).Coverages[0].Min, Is.InRange(0.85, 0.99));
         Assert.That(audit.FalseEquivalences.Studies, Is.Zero);
         Assert.That(audit.FalseDirections.Studies, Is.LessThanOrEqualTo(audit.Studies / 10));
 
@@ -59,9 +59,9 @@ public sealed class AuditTests
                 select StudyTests.Run(set, (ulong)seed, null) with
                 {
                     Key = new RunKey("world", set, (ulong)seed),
-                    Values = [new MetricValue("wait-to-finality-p99", figure.Value, figure.Bound)],
+                    Values = [new MetricValue("wait-to-finality-p99", figure.Value, figure.Censoring)],
                 },
-        ], Criteria.Usual, studies, mostSeeds);
+        ], Criteria.Default, studies, mostSeeds);
 
     private static double Chance(ulong seed, string what) =>
         (new KeyedRandom(seed).For(what).Draw(1) >> 11) / (double)(1UL << 53);

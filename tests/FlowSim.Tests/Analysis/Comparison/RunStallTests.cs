@@ -14,7 +14,7 @@ public sealed class RunStallTests
             Health = new() { End = At(500), Stalls = [new(StalledStage.Finalization, At(200), Seconds(300), true)] },
             Disruptions = [new(StalledStage.Finalization, later, 1, new(StallCause.LostQuorum, 9, []), Seconds(290))],
         };
-        RunStall only = RunStalls.Of(run).Single();
+        RunStall only = RunStalls.FindAll(run).Single();
         Assert.That((only.Start, only.Length.Seconds), Is.EqualTo((At(200), new CensoredValue(300, CensoringKind.AtLeast))));
         Assert.That((only.Cause?.Cause, only.Ending, only.IsHalt),
             Is.EqualTo((StallCause.LostQuorum, StallEnding.Open, true)));
@@ -29,7 +29,7 @@ public sealed class RunStallTests
             Values = [new("recovered-outages", 2), new("outage-time", 400)],
             Health = new() { End = At(1_000), Repairs = [first, second] },
         };
-        Assert.That(RunStalls.Of(run).Select(one => (one.Ending, one.IsHalt)),
+        Assert.That(RunStalls.FindAll(run).Select(one => (one.Ending, one.IsHalt)),
             Is.EqualTo([(StallEnding.Resumed, false), (StallEnding.Repaired, true), (StallEnding.Repaired, true)]));
         RunHalt halt = RunHalt.Of(run, Divergence.MadeUpRuns.Window)!;
         Assert.That((halt.Kind, halt.Since, halt.IsInWindow), Is.EqualTo((HaltKind.Recovered, At(650), false)));

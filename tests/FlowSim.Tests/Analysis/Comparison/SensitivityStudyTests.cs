@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Analysis;
 /// <summary>Which assumption moves an answer most, and what all of them do together.</summary>
 public sealed class SensitivityStudyTests
 {
-    private static readonly Criteria Decides = Criteria.Usual with { Decides = ["finality-p50"] };
+    private static readonly Criteria Decides = Criteria.Default with { Decides = ["finality-p50"] };
 
     [Test]
     public void What_moves_the_answer_most_comes_first()
@@ -36,7 +36,7 @@ public sealed class SensitivityStudyTests
         OtherRuns missing = World("load", "low", 1);
         missing = missing with { Runs = [.. missing.Runs.SkipLast(1), missing.Runs[^1] with { Values = [] }] };
         Assert.That(Of(open, missing).Variants.Select(one => one.MayReverse), Is.All.True);
-        Assert.That(ReversalKey.Of("s", Study(open, missing).Answers[0]), Is.EqualTo(
+        Assert.That(ReversalKey.Format("s", Study(open, missing).Answers[0]), Is.EqualTo(
                 "s: other − base: mostly worse may turn with load=high (-0.500 s so far), load=low (incomplete)"),
             "released baselines hold this line");
     }

@@ -18,7 +18,7 @@ public sealed class ShortlistTests
         Shortlist list = Shortlist.Of(limits, [Calm]);
         Assert.That(list.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
-        Assert.That(list.Sets.SelectMany(LimitResult.Of).Select(limit => (limit.Set, limit.State, limit.Runs)),
+        Assert.That(list.Sets.SelectMany(LimitResult.FindAll).Select(limit => (limit.Set, limit.State, limit.Runs)),
             Is.EqualTo(new[] { ("slow", LimitState.Broken, 10), ("middle", LimitState.Unconfirmed, 5) }));
     }
 
@@ -39,7 +39,7 @@ public sealed class ShortlistTests
     [Test]
     public void The_answer_is_the_best_set_within_the_limits()
     {
-        Criteria criteria = Criteria.Usual with { Decides = ["lost-views"] };
+        Criteria criteria = Criteria.Default with { Decides = ["lost-views"] };
         var limits = (SetLimit[])[new(new Limit(MetricCatalogue.Named("lost-views"), 10, null), null, [])];
         VariantRuns calm = new("calm",
             [.. from set in ((string, double)[])[("none", 0), ("some", 20), ("many", 40)]
@@ -62,8 +62,8 @@ public sealed class ShortlistTests
         Shortlist list = Shortlist.Of([limit], [Storm]);
         Assert.That(list.Sets.Select(set => set.IsIn), Has.All.True);
         Assert.That(limit.Text, Is.EqualTo("mean-view-time − that of slow ≤ -0.5 s"));
-        Breach breach = new SetLimit(new Limit(Metric, 0, null), "slow", []).Of("fast", Storm)!;
-        Assert.That((breach.IsShown, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));
+        Breach breach = new SetLimit(new Limit(Metric, 0, null), "slow", []).FindBreach("fast", Storm)!;
+        Assert.That((breach.IsSignificant, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));
     }
 
     private static VariantRuns Runs(string condition, params (string Set, double Value)[] sets) => new(condition,

@@ -9,7 +9,7 @@ public sealed class StudyTests
         [
             Run("base", 1, 10), Run("base", 2, 20), Run("base", 3, 30),
             Run("other", 3, 31.2), Run("other", 1, 11), Run("other", 2, 20.8), Run("other", 4, 400),
-        ], Criteria.Usual);
+        ], Criteria.Default);
         Study study = judged.Study;
         SetEstimate other = Of(study, "mean-view-time").Sets[1];
         Estimate? difference = judged.Metrics

@@ -167,7 +167,7 @@ public sealed class SymptomCaseTests
             Is.EqualTo(("finalization-stall", "none", "lost-quorum")));
         Assert.That(first.GetProperty("size").GetDouble(), Is.InRange(86_400, 86_500));
         Measurement run = result.Samples[0].Runs[0];
-        Assert.That(RealLengths.Of(run, run.Disruptions!.First(one => one.Obstacle.Cause is StallCause.LostQuorum))
+        Assert.That(RealLengths.Compute(run, run.Disruptions!.First(one => one.Obstacle.Cause is StallCause.LostQuorum))
             .Seconds.Value, Is.InRange(86_400, 86_500));
     }
 

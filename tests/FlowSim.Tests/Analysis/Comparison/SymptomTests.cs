@@ -14,17 +14,17 @@ public sealed class SymptomTests
     [TestCase(59, 0)]
     [TestCase(60, 1)]
     public void A_stall_counts_from_a_minute(long seconds, int symptoms) =>
-        Assert.That(Symptoms.Of(With(Stalled(StalledStage.Execution, 100, seconds))), Has.Count.EqualTo(symptoms));
+        Assert.That(Symptoms.Detect(With(Stalled(StalledStage.Execution, 100, seconds))), Has.Count.EqualTo(symptoms));
 
     [Test]
     public void A_plan_excuses_only_its_length()
     {
         Measurement planned = With(Stalled(StalledStage.Execution, 100, 350) with { Planned = FiveMinutes });
-        Assert.That(Symptoms.Of(planned), Is.Empty);
+        Assert.That(Symptoms.Detect(planned), Is.Empty);
         Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(350));
 
         Measurement late = With(Stalled(StalledStage.Execution, 100, 370) with { Planned = FiveMinutes });
-        Assert.That(Symptoms.Of(late).Single().Size, Is.EqualTo(new CensoredValue(370)));
+        Assert.That(Symptoms.Detect(late).Single().Size, Is.EqualTo(new CensoredValue(370)));
         Assert.That(Symptoms.PlannedPause(late), Is.Null);
     }
 
@@ -62,7 +62,7 @@ public sealed class SymptomTests
     [TestCase(new[] { 0.21, 0, 0 }, 1)]
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
     public void Unsealed_transactions_count_from_10_percent_of_each_run(double[] shares, int runs) =>
-        Assert.That(Symptoms.Of([.. shares.Select(share => With(Unsealed(share)))])
+        Assert.That(Symptoms.Detect([.. shares.Select(share => With(Unsealed(share)))])
             .Sum(one => one.Each.Count), Is.EqualTo(runs));
 
     [TestCase(0.22, true)]
@@ -79,13 +79,13 @@ public sealed class SymptomTests
 
         Measurement run = With(overloaded with { Behind = [.. overloaded.Behind, new("access-001", 150, false)] });
         Assert.That(Judged(run)[^1], Is.EqualTo((NodesBehind, false)));
-        Assert.That(Symptoms.Of(run)[^1].Nodes, Is.EqualTo(["access-001"]));
+        Assert.That(Symptoms.Detect(run)[^1].Nodes, Is.EqualTo(["access-001"]));
     }
 
     [TestCase(0.09, 0)]
     [TestCase(-0.11, 1)]
     public void A_schedule_error_counts_from_10_percent(double error, int symptoms) =>
-        Assert.That(Symptoms.Of(With(new Health { ScheduleError = error })), Has.Count.EqualTo(symptoms));
+        Assert.That(Symptoms.Detect(With(new Health { ScheduleError = error })), Has.Count.EqualTo(symptoms));
 
     [TestCase(WaitKind.SwapDelay, WaitEffect.Blocks, 25 - 20 + 20 * 96, false)]
     [TestCase(WaitKind.Downtime, WaitEffect.Blocks, 25 - 20 + 20 * 12, false)]
@@ -97,11 +97,11 @@ public sealed class SymptomTests
         Stall stall = Stalled(StalledStage.Sealing, 100, 25);
         OperatorWait wait = new(StalledStage.Finalization, (WaitKind)kind, (WaitEffect)effect, At(101), At(121));
         Measurement run =
-            With(new Health { Stalls = [stall], Waits = [wait, wait with { Of = StalledStage.Execution }] });
-        Assert.That(RealLengths.Of(run, stall), Is.EqualTo(new RealLength(25, false)));
+            With(new Health { Stalls = [stall], Waits = [wait, wait with { Stage = StalledStage.Execution }] });
+        Assert.That(RealLengths.Compute(run, stall), Is.EqualTo(new RealLength(25, false)));
 
         run = Symptoms.Counted(run, Compressed);
-        Assert.That(RealLengths.Of(run, stall),
+        Assert.That(RealLengths.Compute(run, stall),
             Is.EqualTo(new RealLength(new(seconds, isUnderstated ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated)));
         Assert.That(run["symptoms"], Is.EqualTo(isUnderstated ? 0 : 1));
     }
@@ -112,7 +112,7 @@ public sealed class SymptomTests
         OperatorWait wait = new(StalledStage.Execution, WaitKind.SwapDelay, WaitEffect.Blocks, At(100), At(130));
         Stall[] stalls = [Stalled(StalledStage.Finalization, 110, 25), Stalled(StalledStage.Sealing, 105, 10)];
         Measurement run = With(new Health { Stalls = stalls, Waits = [wait] });
-        Assert.That(Symptoms.Of(Symptoms.Counted(run, Compressed)), Is.Empty);
+        Assert.That(Symptoms.Detect(Symptoms.Counted(run, Compressed)), Is.Empty);
     }
 
     [Test]
@@ -125,7 +125,7 @@ public sealed class SymptomTests
         }), Compressed);
         Assert.That(Judged(run),
             Is.EqualTo([(FinalizationStall, false), (EpochFallback, false), (UnsealedTransactions, true)]));
-        Assert.That((Symptoms.Of(run)[0].Size, Symptoms.Of(run)[0].IsUnderstated),
+        Assert.That((Symptoms.Detect(run)[0].Size, Symptoms.Detect(run)[0].IsUnderstated),
             Is.EqualTo((new CensoredValue(900, CensoringKind.AtLeast), true)));
         Assert.That((Symptoms.AreStored(run), run["symptoms"]), Is.EqualTo((false, (double?)null)));
         Assert.That(run.Gaps, Does.Contain(NotStored.ExecutionStalls).And.Contain(NotStored.NodesBehind));
@@ -149,7 +149,7 @@ public sealed class SymptomTests
                    }
                    select isCounted ? Symptoms.Counted(run, null) : run,
             ];
-            return [.. StudyComparison.Of(runs, Criteria.Usual).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
+            return [.. StudyComparison.Of(runs, Criteria.Default).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
                 .Others.Select(one => one.AdjustedP)];
         }
     }
@@ -216,7 +216,7 @@ public sealed class SymptomTests
         Run([]) with { Upgrade = null, Divergence = null, Health = health with { End = At(1_000) } };
 
     private static (SymptomKind Kind, bool IsConsequence)[] Judged(Measurement run) =>
-        [.. Symptoms.Of(run).Select(one => (one.Kind, one.IsConsequence))];
+        [.. Symptoms.Detect(run).Select(one => (one.Kind, one.IsConsequence))];
 
     private static Health Unsealed(double share) => new() { UnsealedShare = share, WorstLoss = new(share) };
 }

@@ -88,8 +88,8 @@ public sealed class TuneStudyTests
 
     private static ScenarioResult Result(StudyComparison judged)
     {
-        ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Of(judged), judged,
-            TuneEvaluation.Of(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
+        ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Evaluate(judged), judged,
+            TuneEvaluation.Evaluate(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
                 new ProposedSet(set, set is "flags" ? [Flag] : [Flag, Constant]))], searchedFlags: true)));
         return result;
     }
@@ -99,7 +99,7 @@ public sealed class TuneStudyTests
 
     private static StudyComparison Study(int seeds, string[] decides, (string Set, double Wait, double Timeouts)[] sets)
     {
-        Criteria criteria = Criteria.Usual with { Decides = decides };
+        Criteria criteria = Criteria.Default with { Decides = decides };
         Measurement[] runs =
         [
             .. from set in sets
@@ -114,7 +114,7 @@ public sealed class TuneStudyTests
         ];
         return StudyComparison.Of(runs, criteria) with
         {
-            Shortlist = Shortlist.Of([Limit], [new VariantRuns(VariantComparison.Calm, runs)]),
+            Shortlist = Shortlist.Of([Limit], [new VariantRuns(VariantComparison.BaseCase, runs)]),
         };
     }
 }

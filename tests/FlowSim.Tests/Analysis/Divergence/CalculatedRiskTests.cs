@@ -60,7 +60,7 @@ public sealed class CalculatedRiskTests
             "sweep: { offline-for: [30s, 40s, 50s] }");
         IReadOnlyList<DivergenceArm> arms = result.Divergence!.Arms;
 
-        Assert.That(RiskCurve.Of(result.Divergence).Single().Bins.Select(bin => bin.Diverged),
+        Assert.That(RiskCurve.Compute(result.Divergence).Single().Bins.Select(bin => bin.Diverged),
             Is.EqualTo(arms.Select(arm => arm.Exposure!.Risk!.Diverged)));
         Assert.That(result.DivergedRuns.Between(arms[1].Set, arms[2].Set)!.SetValue,
             Is.EqualTo(arms[1].RunsWithDivergence.Rate!.Value));
@@ -69,9 +69,9 @@ public sealed class CalculatedRiskTests
             double?[] highs =
             [
                 High(ExposureMetrics.Diverged), 5 * High(WindowMetrics.Diverged), arm.Exposure!.Diverged.High,
-                5 * arm.Of(Role.Execution)!.Nodes.Shown!.High,
+                5 * arm.Find(Role.Execution)!.Nodes.ForDisplay!.High,
             ];
-            Assert.That(highs, Is.All.EqualTo(arm.RunsWithDivergence.Shown!.High).Within(1e-6));
+            Assert.That(highs, Is.All.EqualTo(arm.RunsWithDivergence.ForDisplay!.High).Within(1e-6));
             Assert.That(High(ExposureMetrics.Starts), Is.EqualTo(1));
 
             double? High(MetricDefinition metric) => result.Find(metric.Name, arm.Set)!.Estimate!.High;

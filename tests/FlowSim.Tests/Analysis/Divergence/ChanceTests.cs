@@ -78,17 +78,17 @@ public sealed class ChanceTests
     [Test]
     public void Trials_of_one_run_are_not_independent()
     {
-        Estimate single = ClusteredProportion.Of([(1, 1), (0, 1), (0, 1), (1, 1)])!;
-        Assert.That(single, Is.EqualTo(Proportion.Of(2, 4)));
-        Estimate same = ClusteredProportion.Of([(10, 10), (0, 10), (10, 10), (0, 10)])!;
-        Estimate mixed = ClusteredProportion.Of([(5, 10), (5, 10), (6, 10), (4, 10)])!;
+        Estimate single = ClusteredProportion.Compute([(1, 1), (0, 1), (0, 1), (1, 1)])!;
+        Assert.That(single, Is.EqualTo(Proportion.Compute(2, 4)));
+        Estimate same = ClusteredProportion.Compute([(10, 10), (0, 10), (10, 10), (0, 10)])!;
+        Estimate mixed = ClusteredProportion.Compute([(5, 10), (5, 10), (6, 10), (4, 10)])!;
         Assert.That((same.Value, mixed.Value, same.N), Is.EqualTo((0.5, 0.5, 4)));
         Assert.That(same.High - same.Low, Is.GreaterThan(3 * (mixed.High - mixed.Low)));
-        Assert.That(ClusteredProportion.Of([(0, 10), (0, 10)]), Is.EqualTo(Proportion.Of(0, 2)));
-        Assert.That(ClusteredProportion.Of([(1, 2), (1, 2)]), Is.EqualTo(Proportion.Of(2, 4) with { N = 2 }),
+        Assert.That(ClusteredProportion.Compute([(0, 10), (0, 10)]), Is.EqualTo(Proportion.Compute(0, 2)));
+        Assert.That(ClusteredProportion.Compute([(1, 2), (1, 2)]), Is.EqualTo(Proportion.Compute(2, 4) with { N = 2 }),
             "runs that come out alike do not make it certain");
-        Assert.That(ClusteredProportion.Of([(5, 10), (0, 0)])!.HasInterval, Is.False);
-        Assert.That(ClusteredProportion.Of([(0, 0)]), Is.Null);
+        Assert.That(ClusteredProportion.Compute([(5, 10), (0, 0)])!.HasInterval, Is.False);
+        Assert.That(ClusteredProportion.Compute([(0, 0)]), Is.Null);
     }
 
     /// <summary>Squared deviations add up to 8, so the error is √(8 · 4/3) / 40; t with 3 degrees of freedom is
@@ -96,11 +96,11 @@ public sealed class ChanceTests
     [Test]
     public void A_clustered_share_has_the_linearised_interval_over_runs()
     {
-        Estimate share = ClusteredProportion.Of([(3, 10), (7, 10), (5, 10), (5, 10), (0, 0)])!;
+        Estimate share = ClusteredProportion.Compute([(3, 10), (7, 10), (5, 10), (5, 10), (0, 0)])!;
         Assert.That((share.Value, share.N), Is.EqualTo((0.5, 4)));
         Assert.That((share.Low, share.High), Is.EqualTo((0.24016, 0.75984)).Within(1e-5));
-        Assert.That(ClusteredProportion.Of([(3, 3), (2, 2), (4, 4)]), Is.EqualTo(Proportion.Of(3, 3)));
-        Assert.That(ClusteredProportion.Of([(0, 3), (0, 2), (0, 0)]), Is.EqualTo(Proportion.Of(0, 2)));
+        Assert.That(ClusteredProportion.Compute([(3, 3), (2, 2), (4, 4)]), Is.EqualTo(Proportion.Compute(3, 3)));
+        Assert.That(ClusteredProportion.Compute([(0, 3), (0, 2), (0, 0)]), Is.EqualTo(Proportion.Compute(0, 2)));
     }
 
     /// <summary>A mean over trials, not over runs; with two runs half the interval is tan(0.475 π) standard errors.
@@ -122,13 +122,13 @@ public sealed class ChanceTests
     public void The_table_has_a_row_per_set_and_class()
     {
         using var text = new StringWriter();
-        RatesTable.Of([Run("a", 1, false), Run("a", 2, true), Run("b", 1, false)])!.WriteText(text);
+        RatesTable.Build([Run("a", 1, false), Run("a", 2, true), Run("b", 1, false)])!.WriteText(text);
         Assert.That(text.ToString(), Does.Match(
             @"\| a +\| returned-upgraded +\| 2 in 2 runs \| 2 of 2 \(100%; 95% CI 16 to 100%\) +"
             + @"\| 1 of 2 \(50%; 95% CI 9\.5 to 90\.5%\) +"
             + @"\| 0\.25 \(n=2, identical in all runs\) +\| 1 of 1 \(100%; 95% CI 2\.5 to 100%\)"));
         Assert.That(text.ToString(), Does.Match(@"\| b +\| returned-upgraded +\| 1 in 1 run "));
-        Assert.That(RatesTable.Of([Run("a", 1, false) with { Starts = [] }]), Is.Null);
+        Assert.That(RatesTable.Build([Run("a", 1, false) with { Starts = [] }]), Is.Null);
         using var csv = new StringWriter();
         DivergenceCsv.Write(csv, [Run("a", 2, true)]);
         Assert.That(csv.ToString(), Does.Contain(
@@ -155,7 +155,7 @@ public sealed class ChanceTests
         for (int i = 0; i < Draws; i++)
         {
             BinaryPrimitives.WriteInt32LittleEndian(source, i);
-            yield return ChunkAssignment.Of(source, verifiers, 1, 3)[0];
+            yield return ChunkAssignment.Assign(source, verifiers, 1, 3)[0];
         }
     }
 

@@ -46,7 +46,7 @@ public sealed class CoverageTests
         Random random = new(1);
         double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
         Estimate[] intervals = [.. Enumerable.Range(0, Samples)
-            .Select(_ => ClusteredRate.Of(random.GetItems(pool, seeds))).OfType<Estimate>()];
+            .Select(_ => ClusteredRate.Compute(random.GetItems(pool, seeds))).OfType<Estimate>()];
         double coverage = intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length;
         TestContext.Out.WriteLine(FormattableString.Invariant($"coverage at {seeds} seeds: {coverage:F3}"));
         return coverage;
@@ -59,7 +59,7 @@ public sealed class CoverageTests
     [TestCase(20, 7)]
     public void Runs_whose_cases_all_go_one_way_give_the_Clopper_Pearson_interval(int failed, int cases)
     {
-        Estimate rate = ClusteredRate.Of(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
+        Estimate rate = ClusteredRate.Compute(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
         Estimate exact = Proportion.Exact(failed, 20);
         Assert.That((double[])[rate.Low, rate.High], Is.EqualTo((double[])[exact.Low, exact.High]).Within(1e-9));
     }
@@ -73,14 +73,14 @@ public sealed class CoverageTests
         static double Widening(int events) => Width([.. Enumerable.Repeat((events, 2), 19), (4 * events, 8)])
             / Width(Enumerable.Repeat((events, 2), 20));
 
-        static double Width(IEnumerable<(int, int)> runs) => ClusteredRate.Of(runs)!.High - ClusteredRate.Of(runs)!.Low;
+        static double Width(IEnumerable<(int, int)> runs) => ClusteredRate.Compute(runs)!.High - ClusteredRate.Compute(runs)!.Low;
     }
 
     [Test]
     public void Runs_that_agree_give_a_narrower_interval_than_runs_that_do_not()
     {
-        Estimate alike = ClusteredRate.Of(Enumerable.Repeat((4, 8), 20))!;
-        Estimate apart = ClusteredRate.Of(Enumerable.Range(0, 20).Select(run => (run % 2 * 8, 8)))!;
+        Estimate alike = ClusteredRate.Compute(Enumerable.Repeat((4, 8), 20))!;
+        Estimate apart = ClusteredRate.Compute(Enumerable.Range(0, 20).Select(run => (run % 2 * 8, 8)))!;
         Assert.That(alike.High - alike.Low, Is.LessThan((apart.High - apart.Low) / 2));
     }
 }

@@ -10,7 +10,7 @@ public sealed class DivergedRunTests
         (string, int)[] hcu = [("hcu", 2), ("hcu", 3), ("hcu", 8), ("hcu", 12)];
         ComparedMetric alone = Judge(hcu), beside = Judge([.. hcu, ("rolling", 11), ("rolling", 9), ("rolling", 0)]);
 
-        Assert.That(alone.Others.Select(one => one.Claim),
+        Assert.That(alone.Others.Select(one => one.Verdict),
             Is.EqualTo((VerdictKind[])[VerdictKind.Undecided, VerdictKind.Undecided, VerdictKind.Worse]));
         Assert.That(beside.Others[2].AdjustedP, Is.EqualTo(alone.Others[2].AdjustedP));
         Assert.That(beside.Others[2].Difference, Is.EqualTo(alone.Others[2].Difference));

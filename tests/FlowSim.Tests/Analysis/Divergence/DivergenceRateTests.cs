@@ -26,11 +26,11 @@ public sealed class DivergenceRateTests
     public void Time_to_detection_is_censored_where_the_run_ends_first()
     {
         RoleDivergence Executors(int seconds) =>
-            Simulated(Restored.But(Lasting(220, seconds))).Result.Arms[0].Of(Role.Execution)!;
+            Simulated(Restored.But(Lasting(220, seconds))).Result.Arms[0].Find(Role.Execution)!;
         Assert.That(Executors(150).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Bound: CensoringKind.AtLeast, Value: < 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Censoring: CensoringKind.AtLeast, Value: < 35 }));
         Assert.That(Executors(220).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Bound: CensoringKind.None, Value: > 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Censoring: CensoringKind.None, Value: > 35 }));
     }
 
     [Test, Long]
@@ -78,7 +78,7 @@ public sealed class DivergenceRateTests
     public void Exposure_without_divergence_is_named_if_a_chunk_could_have_differed(string share, bool isNamed)
     {
         DivergenceResult result = Simulated(Restored.But(("sensitivity: 1 }", $"sensitivity: {share} }}"))).Result;
-        RoleDivergence executors = result.Arms[0].Of(Role.Execution)!;
+        RoleDivergence executors = result.Arms[0].Find(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
         Assert.That(UpgradeFindings.Unharmed(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
         Assert.That(DivergenceText.Answer(result).Contains("ran the wrong"), Is.EqualTo(isNamed));
@@ -105,7 +105,7 @@ public sealed class DivergenceRateTests
     public void The_window_covers_nodes_that_start_on_other_rules_and_backups_from_before_activation()
     {
         DivergenceWindow Of(params (string, string)[] changes) =>
-            PlannedWindow.Of(Plan.Of(ScenarioFile.Of("s.yaml", Restored.But([Lasting(220, 900), .. changes]))));
+            PlannedWindow.Compute(Plan.Of(ScenarioFile.Of("s.yaml", Restored.But([Lasting(220, 900), .. changes]))));
         (string, string)[] late = [("height: 100", "height: 800"), ("at: 110s", "at: 700s")];
         Assert.That(Of(late).From.TotalSeconds, Is.GreaterThan(300));
         Assert.That(Of([.. late, ("releases:", "initial: [ { image: new, of: { nodes: [execution-001] } } ]\n"

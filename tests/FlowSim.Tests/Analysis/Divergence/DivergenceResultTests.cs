@@ -109,7 +109,7 @@ internal sealed class DivergenceResultTests
         Assert.That(Result(Run([clean])).Arms[0].Cases, Is.Empty);
         DivergenceResult result = DivergenceResult.Of("made-up", MadeUpRuns.Window with { From = SimTime.Zero }, Nodes,
             [new ArmRuns("a", [Run([clean, Case(CaseKind.FirstStart, 0, 150)])], 1)]);
-        Assert.That(result.Arms[0].Of(Role.Execution)!.Of(CaseKind.FirstStart)!.Diverged,
+        Assert.That(result.Arms[0].Find(Role.Execution)!.Find(CaseKind.FirstStart)!.Diverged,
             Has.Property("Events").EqualTo(1).And.Property("Total").EqualTo(2));
     }
 
@@ -129,16 +129,16 @@ internal sealed class DivergenceResultTests
     {
         // Detected after 10, 40 and 50 s; undetected for 20 s. Survival: 3/4 at 10 s, 3/8 at 40 s.
         RoleDivergence role = Result(Run([Detected(1, 10), Case(CaseKind.Upgrade, 200, 380, node: 2), Detected(3, 40),
-            Detected(4, 50)], end: 400)).Arms[0].Of(Role.Execution)!;
+            Detected(4, 50)], end: 400)).Arms[0].Find(Role.Execution)!;
         Assert.That(role.MedianTimeToDetection, Is.EqualTo(new CensoredValue(40, CensoringKind.None)));
-        Assert.That(Result(Run([Case(CaseKind.Upgrade, 200, 370)], end: 400)).Arms[0].Of(Role.Execution)!
+        Assert.That(Result(Run([Case(CaseKind.Upgrade, 200, 370)], end: 400)).Arms[0].Find(Role.Execution)!
             .MedianTimeToDetection, Is.EqualTo(new CensoredValue(30, CensoringKind.AtLeast)));
 
         DivergenceCase repaired = Case(CaseKind.Upgrade, 200) with
         {
             Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(230) },
         };
-        Assert.That(Result(Run([repaired])).Arms[0].Of(Role.Execution)!.MedianTimeToDetection,
+        Assert.That(Result(Run([repaired])).Arms[0].Find(Role.Execution)!.MedianTimeToDetection,
             Is.EqualTo(new CensoredValue(20, CensoringKind.AtLeast)));
 
         static DivergenceCase Detected(int node, long after) => Case(CaseKind.Upgrade, 200, node: node) with

@@ -95,7 +95,7 @@ public sealed class ExposureTests
         Assert.That(answer.Metrics,
             Does.Contain(ExposureMetrics.Starts.Name).And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
-        Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
+        Assert.That(RiskCurve.Compute(answer.Result.Divergence!), Is.Empty);
     }
 
     [TestCase("rolling", "chunks-affected: 2%", "under rolling", false)]
@@ -136,7 +136,7 @@ public sealed class ExposureTests
         Assert.That(CsvRow.Read(tiny.Derived, EstimatesCsv.File).Select(row => row["metric"]),
             Does.Contain(ExposureMetrics.Diverged.Name).And.Not.Contain(ExposureMetrics.Starts.Name)
                 .And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
-        Assert.That(RiskCurve.Of(answer.Result.Divergence!), Is.Empty);
+        Assert.That(RiskCurve.Compute(answer.Result.Divergence!), Is.Empty);
     }
 
     [Test, Long]
@@ -262,7 +262,7 @@ public sealed class ExposureTests
                 faults: [ { crash: { role: execution, count: 1 }, during: 30s..10m } ]
                 upgrade-study: { strategies: [hcu], rollout: { over: 90s }, change: { chunks-affected: 100% } }
             """, "--seeds", "2").Arm("hcu").Exposure!;
-        Assert.That((exposure.Diverged.Bound, exposure.Risk), Is.EqualTo((CensoringKind.AtLeast, (KindRate?)null)));
+        Assert.That((exposure.Diverged.Censoring, exposure.Risk), Is.EqualTo((CensoringKind.AtLeast, (KindRate?)null)));
     }
 
     [Test, Long]

@@ -36,11 +36,11 @@ internal sealed class GeneratedNeighbourTests
     {
         var file = ScenarioFile.Of("s.yaml", Study(0, neighbour, seeds: 1));
         var expanded = ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios));
-        ScenarioFile stored = StoredPlan.Read(StoredPlan.Of(file, Plan.Of(file))[0].Bytes()).Load();
+        ScenarioFile stored = StoredPlan.Read(StoredPlan.Create(file, Plan.Of(file))[0].Bytes()).Load();
 
         Assert.That(expanded.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
         Assert.That(stored.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
-        Assert.That(Plan.Of(expanded).Select(run => run.Asked), Is.EqualTo(Plan.Of(file).Select(run => run.Asked)));
+        Assert.That(Plan.Of(expanded).Select(run => run.InputHash), Is.EqualTo(Plan.Of(file).Select(run => run.InputHash)));
     }
 
     [Long, TestCaseSource(nameof(Simulated))]

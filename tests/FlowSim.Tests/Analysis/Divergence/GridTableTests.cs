@@ -44,7 +44,7 @@ public sealed class GridTableTests
     [Test]
     public void What_did_not_happen_is_a_dash_and_what_never_came_of_it_is_0()
     {
-        Estimate none = Proportion.Of(0, 3);
+        Estimate none = Proportion.Compute(0, 3);
         GridCell absent = Empty("a") with { Exposed = null, Manifest = null, AfterAnHour = null, Undetected = null };
         GridCell harmless = Empty("b") with
         {
@@ -55,7 +55,7 @@ public sealed class GridTableTests
             Undetected = null,
         };
         GridStudy grid = new("g", ["a", "b"], [First], [1], null, 3, [absent, harmless], []);
-        Assert.That(GridTables.Of(grid).Select(table => string.Join(' ', table.Rows[0].Skip(2))), Is.EqualTo(new[]
+        Assert.That(GridTables.Build(grid).Select(table => string.Join(' ', table.Rows[0].Skip(2))), Is.EqualTo(new[]
         {
             "- 0 of 3 (0%; 95% CI 0 to 71%)", "- 0 (n=3, identical in all runs)",
             "- 0 of 3 (0%; 95% CI 0 to 71%)", "- -", "- -",
@@ -100,7 +100,7 @@ public sealed class GridTableTests
     }
 
     private static SummaryTable Table(GridStudy grid, string title) =>
-        GridTables.Of(grid).Single(table => string.Equals(table.Title, $"g: {title}", StringComparison.Ordinal));
+        GridTables.Build(grid).Single(table => string.Equals(table.Title, $"g: {title}", StringComparison.Ordinal));
 
     private static GridStudy Study(params GridCell[] cells) => new("g", ["a", "b"], [First, Second], [1, 0.01], null,
         3, cells,

@@ -171,17 +171,17 @@ public sealed class GridTests
 
         var grid = new GridStudy("g", strategies, cases, [1], null, 1, cells,
             [new GridScore("safe", [], "hcu", 1, 1, 1), new GridScore("safe", [], "rolling", 0, 1, 1)]);
-        Assert.That(GridTables.Of(grid).Select(table => table.Title.Split(',')[0]), Is.EqualTo(new[]
+        Assert.That(GridTables.Build(grid).Select(table => table.Title.Split(',')[0]), Is.EqualTo(new[]
         {
             "g: scoreboard", "g: diverged process starts (not a divergence rate)",
             "g: expected share of starts that diverge within an hour of exposure", "g: exposed starts",
             "g: diverged starts not detected by the end of the run", "g: time to detection (s)",
             "g: execution-lost (s per run)", "g: normal-after (s per run)", "g: finality-lost (s per run)",
         }));
-        Assert.That(GridTables.Of(grid)[1].Notes, Has.One.Contains("crash loop, so they depend on run length"));
-        Assert.That(GridTables.Of(grid)[0].Rows[0],
+        Assert.That(GridTables.Build(grid)[1].Notes, Has.One.Contains("crash loop, so they depend on run length"));
+        Assert.That(GridTables.Build(grid)[0].Rows[0],
             Is.EqualTo(new[] { "safe", "", "met (1 of 1)", "not met (0 of 1)" }));
-        Assert.That(GridTables.Of(grid)[1].Rows[1].Take(2), Is.EqualTo(new[] { "restored", "restored-backup" }));
+        Assert.That(GridTables.Build(grid)[1].Rows[1].Take(2), Is.EqualTo(new[] { "restored", "restored-backup" }));
         using StringWriter text = new();
         GridCsv.WriteCells(text, grid);
         Assert.That(text.ToString().Split('\n'),

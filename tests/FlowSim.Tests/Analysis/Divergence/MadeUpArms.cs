@@ -3,7 +3,7 @@ namespace FlowSim.Tests.Divergence;
 /// <summary>Runs with given window metrics, for testing verdicts without simulating.</summary>
 internal static class MadeUpArms
 {
-    public static readonly Criteria Primary = Criteria.Usual with { Decides = WindowMetrics.Primary };
+    public static readonly Criteria Primary = Criteria.Default with { Decides = WindowMetrics.Primary };
 
     /// <summary>The runs of one arm, a seed for each pair of values.</summary>
     public static Measurement[] Arm(

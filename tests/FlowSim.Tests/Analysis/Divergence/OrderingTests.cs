@@ -51,9 +51,9 @@ public sealed class OrderingTests
         foreach ((OrderingEvent what, int at, bool isNew, int stateAt, bool diverges) in Scripted)
         {
             Ordering one = Of(what, at, isNew, stateAt);
-            Assert.That(OrderingOutcomes.Of(new OrderingArm(StrategySetup.Hcu), one) == OrderingOutcome.Diverges,
+            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), one) == OrderingOutcome.Diverges,
                 Is.EqualTo(diverges), one.Name);
-            Assert.That(OrderingOutcomes.Of(new OrderingArm(StrategySetup.ProtocolVersion), one),
+            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.ProtocolVersion), one),
                 Is.EqualTo(isNew ? OrderingOutcome.Correct : OrderingOutcome.Stops), one.Name);
         }
     }
@@ -61,7 +61,7 @@ public sealed class OrderingTests
     [Test]
     [Long]
     public void Under_a_maximum_version_the_oldest_backup_waits_for_two_swaps_within_the_run() => Assert.That(
-        Ordering.Roles.Select(role => OrderingOutcomes.Of(
+        Ordering.Roles.Select(role => OrderingOutcomes.Run(
             new OrderingArm(StrategySetup.Hcu) { Cap = VersionCap.Minor }, Of(Restore, 140, true, 5, role))),
         Is.All.EqualTo(OrderingOutcome.Stops));
 

@@ -17,7 +17,7 @@ public sealed class PairedMeanTests
     [TestCase(7, 400)]
     public void For_zeros_and_ones_the_interval_is_Clopper_Pearson(int ones, int all)
     {
-        Estimate mean = CensoredMean.Of([.. Enumerable.Range(0, all).Select(i => i < ones ? 1.0 : 0)], 0, 1, "")!;
+        Estimate mean = CensoredMean.Compute([.. Enumerable.Range(0, all).Select(i => i < ones ? 1.0 : 0)], 0, 1, "")!;
         Estimate exact = Proportion.Exact(ones, all);
         Assert.That((double[])[mean.Value, mean.Low, mean.High],
             Is.EqualTo((double[])[exact.Value, exact.Low, exact.High]).Within(1e-6));
@@ -98,7 +98,7 @@ public sealed class PairedMeanTests
     {
         StudyComparison judged = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, i == 0 ? 1.0 : 0))));
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         Assert.That(result.Decision!.Winners, Is.EqualTo((string[])["safe"]));
         Assert.That(result.Drawbacks.Select(one => one.Contrast.Metric), Is.EqualTo((string[])["halted"]));
         Assert.That(judged.NextSeeds(500), Is.Null);
@@ -120,8 +120,8 @@ public sealed class PairedMeanTests
     {
         Measurement[] today = Arm("today", Enumerable.Repeat((0.1, 0.0), 12));
         IEnumerable<(double, double)> none = Enumerable.Repeat((0.0, 0.0), 12);
-        Assert.That(Judge(today, Arm("lucky", none)).Metrics[0].Others[0].Claim, Is.EqualTo(VerdictKind.Undecided));
-        Assert.That(Judge(today, Arm("proven", none, isRuledOut: true)).Metrics[0].Others[0].Claim,
+        Assert.That(Judge(today, Arm("lucky", none)).Metrics[0].Others[0].Verdict, Is.EqualTo(VerdictKind.Undecided));
+        Assert.That(Judge(today, Arm("proven", none, isRuledOut: true)).Metrics[0].Others[0].Verdict,
             Is.EqualTo(VerdictKind.Better));
     }
 
@@ -129,7 +129,7 @@ public sealed class PairedMeanTests
 
     private static bool HasVerdict(Pair[] sample) => Judge(Arm("a", sample.Select(pair => pair.First)),
             Arm("b", sample.Select(pair => pair.Second))).Metrics.Take(2)
-        .Any(metric => metric.Others[0].Claim is VerdictKind.Better or VerdictKind.Worse);
+        .Any(metric => metric.Others[0].Verdict is VerdictKind.Better or VerdictKind.Worse);
 
     /// <summary>Simulated pairs of each arm with the first, and a made-up pool in which a rare disaster outweighs a
     /// common gain.</summary>

@@ -18,7 +18,7 @@ public sealed class PairedRatesTests
         Assert.That(SetEstimate.Of(Set("a", set), Rejoin).Estimate!.Value, Is.EqualTo(0.1));
         Assert.That(SetEstimate.Of(Set("b", other), Rejoin).Estimate!.Span, Is.EqualTo((0.25, 0.5)));
         Differences gap = Gap([.. set.Zip(other)]);
-        Assert.That((gap.Unpaired, gap.Typical!.Bound), Is.EqualTo((0, CensoringKind.AtMost)));
+        Assert.That((gap.Unpaired, gap.Typical!.Censoring), Is.EqualTo((0, CensoringKind.AtMost)));
         Assert.That(gap.Typical.Value, Is.EqualTo(0.1 - 0.25).Within(1e-12));
     }
 

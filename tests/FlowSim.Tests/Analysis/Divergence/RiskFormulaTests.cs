@@ -41,7 +41,7 @@ public sealed class RiskFormulaTests
                   restores: { every: {{every}}, backup-age: {{ages}} }
             """).Result.Divergence!;
         Assert.That(result.Compression?.Factor ?? 1, Is.EqualTo(factor));
-        RiskCurve[] curves = RiskCurve.Of(result);
+        RiskCurve[] curves = RiskCurve.Compute(result);
         Assert.That(curves, Has.Length.EqualTo(3));
         foreach (RiskCurve curve in curves)
         {

@@ -74,7 +74,7 @@ public sealed class SetUpIndependenceTests
             from block in second.Table.Blocks
             let row = block.Rows[0]
             where row.Bar is not null && !(namesPeriod && PeriodText.Over(second.Result, row.Key!.Metric) is not "")
-            select MetricCatalogue.Named(ExposureValues.Shown(second.Result, row.Key!.Metric)).Called;
+            select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Key!.Metric)).DisplayName;
 
         // Under a bug, only the details print the risk.
         return headings.Union([ExposureTable.RiskHeading])

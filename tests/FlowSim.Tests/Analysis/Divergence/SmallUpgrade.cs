@@ -42,5 +42,5 @@ internal static class SmallUpgrade
         return metrics.Measure(Simulation.Run(run.Spec, [metrics, .. probes]));
     }
 
-    public static string Notes(string text) => string.Join('\n', PlanNotes.Of(Plan.Of(Written.Load(text))));
+    public static string Notes(string text) => string.Join('\n', PlanNotes.Describe(Plan.Of(Written.Load(text))));
 }

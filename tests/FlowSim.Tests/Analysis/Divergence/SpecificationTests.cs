@@ -11,7 +11,7 @@ public sealed class SpecificationTests
 
     [Test]
     public void Without_a_word_the_specified_behaviour_applies_throughout() =>
-        Assert.That(Of().Of(ResultAt(new Height(1_000), null)), Is.EqualTo(Behaviour.Specified));
+        Assert.That(Of().RulesFor(ResultAt(new Height(1_000), null)), Is.EqualTo(Behaviour.Specified));
 
     [Test]
     public void A_boundary_changes_it_from_its_height_on_unless_it_is_deleted()
@@ -31,8 +31,8 @@ public sealed class SpecificationTests
             new ContractCall.Emit(new ServiceEvent.ProtocolStateVersionUpgrade(3, new View(99))));
         Assert.That(specification.Changes, Has.Count.EqualTo(1), "asking again is no second change");
         KeyValueSnapshot state = SomeEpochs.In(EpochPhase.Staking);
-        Assert.That(specification.Of(ResultAt(default, state with { Version = 2 })), Is.EqualTo(Behaviour.Specified));
-        Assert.That(specification.Of(ResultAt(default, state with { Version = 3 })), Is.EqualTo(Metering));
+        Assert.That(specification.RulesFor(ResultAt(default, state with { Version = 2 })), Is.EqualTo(Behaviour.Specified));
+        Assert.That(specification.RulesFor(ResultAt(default, state with { Version = 3 })), Is.EqualTo(Metering));
     }
 
     [Test]
@@ -82,7 +82,7 @@ public sealed class SpecificationTests
 
     /// <summary>At heights 49 and 50.</summary>
     private static ulong[] Keys(Specification of) =>
-        [of.Of(ResultAt(new Height(49), null)).Key, of.Of(ResultAt(new Height(50), null)).Key];
+        [of.RulesFor(ResultAt(new Height(49), null)).Key, of.RulesFor(ResultAt(new Height(50), null)).Key];
 
     private static Specification Of(params ContractCall[] calls) => Specification.Of(Run(calls));
 

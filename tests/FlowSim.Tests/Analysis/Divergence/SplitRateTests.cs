@@ -19,7 +19,7 @@ internal sealed class SplitRateTests
             In(TooNew, CaseKind.Restore, 1, diverged: 210), In(Old, CaseKind.Restore, 2), In(New, CaseKind.Restore, 3),
             In(Old, CaseKind.Restart, 4), In(New, CaseKind.Join, 5),
         ]));
-        Assert.That(DivergenceTable.Of(result).Rows.Take(4).Select(row => string.Join(" | ", row)), Is.EqualTo(
+        Assert.That(DivergenceTable.Build(result).Rows.Take(4).Select(row => string.Join(" | ", row)), Is.EqualTo(
             (string[])
             [
                 "execution nodes: restart, join | 0/2", "execution nodes: restore | 1/3",
@@ -34,7 +34,7 @@ internal sealed class SplitRateTests
     {
         DivergenceResult result = Result(Run([Case(CaseKind.Restore, 200, 210)]),
             Run([In(Old, CaseKind.Restore, 1)], seed: 2));
-        RoleDivergence role = result.Arms[0].Of(Role.Execution)!;
+        RoleDivergence role = result.Arms[0].Find(Role.Execution)!;
         Assert.That((role.Kinds.Single().Diverged.Total, role.Kinds.Single().Groups.Count), Is.EqualTo((2, 0)));
         Assert.That(role.Stuck, Is.Null);
     }
@@ -68,9 +68,9 @@ internal sealed class SplitRateTests
             In(Old, CaseKind.OldVersion, 1), In(New, CaseKind.Upgrade, 1),
             In(Old, CaseKind.OldVersion, 2, hasDiverged ? 210 : null),
         ]));
-        Assert.That(DivergenceTable.Of(result).Rows.Where(row => row[0].EndsWith("old version",
+        Assert.That(DivergenceTable.Build(result).Rows.Where(row => row[0].EndsWith("old version",
             StringComparison.Ordinal)).Select(row => row[1]), Is.EqualTo(hasDiverged ? ["1/2"] : (string[])[]));
-        Assert.That(result.Arms[0].Of(Role.Execution)!.Of(CaseKind.OldVersion)!.Diverged.Total, Is.EqualTo(2));
+        Assert.That(result.Arms[0].Find(Role.Execution)!.Find(CaseKind.OldVersion)!.Diverged.Total, Is.EqualTo(2));
     }
 
     [Test]

@@ -28,21 +28,21 @@ public sealed class StructuralZeroTests
     [TestCase("compiled-height", CaseKind.Upgrade, StructuralZero.NewImageHasBothRules)]
     [TestCase("compiled-height", CaseKind.OldVersion, null)]
     public void The_plan_decides(string study, CaseKind? kind, StructuralZero? reason) =>
-        Assert.That(StructuralZeros.Of([PlanOf(study)], Role.Execution, kind, null), Is.EqualTo(reason));
+        Assert.That(StructuralZeros.Find([PlanOf(study)], Role.Execution, kind, null), Is.EqualTo(reason));
 
     [Test]
     public void An_old_image_that_stops_one_block_late_can_diverge()
     {
         RunSpec plan = PlanOf("protocol-version");
         Image[] images = [plan.Upgrade!.Images[0] with { Protocol = VersionSupport.FlowGo }, plan.Upgrade.Images[1]];
-        Assert.That(StructuralZeros.Of([plan with { Upgrade = plan.Upgrade with { Images = images } }],
+        Assert.That(StructuralZeros.Find([plan with { Upgrade = plan.Upgrade with { Images = images } }],
             Role.Execution, CaseKind.OldVersion, null), Is.Null);
     }
 
     [Test]
     public void With_a_staged_image_only_restarts_with_the_new_image_and_old_state_are_measured(
         [Values] bool isImageNew, [Values] bool isStateOld) => Assert.That(
-        StructuralZeros.Of([PlanOf("hcu" + Staged)], Role.Execution, CaseKind.Restart,
+        StructuralZeros.Find([PlanOf("hcu" + Staged)], Role.Execution, CaseKind.Restart,
             new CaseGroup(isImageNew, isStateOld)) is null, Is.EqualTo(isImageNew && isStateOld));
 
     /// <summary>Every chunk differs, so that any exposure shows.</summary>
@@ -57,7 +57,7 @@ public sealed class StructuralZeroTests
         DivergenceCase[] cases = [.. UpgradeTexts.Simulated(text).Runs[0].Divergence!.Cases];
         Assert.That(cases.Where(one => one.Kind == CaseKind.Restart), Is.Not.Empty);
         Assert.That(cases.Where(one => one is not { Divergence: null, Exposure: null })
-            .Where(one => StructuralZeros.Of([plan], one.Role, one.Kind,
+            .Where(one => StructuralZeros.Find([plan], one.Role, one.Kind,
                 one.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : one.Group) is not null), Is.Empty);
     }
 

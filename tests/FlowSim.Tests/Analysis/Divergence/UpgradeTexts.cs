@@ -122,7 +122,7 @@ internal static class UpgradeTexts
                 RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
                 return (run, RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer));
             })];
-        return (DivergenceEvaluation.Of(plan, RunCompletion.TakeAsGiven(runs))!,
+        return (DivergenceEvaluation.Evaluate(plan, RunCompletion.TakeAsGiven(runs))!,
             [.. runs.Select(run => run.Record.Measurement)]);
     }
 

@@ -37,7 +37,7 @@ public sealed class CatalogueTests
     {
         Assert.That(Names, Is.Unique);
         Assert.That(MetricCatalogue.All.Select(metric => metric.Meaning), Is.Unique);
-        Assert.That(MetricCatalogue.All.Select(metric => metric.Called), Is.Unique);
+        Assert.That(MetricCatalogue.All.Select(metric => metric.DisplayName), Is.Unique);
     }
 
     [Test]

@@ -11,7 +11,7 @@ public sealed class PollingClientTests
     // Nothing at 2.24 s: the next question is that of 3.28 s.
     [TestCase(1.0, 2.5, 2.5, 3.32, TestName = "After it waited in vain")]
     public void Told(double final, double executed, double status, double told) =>
-        Assert.That(PollingClient.Told(At(0.5), At(final), At(executed), At(status)), Is.EqualTo(At(told)));
+        Assert.That(PollingClient.NotifiedAfter(At(0.5), At(final), At(executed), At(status)), Is.EqualTo(At(told)));
 
     private static SimDuration At(double seconds) => SimDuration.FromMilliseconds((long)Math.Round(seconds * 1_000));
 }

@@ -146,7 +146,7 @@ public sealed class ControllerChartTests
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
         PageScenario page = new PageScenario("sweep", "", judged.Study.Sets, new PageCommand("s.yaml", ""),
             [.. PageScenario.PicturesOf(judged, runs, null), chart, Sliders.Of(sets)!],
-            EffectSizeChart.Of(judged, new HashSet<string>())).With(SetEvaluation.Of(judged), judged);
+            EffectSizeChart.Of(judged, new HashSet<string>())).With(SetEvaluation.Evaluate(judged), judged);
         Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);
         Assert.That(SomePage.Of([page]), Has.Length.LessThan(5_000_000));
     }

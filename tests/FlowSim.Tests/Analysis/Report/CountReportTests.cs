@@ -134,9 +134,9 @@ public sealed class CountReportTests
     public void A_difference_of_counts_is_a_mean_without_an_interval()
     {
         StudyComparison judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
-        Assert.That(CompareTable.Of(judged, metric => metric == Count).Rows.Single()[4],
+        Assert.That(CompareTable.Build(judged, metric => metric == Count).Rows.Single()[4],
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
-        SummaryTable stacked = StackedTable.Of(judged, metric => metric == Count);
+        SummaryTable stacked = StackedTable.Build(judged, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));
         Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
     }
@@ -152,13 +152,13 @@ public sealed class CountReportTests
         Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
     }
 
-    private static StudyComparison Judge(Measurement[] runs) => StudyComparison.Of(runs, Criteria.Usual);
+    private static StudyComparison Judge(Measurement[] runs) => StudyComparison.Of(runs, Criteria.Default);
 
     private static Measurement[] Runs(string set, params CensoredValue[] counts) =>
     [
         .. counts.Select((count, seed) => StudyTests.Run(set, (ulong)seed, 0.8) with
         {
-            Values = [new MetricValue(Count.Name, count.Value, count.Bound)],
+            Values = [new MetricValue(Count.Name, count.Value, count.Censoring)],
         }),
     ];
 

@@ -61,7 +61,7 @@ public sealed class ReportTests
             Assert.That(table.Notes, Has.One.StartsWith("identical in all runs")
                 .And.One.Contains("under 31% of the runs"));
             Assert.That(table.Rows, Has.One.EqualTo(new[] { "view-time-p50", "s", "-", "-" }));
-            Assert.That(table.Rows, Has.Count.EqualTo(MetricCatalogue.All.Count(metric => !metric.IsOccasional)));
+            Assert.That(table.Rows, Has.Count.EqualTo(MetricCatalogue.All.Count(metric => !metric.IsHiddenIfUnmeasured)));
         }
     }
 
@@ -103,7 +103,7 @@ public sealed class ReportTests
 
         static string[] Shown(Measurement run) =>
         [
-            .. SetEvaluation.Of(StudyComparison.Of([run], Criteria.Usual)).Estimates.Select(one => one.Metric),
+            .. SetEvaluation.Evaluate(StudyComparison.Of([run], Criteria.Default)).Estimates.Select(one => one.Metric),
         ];
     }
 
@@ -121,7 +121,7 @@ public sealed class ReportTests
             ],
         };
         IEnumerable<ComparedMetric> shown =
-            SetEvaluation.InOrder(StudyComparison.Of([run], Criteria.Usual), new HashSet<string>());
+            SetEvaluation.InOrder(StudyComparison.Of([run], Criteria.Default), new HashSet<string>());
         Assert.That(shown.First().Metric.Name, Is.EqualTo(first));
     }
 
@@ -161,7 +161,7 @@ public sealed class ReportTests
                 Values = [new MetricValue("longest-finality-gap", set == unfinished ? 10 : 1,
                     set == unfinished && seed == 5 ? CensoringKind.AtLeast : CensoringKind.None)],
             }))];
-        var judged = StudyComparison.Of(runs, new Criteria(["longest-finality-gap"], Criteria.Usual.Margins));
+        var judged = StudyComparison.Of(runs, new Criteria(["longest-finality-gap"], Criteria.Default.Margins));
         HashSet<string> none = new(StringComparer.Ordinal);
         double?[] place = EffectSizeChart.Of(judged, none).Rows[0].Cells[0].Place!;
         var csv = new StringWriter();

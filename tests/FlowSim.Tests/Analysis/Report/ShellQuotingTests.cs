@@ -161,7 +161,7 @@ public sealed class ShellQuotingTests
         Assert.That(Call("run", file, "--out", "1d", "--workers", "1", "--details"),
             Does.Contain($"flowsim explain \"{file}\" --scenario tiny").And.Contain(" --out \"1d\"\n"));
         Assert.That(File.ReadAllText(files.PathOf("1d/s.html")),
-            Does.Contain(WebUtility.HtmlEncode(PageJson.Of(ShellQuoting.Cmd))));
+            Does.Contain(WebUtility.HtmlEncode(PageJson.Serialize(ShellQuoting.Cmd))));
         Assert.That(Call("shards", "slurm", file), Does.Contain("\nexec flowsim run 'a b/s.yaml' --shard "));
     }
 

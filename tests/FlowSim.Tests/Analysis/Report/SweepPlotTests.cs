@@ -116,8 +116,8 @@ public sealed class SweepPlotTests
             PlannedRuns = 10,
             Sets = sets,
             PrimaryMetrics = [Latency],
-            Samples = [.. ScopedRuns.Of(runs, null)],
-            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.Calm, estimate))],
+            Samples = [.. ScopedRuns.Group(runs, null)],
+            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.BaseCase, estimate))],
         };
         CurvesPlot plot = new(new FigureCharts(result with
         {

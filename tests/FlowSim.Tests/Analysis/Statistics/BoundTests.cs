@@ -19,7 +19,7 @@ public sealed class BoundTests
     public void ADifferenceOfBoundsIsUnknown(CensoringKind ofOther, CensoringKind ofDifference)
     {
         CensoredValue difference = new CensoredValue(150, CensoringKind.AtLeast).Less(new CensoredValue(100, ofOther));
-        Assert.That(Estimate.OfMean([difference], "s")!.Bound, Is.EqualTo(ofDifference));
+        Assert.That(Estimate.OfMean([difference], "s")!.Censoring, Is.EqualTo(ofDifference));
     }
 
     [Test]
@@ -48,8 +48,8 @@ public sealed class BoundTests
             .. Runs("base", [.. seeds.Select(seed => first + seed)], ofFirst),
             .. Runs("other", [.. seeds.Select(seed => second + seed * seed / 9)], ofSecond),
         ];
-        var judged = StudyComparison.Of(runs, Criteria.Usual);
-        Assert.That(judged.Metrics.Single(metric => metric.Metric.Name is Lost).Others[0].Claim, Is.EqualTo(claim));
+        var judged = StudyComparison.Of(runs, Criteria.Default);
+        Assert.That(judged.Metrics.Single(metric => metric.Metric.Name is Lost).Others[0].Verdict, Is.EqualTo(claim));
     }
 
     [TestCase(0.9, CensoringKind.AtLeast, null, 1.0, false)]
@@ -70,8 +70,8 @@ public sealed class BoundTests
     {
         CensoredValue[] most = [1, 2, 3, new(4, CensoringKind.AtLeast), new(5, CensoringKind.AtLeast)];
         CensoredValue[] few = [1, 2, new(3, CensoringKind.AtLeast), new(4, CensoringKind.AtLeast), new(5, CensoringKind.AtLeast)];
-        Assert.That((Median.Of(most, "s")!.Value, Median.Of(most, "s")!.Bound), Is.EqualTo((3, CensoringKind.None)));
-        Assert.That((Median.Of(few, "s")!.Value, Median.Of(few, "s")!.Bound), Is.EqualTo((3, CensoringKind.AtLeast)));
+        Assert.That((Median.Compute(most, "s")!.Value, Median.Compute(most, "s")!.Censoring), Is.EqualTo((3, CensoringKind.None)));
+        Assert.That((Median.Compute(few, "s")!.Value, Median.Compute(few, "s")!.Censoring), Is.EqualTo((3, CensoringKind.AtLeast)));
     }
 
     [TestCase(-5, CensoringKind.AtLeast, 0, CensoringKind.AtLeast)]

@@ -28,7 +28,7 @@ public sealed class CensoredPairTests
     public void Seeds_are_added_while_they_can_decide(int censored, double wait, VerdictKind claim, int? next)
     {
         StudyComparison study = Judge(10, seed => seed <= censored ? AtLeast(wait) : wait);
-        Assert.That((study.Metrics[0].Others[0].Claim, study.NextSeeds(200)), Is.EqualTo((claim, next)));
+        Assert.That((study.Metrics[0].Others[0].Verdict, study.NextSeeds(200)), Is.EqualTo((claim, next)));
     }
 
     [Test]
@@ -39,7 +39,7 @@ public sealed class CensoredPairTests
     [TestCase(300)]
     [TestCase(1000)]
     public void A_long_stall_does_not_hide_in_the_median(double stall) => Assert.That(
-        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Claim, Is.EqualTo(VerdictKind.Undecided));
+        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Verdict, Is.EqualTo(VerdictKind.Undecided));
 
     [TestCase("halted", "other", VerdictKind.Incomplete)]
     [TestCase(CensoredValues.HaltedAtEnd, "other", VerdictKind.Incomplete)]
@@ -106,10 +106,10 @@ public sealed class CensoredPairTests
     /// <summary>Compares a set with a baseline that waits about 12 s.</summary>
     private static StudyComparison Judge(int seeds, Func<int, CensoredValue> wait) => StudyComparison.Of(
         [.. Runs("base", seeds, seed => 12 + seed % 7 / 50.0), .. Runs("other", seeds, wait)],
-        Criteria.Usual with { Decides = [Wait] });
+        Criteria.Default with { Decides = [Wait] });
 
     private static IEnumerable<Measurement> Runs(string set, int seeds, Func<int, CensoredValue> wait) =>
         from seed in Enumerable.Range(1, seeds)
         let value = wait(seed)
-        select StudyTests.Run(set, (ulong)seed, null) with { Values = [new(Wait, value.Value, value.Bound)] };
+        select StudyTests.Run(set, (ulong)seed, null) with { Values = [new(Wait, value.Value, value.Censoring)] };
 }

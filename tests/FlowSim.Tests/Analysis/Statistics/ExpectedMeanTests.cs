@@ -24,7 +24,7 @@ public sealed class ExpectedMeanTests
         ExpectedMean mean = ExpectedMean.Of([4, 5, 6], 5.25, margin * 0.5 + 0.125, "s")!;
         double u = t / 2;
         Assert.That(mean.P, Is.EqualTo(0.5 - u / (2 * Math.Sqrt(2 + u * u))).Within(1e-9));
-        Assert.That(mean.IsShown, Is.EqualTo(isShown));
+        Assert.That(mean.IsSignificant, Is.EqualTo(isShown));
     }
 
     [Test]
@@ -32,8 +32,8 @@ public sealed class ExpectedMeanTests
     {
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(ExpectedMean.Of([5, 5, 5], 5.1, 0.2, "s")!.IsShown, Is.True);
-            Assert.That(ExpectedMean.Of([5, 5, 5], 5.3, 0.2, "s")!.IsShown, Is.False);
+            Assert.That(ExpectedMean.Of([5, 5, 5], 5.1, 0.2, "s")!.IsSignificant, Is.True);
+            Assert.That(ExpectedMean.Of([5, 5, 5], 5.3, 0.2, "s")!.IsSignificant, Is.False);
             Assert.That(ExpectedMean.Of([5], 5, 0.2, "s"), Is.Null);
             Assert.That(() => ExpectedMean.Of([5, 5], 5, 0, "s"), Throws.TypeOf<ArgumentOutOfRangeException>());
         }

@@ -18,8 +18,8 @@ public sealed class FalseVerdictTests
 
         public bool IsFalse(VerdictKind claim, int seeds) => claim switch
         {
-            VerdictKind.Better => EquivalenceTest.IsOfMost(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
-            VerdictKind.Worse => EquivalenceTest.IsOfMost(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
+            VerdictKind.Better => EquivalenceTest.HoldsForMostRuns(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
+            VerdictKind.Worse => EquivalenceTest.HoldsForMostRuns(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
             VerdictKind.Equivalent => Math.Abs(Mean) >= Margin,
             _ => false,
         };
@@ -58,8 +58,8 @@ public sealed class FalseVerdictTests
         int[] said = [.. Enumerable.Range(0, 200).Select(study =>
             Claims(harm, (ulong)study, 10).Last() is VerdictKind.Better ? 1 : 0)];
         Assert.That(said.Average(), Is.InRange(0.35, 0.6), "where no harm came up: 0.92 to the tenth");
-        Assert.That(EquivalenceTest.IsOfMost(VerdictKind.Better, 10, false), Is.True);
-        Assert.That(EquivalenceTest.IsOfMost(VerdictKind.Better, SequentialTest.FewestForMean, false), Is.False);
+        Assert.That(EquivalenceTest.HoldsForMostRuns(VerdictKind.Better, 10, false), Is.True);
+        Assert.That(EquivalenceTest.HoldsForMostRuns(VerdictKind.Better, SequentialTest.MinForMean, false), Is.False);
     }
 
     /// <summary>Nodes go down in some runs of both sets, and one set is better nevertheless.</summary>
@@ -90,7 +90,7 @@ public sealed class FalseVerdictTests
                 Unit(draws.Draw(seed, 0)), DeterministicMath.NormalQuantile(Unit(draws.Draw(seed, 1)))));
             if (seed == 0) continue;
             PairedSample sample = PairedSample.Of(differences)!;
-            yield return EquivalenceTest.Of(sample, Median.Of(differences, "")!.Value,
+            yield return EquivalenceTest.Judge(sample, Median.Compute(differences, "")!.Value,
                 SequentialTest.P(sample, world.Margin), world.Margin, isHigherGood: false);
         }
     }

@@ -11,7 +11,7 @@ public sealed class JudgementTests
     [TestCase(0, 1000, 0.0, 0.0037)]
     public void TheIntervalOfAShareAgreesWithPublishedTables(int k, int n, double low, double high)
     {
-        Estimate share = Proportion.Of(k, n);
+        Estimate share = Proportion.Compute(k, n);
         Assert.That(share.Low, Is.EqualTo(low).Within(5.1e-5));
         Assert.That(share.High, Is.EqualTo(high).Within(5.1e-5));
     }
@@ -39,7 +39,7 @@ public sealed class JudgementTests
     {
         double[] runs = new double[n];
         for (int i = 0; i < n; i++) runs[i] = n - i;
-        Estimate median = Median.Of(runs, "s")!;
+        Estimate median = Median.Compute(runs, "s")!;
         Assert.That(median.Value, Is.EqualTo((n + 1) / 2.0));
         Assert.That(median.Low, Is.EqualTo(rank == 0 ? double.NaN : rank));
         Assert.That(median.High, Is.EqualTo(rank == 0 ? double.NaN : n + 1 - rank));
@@ -49,9 +49,9 @@ public sealed class JudgementTests
     [Test]
     public void AMedianIsKnownAlthoughSomeRunsEndedFirst()
     {
-        Estimate median = Median.Of([1, 2, 3, 4, new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
+        Estimate median = Median.Compute([1, 2, 3, 4, new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(median.ToText(0), Is.EqualTo("3 [1 or more] (n=5)"));
-        Estimate late = Median.Of([1, 2, new CensoredValue(3, CensoringKind.AtLeast), new CensoredValue(4, CensoringKind.AtLeast),
+        Estimate late = Median.Compute([1, 2, new CensoredValue(3, CensoringKind.AtLeast), new CensoredValue(4, CensoringKind.AtLeast),
             new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(late.ToText(0), Is.EqualTo("≥ 3 [1 or more] (n=5), censored in 3"));
     }
@@ -83,8 +83,8 @@ public sealed class JudgementTests
     public void TheClaimFollowsEvidenceMarginAndDirection(
         double mean, double deviation, double? margin, bool? isHigherGood, VerdictKind claim)
     {
-        var sample = new PairedSample(SequentialTest.FewestForMean, mean, deviation);
-        Assert.That(EquivalenceTest.Of(sample, mean, SequentialTest.P(sample, margin ?? 0), margin,
+        var sample = new PairedSample(SequentialTest.MinForMean, mean, deviation);
+        Assert.That(EquivalenceTest.Judge(sample, mean, SequentialTest.P(sample, margin ?? 0), margin,
             isHigherGood), Is.EqualTo(claim));
     }
 
@@ -92,10 +92,10 @@ public sealed class JudgementTests
     [Test]
     public void RarePairsThatOutweighTheOthersMakeADifferenceWithoutADirection()
     {
-        PairedSample sample = new(SequentialTest.FewestForMean, 0.5, 0.1);
+        PairedSample sample = new(SequentialTest.MinForMean, 0.5, 0.1);
         double p = SequentialTest.P(sample, 0.01);
-        Assert.That(EquivalenceTest.Of(sample, -0.01, p, 0.01, false), Is.EqualTo(VerdictKind.Differs));
-        Assert.That(EquivalenceTest.Of(sample, 0, p, 0.01, false), Is.EqualTo(VerdictKind.Worse));
+        Assert.That(EquivalenceTest.Judge(sample, -0.01, p, 0.01, false), Is.EqualTo(VerdictKind.Differs));
+        Assert.That(EquivalenceTest.Judge(sample, 0, p, 0.01, false), Is.EqualTo(VerdictKind.Worse));
     }
 
     /// <summary>Pairs that all differ by one: 2ⁿ/(n + 1) reaches 20 with eight, and 1,000 with fourteen.</summary>
@@ -109,8 +109,8 @@ public sealed class JudgementTests
         double[] differences = new double[pairs];
         Array.Fill(differences, -1);
         PairedSample sample = PairedSample.Of(differences)!;
-        Assert.That(EquivalenceTest.Of(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false), Is.EqualTo(claim));
-        Assert.That(SeedsNeeded.Of(sample, 0.5, claims / EquivalenceTest.Alpha), Is.EqualTo(claims == 1 ? 8 : 14));
+        Assert.That(EquivalenceTest.Judge(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false), Is.EqualTo(claim));
+        Assert.That(SeedsNeeded.Estimate(sample, 0.5, claims / EquivalenceTest.Alpha), Is.EqualTo(claims == 1 ? 8 : 14));
     }
 
     /// <summary>1.1 − 1 and 0.7 − 0.6 differ in the last bits only.</summary>
@@ -125,11 +125,11 @@ public sealed class JudgementTests
     [Test]
     public void ADifferenceThatTheAdjustmentTakesAwayIsUndecided()
     {
-        var sample = new PairedSample(SequentialTest.FewestForMean, 0.5, 0.7);
+        var sample = new PairedSample(SequentialTest.MinForMean, 0.5, 0.7);
         double p = SequentialTest.P(sample, 0.1);
         Assert.That(p, Is.LessThan(0.05));
-        Assert.That(EquivalenceTest.Of(sample, 0.5, p, 0.1, true), Is.EqualTo(VerdictKind.Better));
-        Assert.That(EquivalenceTest.Of(sample, 0.5, 100 * p, 0.1, true), Is.EqualTo(VerdictKind.Undecided));
+        Assert.That(EquivalenceTest.Judge(sample, 0.5, p, 0.1, true), Is.EqualTo(VerdictKind.Better));
+        Assert.That(EquivalenceTest.Judge(sample, 0.5, 100 * p, 0.1, true), Is.EqualTo(VerdictKind.Undecided));
     }
 
     /// <summary>Of simulated studies with as many seeds as were named, about four fifths decide.</summary>
@@ -138,14 +138,14 @@ public sealed class JudgementTests
     [TestCase(0.0, 0.8)]
     public void TheSeedsNamedDecideInFourOfFiveStudies(double effect, double? margin)
     {
-        int seeds = SeedsNeeded.Of(new PairedSample(5, effect, 1) { Above = 4 }, margin, 1 / EquivalenceTest.Alpha)!.Value;
+        int seeds = SeedsNeeded.Estimate(new PairedSample(5, effect, 1) { Above = 4 }, margin, 1 / EquivalenceTest.Alpha)!.Value;
         int decided = 0;
         for (ulong study = 0; study < 500; study++)
         {
             PairedSample sample = PairedSample.Of([.. Enumerable.Range(0, seeds)
                 .Select(i => effect + Normal("power", study, (ulong)i))])!;
             double p = SequentialTest.P(sample, margin ?? 0);
-            decided += EquivalenceTest.Of(sample, effect, p, margin, true) is VerdictKind.Undecided ? 0 : 1;
+            decided += EquivalenceTest.Judge(sample, effect, p, margin, true) is VerdictKind.Undecided ? 0 : 1;
         }
 
         Assert.That(decided / 500.0, Is.InRange(0.72, 0.97));
@@ -158,7 +158,7 @@ public sealed class JudgementTests
         PairedSample sample = new(60, 0.001, 0.01) { SameRuns = 30 };
         Assert.That(SequentialTest.IsEquivalent(sample, 0.1), Is.False);
         Assert.That(SequentialTest.IsEquivalent(sample with { SameRuns = 20 }, 0.1), Is.True);
-        Assert.That(SeedsNeeded.Of(sample, 0.1, 20), Is.EqualTo(80));
+        Assert.That(SeedsNeeded.Estimate(sample, 0.1, 20), Is.EqualTo(80));
     }
 
     /// <summary>Fifty metrics without a difference, looked at after every seed: any of them is called better or worse
@@ -186,12 +186,12 @@ public sealed class JudgementTests
             Assert.That(ClaimOf(runs, null), Is.EqualTo(VerdictKind.Worse));
             Assert.That(ClaimOf(runs, new Margin(0.04, false)), Is.EqualTo(VerdictKind.Equivalent));
             Assert.That(ClaimOf(runs, new Margin(0.01, true)), Is.EqualTo(VerdictKind.Worse));
-            Assert.That(end.Claim, Is.EqualTo(VerdictKind.Incomplete), "a seed lacks it in the baseline");
+            Assert.That(end.Verdict, Is.EqualTo(VerdictKind.Incomplete), "a seed lacks it in the baseline");
             Assert.That(CompareTable.VerdictText(Of(runs, "epoch-end-error"), end),
                 Is.EqualTo("censored: 1 seed not measured in both"));
             // |−0.3| − |0.2|: distances from 0.
             Assert.That(end.Difference!.Value, Is.EqualTo(0.1).Within(1e-12));
-            Assert.That(Of(runs, "block-rate").Others[0].Claim, Is.EqualTo(VerdictKind.NotMeasured));
+            Assert.That(Of(runs, "block-rate").Others[0].Verdict, Is.EqualTo(VerdictKind.NotMeasured));
         }
     }
 
@@ -205,7 +205,7 @@ public sealed class JudgementTests
             Run("other", 1, 1.63, 0.3), Run("other", 2, 1.64, 0.3),
         ];
         ComparedMetric end = Of(runs, "epoch-end-error");
-        Assert.That(end.Others[0].Claim, Is.EqualTo(VerdictKind.Incomplete));
+        Assert.That(end.Others[0].Verdict, Is.EqualTo(VerdictKind.Incomplete));
         Assert.That(CompareTable.VerdictText(end, end.Others[0]),
             Is.EqualTo("censored: 2 seeds not measured in both"));
     }
@@ -241,7 +241,7 @@ public sealed class JudgementTests
     }
 
     private static VerdictKind ClaimOf(Measurement[] runs, Margin? margin) =>
-        Of(runs, "finality-p50", margin).Others[0].Claim;
+        Of(runs, "finality-p50", margin).Others[0].Verdict;
 
     private static ComparedMetric Of(Measurement[] runs, string metric, Margin? margin = null)
     {

@@ -115,8 +115,8 @@ public sealed class SequentialTestTests
             {
                 Below = below,
                 Above = n - below,
-                Least = least,
-                Most = most,
+                Min = least,
+                Max = most,
             };
             bool isWrong = truth == 0
                 ? SequentialTest.P(sample, 0) <= 0.05

@@ -31,7 +31,7 @@ public sealed class DeedTextTests
                     _ => Timeout,
                 })),
         ];
-        Assert.That(whats.Select(what => DigestEntryText.Of(new DigestEntry(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
+        Assert.That(whats.Select(what => DigestEntryText.Describe(new DigestEntry(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
     }
 
     [Test]
@@ -42,9 +42,9 @@ public sealed class DeedTextTests
         HashSet<string> digests = [];
         Simulation.Run(FiveRoles.Spec, [], TestHooks.Default with
         {
-            Deeds = (in DigestEntry deed, TraceDigest digest) =>
+            DigestListener = (in DigestEntry deed, TraceDigest digest) =>
             {
-                _ = DigestEntryText.Of(deed, directory);
+                _ = DigestEntryText.Describe(deed, directory);
                 if (deeds++ < 1_000) digests.Add(digest.Text);
             },
         });

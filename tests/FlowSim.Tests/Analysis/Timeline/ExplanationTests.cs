@@ -132,7 +132,7 @@ public sealed class ExplanationTests
     }
 
     private static string Explain(RunSpec spec, ulong view) =>
-        string.Join('\n', Explanation.Of(Observe(spec, view).Facts));
+        string.Join('\n', Explanation.Describe(Observe(spec, view).Facts));
 
     private sealed class Watcher : INetworkProbe
     {

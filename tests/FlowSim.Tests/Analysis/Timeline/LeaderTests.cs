@@ -45,7 +45,7 @@ public sealed class LeaderTests
         {
             if (!proposers.TryGetValue(row.View, out string? proposer)) continue;
             Assert.That(row.Leader, Is.EqualTo(proposer), $"view {row.View} in views.csv");
-            string explanation = string.Join('\n', Explanation.Of(views[row.View - 1].Facts));
+            string explanation = string.Join('\n', Explanation.Describe(views[row.View - 1].Facts));
             Assert.That(explanation, Does.Contain($"\n{proposer} (").And.Contain(") is the leader"));
             Assert.That(explanation, Does.Not.Contain("-0.").And.Not.Contain("-1."), "no step before its cause");
         }

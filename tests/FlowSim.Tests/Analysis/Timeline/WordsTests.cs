@@ -11,7 +11,7 @@ public sealed class WordsTests
     public void Every_notice_is_a_sentence_of_its_own()
     {
         string[] sentences = [.. CasesTests.Notices.Select(notice =>
-            NoticeText.Of(new TraceEvent(SimTime.Zero, new NodeId(0), notice), Directory))];
+            NoticeText.Describe(new TraceEvent(SimTime.Zero, new NodeId(0), notice), Directory))];
         Assert.That(sentences, Is.Unique.And.All.Matches<string>(text => !string.IsNullOrWhiteSpace(text)));
     }
 
@@ -29,5 +29,5 @@ public sealed class WordsTests
 
     [Test]
     public void Every_kind_of_message_has_a_name() =>
-        Assert.That(Enum.GetValues<MessageKind>().Select(MessageText.Of), Is.Unique);
+        Assert.That(Enum.GetValues<MessageKind>().Select(MessageText.Describe), Is.Unique);
 }

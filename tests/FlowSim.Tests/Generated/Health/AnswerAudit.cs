@@ -33,12 +33,12 @@ internal sealed class AnswerAudit
         Samples =
         [
             .. from run in Plan.Of(ScenarioFile.Of("s.yaml", study.AnsweredYaml))
-               where run.Scenario.World?.Contains('=') is not true
+               where run.Scenario.Variant?.Contains('=') is not true
                let trace = Traced(run.Spec)
                where trace is not null
                group new TraceJudge(trace, scenario.Waits, run.Scenario.Compression is not null)
-                   by (Set: run.Set.Name, Row: RowOf(run), run.Scenario.World) into runs
-               select new JudgedSample(runs.Key.Set, runs.Key.Row, runs.Key.World, [.. runs]),
+                   by (Set: run.Set.Name, Row: RowOf(run), run.Scenario.Variant) into runs
+               select new JudgedSample(runs.Key.Set, runs.Key.Row, runs.Key.Variant, [.. runs]),
         ];
     }
 

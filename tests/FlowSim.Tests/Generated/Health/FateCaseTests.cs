@@ -14,7 +14,7 @@ public sealed class FateCaseTests
         Measurement run = Measured("faults: [ { pause: { role: collection }, during: 60s..80s } ]");
         Assert.That(run["tx-refused"], Is.Positive);
         Assert.That((run["tx-unfinished"], run.Health!.Fates!.Failed), Is.EqualTo((0, 0)));
-        Assert.That(run.Find("tx-seal-p99")!.Value.Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(run.Find("tx-seal-p99")!.Value.Censoring, Is.EqualTo(CensoringKind.None));
     }
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class FateCaseTests
                 "expect: [ { metric: 'tx-finality-p50:during', max: 300s } ]");
             Assert.That(result.Answer, Does.Match(@"\d+ of \d+ transactions were refused").And.Contain("never: "));
             Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Missed));
-            Assert.That(NeededDuration.Of(result), Is.Null);
+            Assert.That(NeededDuration.Find(result), Is.Null);
             return result.Find("tx-finality-p50:during", "base")!.Estimate!.Never;
         }
     }
@@ -66,7 +66,7 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated("faults: [ { crash: { role: collection }, during: 30s.. } ]",
             "duration: 200s", "decides: [tx-seal-p90]");
-        Assert.That(NeededDuration.Of(result), Is.Null);
+        Assert.That(NeededDuration.Find(result), Is.Null);
         Assert.That(result.Find("tx-seal-p90:after", "base")!.Estimate!.Never?.Share, Is.EqualTo(1));
     }
 
@@ -100,8 +100,8 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated(Refusing, "seeds: 1..3", "decides: [sealing-lag]",
             "sets: [ { name: usual }, { name: fast, processing: { execute-block: 10ms } } ]");
-        FindingGroup loss = FindingCatalogue.Of(result, isShort: true).Single(one => one.Code is LossFindings.Code);
-        Assert.That(ProblemRows.Of(result, loss).Single().Counts, Has.Count.EqualTo(2));
+        FindingGroup loss = FindingCatalogue.DetectAll(result, isShort: true).Single(one => one.Code is LossFindings.Code);
+        Assert.That(ProblemRows.List(result, loss).Single().Counts, Has.Count.EqualTo(2));
         Assert.That(result.Answer, Does.Not.Contain("refused"));
     }
 

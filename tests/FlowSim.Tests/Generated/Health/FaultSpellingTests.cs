@@ -88,9 +88,9 @@ public sealed class FaultSpellingTests
     private static string Faults(string kind, string periods) =>
         string.Join(", ", periods.Split(' ').Select(during => $"{{ {kind}, during: {during} }}"));
 
-    private static string Verdict(Measurement run) => string.Join("; ", Symptoms.Of(run)
+    private static string Verdict(Measurement run) => string.Join("; ", Symptoms.Detect(run)
         .Select(one => Invariant($"{one.Kind} {one.Size?.Value}"))
-        .Append(Invariant($"drift {run.Find("schedule-drift")?.Value} {run.Find("schedule-drift")?.Bound}")));
+        .Append(Invariant($"drift {run.Find("schedule-drift")?.Value} {run.Find("schedule-drift")?.Censoring}")));
 
     private static ScenarioResult Result(string keys) =>
         Simulate.Yaml(ConditionCases.File($"{keys}; {Committee}; may-halt: true")).Scenarios[0];

@@ -40,7 +40,7 @@ public sealed class LoadStepTests
     {
         IReadOnlyList<PlannedRun> runs = Planned($"sets: [ {{ name: a, flags: --{Limiter}min-sealing-lag=30 }} ]");
         Assert.That(runs[0].Spec.Pipeline!.Clusters.Throttle, Is.EqualTo(SealingThrottle.FlowGo));
-        Assert.That(PlanNotes.Of(runs), Has.One.Contain("flow-go has no such flag"));
+        Assert.That(PlanNotes.Describe(runs), Has.One.Contain("flow-go has no such flag"));
     }
 
     [Test]
@@ -59,8 +59,8 @@ public sealed class LoadStepTests
         ScenarioResult result = Simulated(Load(Burst), "duration: 220s");
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["load-recovery"], Is.EqualTo(Backlog / Spare).Within(8), "within one time to seal");
-        Assert.That((run.Find("load-recovery")?.Bound, run["tx-expired"]), Is.EqualTo((CensoringKind.None, 0)));
-        Assert.That(LagChart.Of(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
+        Assert.That((run.Find("load-recovery")?.Censoring, run["tx-expired"]), Is.EqualTo((CensoringKind.None, 0)));
+        Assert.That(LagChart.Build(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
             Is.EqualTo(run["sealing-lag-max"]));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain("backlog outlasted the burst by"));
 
@@ -74,7 +74,7 @@ public sealed class LoadStepTests
     public void A_run_that_ends_first_gives_bounds()
     {
         Measurement run = Measured(Load(Burst), "duration: 110s");
-        Assert.That(LoadObserver.Shown.Select(metric => run.Find(metric)?.Bound), Has.All.EqualTo(CensoringKind.AtLeast));
+        Assert.That(LoadObserver.AlwaysReported.Select(metric => run.Find(metric)?.Censoring), Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(run["load-recovery"], Is.EqualTo(30).Within(1));
     }
 
@@ -120,7 +120,7 @@ public sealed class LoadStepTests
     {
         Measurement run = Measured("duration: 80s", Load("rate: 2, steps: [ { rate: 2.1, during: 20s..30s } ]",
             "chunk-request-interval: 15s, chunk-workers: 100"));
-        Assert.That((run.Find("load-recovery")?.Bound, run["load-recovery"]), Is.EqualTo((CensoringKind.None, 0)));
+        Assert.That((run.Find("load-recovery")?.Censoring, run["load-recovery"]), Is.EqualTo((CensoringKind.None, 0)));
     }
 
     [Test, Long]

@@ -51,7 +51,7 @@ public sealed class LossGateTests
         Measurement healthy = Measured("duration: 50s");
         Measurement run = With(ofRun, failedOf120);
         foreach (Measurement[] set in (Measurement[][])[[run], [run, healthy, healthy], [run, With(0.9, 100)]])
-            Assert.That(Symptoms.Of(set).Any(one => one.Runs.Contains(run)), Is.EqualTo(isSymptom));
+            Assert.That(Symptoms.Detect(set).Any(one => one.Runs.Contains(run)), Is.EqualTo(isSymptom));
 
         Measurement With(double unsealed, int failed) => healthy with
         {
@@ -91,7 +91,7 @@ public sealed class LossGateTests
     public void A_script_that_waits_for_its_access_node_is_harmed_only_after_two_minutes(string fault, int symptoms)
     {
         Measurement run = Measured(Quick, Load("rate: 1, scripts: 1"), "duration: 6m", $"faults: [ {{ {fault} }} ]");
-        Assert.That(Symptoms.Of(run).Count(one => one.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
+        Assert.That(Symptoms.Detect(run).Count(one => one.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
     }
 
     [Test]

@@ -25,7 +25,7 @@ public sealed class OverloadCauseTests
         Assert.That((one.Stage, one.Cause), Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
         Assert.That(one.PerChunk.Total, Is.EqualTo(1).Within(0.01), "one request interval");
         Assert.That(one.Capacity, Is.EqualTo(5 * 2 / (3 * 1.0)).Within(5).Percent);
-        Assert.That(Symptoms.Of(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
+        Assert.That(Symptoms.Detect(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
             Is.Empty);
     }
 
@@ -57,7 +57,7 @@ public sealed class OverloadCauseTests
     {
         Measurement run = Measured(Load("rate: 5", $"{Limiter}min-sealing-lag: 40, {Limiter}max-sealing-lag: 40"),
             "processing: { execute-transaction: 600ms }");
-        Assert.That(Symptoms.Of(run).Select(one => (one.Kind, one.Cause?.Cause)),
+        Assert.That(Symptoms.Detect(run).Select(one => (one.Kind, one.Cause?.Cause)),
             Does.Contain((SymptomKind.CollectionStall, StallCause.Throttle))
                 .And.Contain((SymptomKind.Overload, StallCause.SlowExecution)));
     }
@@ -102,7 +102,7 @@ public sealed class OverloadCauseTests
             "upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, schema: 0 } ], "
                 + "rollouts: [ { image: new, from: 5s, window: 20s, of: { role: access } } ], "
                 + "operators: { downtime: 1s } }");
-        Assert.That(Symptoms.Of(run).Select(one => one.Kind), Does.Contain(SymptomKind.CrashLoop));
+        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.CrashLoop));
     }
 
     /// <summary>Execution and verification both run at about 70% of their capacity.</summary>

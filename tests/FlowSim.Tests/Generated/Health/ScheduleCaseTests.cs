@@ -33,7 +33,7 @@ public sealed class ScheduleCaseTests
     public void Earlier_views_do_not_vouch_for_a_lasting_fault_near_the_end()
     {
         Measurement run = Run("faults: [ { slow-link: { extra: 1s }, during: 120s.. } ]; duration: 190s");
-        Assert.That(Symptoms.Of(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
+        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
         Assert.That(run["schedule-drift"], Is.Not.Zero);
     }
 
@@ -43,7 +43,7 @@ public sealed class ScheduleCaseTests
     {
         Measurement run = Run("parameters: { hotstuff-min-timeout: 3s }; faults: [ { slow-link: { extra: 500ms }, "
             + $"during: 0s.. }}, {{ slow-link: {{ extra: 1ms }}, during: {during} }} ]; duration: {duration}");
-        Assert.That(Symptoms.Of(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
+        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
     }
 
     [TestCase("clock-skew: -2m, of: { role: consensus, count: 1 }, during: 5s..6s")]
@@ -71,7 +71,7 @@ public sealed class ScheduleCaseTests
             Values = drift is { } known ? [new("off-schedule", known), new("schedule-drift", known)] : [],
             Health = new() { ScheduleError = 0.3, ScheduleErrorSeconds = 30, HasWrongClocks = isOfClocks },
         };
-        Assert.That(Symptoms.Of(run), Has.Count.EqualTo(counts ? 1 : 0));
+        Assert.That(Symptoms.Detect(run), Has.Count.EqualTo(counts ? 1 : 0));
     }
 
     [TestCase(-40_000, 0)]
@@ -84,7 +84,7 @@ public sealed class ScheduleCaseTests
             Health = new() { ScheduleError = 0.3, ScheduleErrorSeconds = 30 },
             Saturation = new(new(20_000, 30_000), default),
         };
-        Assert.That(Symptoms.Of([unlucky, run with { Saturation = new(new(60_000, excess), default) }]),
+        Assert.That(Symptoms.Detect([unlucky, run with { Saturation = new(new(60_000, excess), default) }]),
             Has.Count.EqualTo(symptoms));
     }
 

@@ -105,7 +105,7 @@ internal sealed class TraceJudge
             [spec.Processing.ExecuteBlock, spec.Processing.ExecuteTransaction, spec.Processing.VerifyChunk];
         return pipeline.Sealing.MaxGuarantees < SealingSpec.FlowGo.MaxGuarantees
             || spec.NodeFaults.OfType<NodeFault.Slow>().Any(fault => fault.FactorPerMillion > 2_000_000)
-            || times.Any(time => new SimDuration(time.Least).TotalSeconds > spec.Epochs[0].TargetViewTimeSeconds);
+            || times.Any(time => new SimDuration(time.Min).TotalSeconds > spec.Epochs[0].TargetViewTimeSeconds);
     }
 
     private void JudgeSeals()

@@ -150,7 +150,7 @@ public sealed class WorstPeriodTests
         Assert.That(three.RankingMetrics, Is.EqualTo(["wait-to-finality-p99:during", "wait-to-finality-p99:worst"]));
 
         static Contrast? During(ScenarioResult result, string set) =>
-            result.Find("wait-to-finality-p99:during", set, VariantComparison.Calm)!.VersusBaseline;
+            result.Find("wait-to-finality-p99:during", set, VariantComparison.BaseCase)!.VersusBaseline;
     }
 
     [Test]
@@ -186,7 +186,7 @@ public sealed class WorstPeriodTests
         foreach (string edit in edits)
         {
             string[] edited = [edit, "duration: 6m", $"expect: [ {string.Join(", ", bounds)} ]", .. keys];
-            Assert.That(Simulated(edited).Bounds.Where(bound => bound.Condition is VariantComparison.Calm)
+            Assert.That(Simulated(edited).Bounds.Where(bound => bound.Condition is VariantComparison.BaseCase)
                 .Select(bound => bound.Verdict), Is.All.EqualTo(BoundVerdict.Missed), Text(edited));
         }
     }
@@ -209,7 +209,7 @@ public sealed class WorstPeriodTests
         Assert.That(result.Samples.Select(sample => sample.Runs.Select(run => run["tx-seal-p99"]).ToArray()),
             Is.All.EqualTo(result.Samples[0].Runs.Select(run => run["tx-seal-p99"])));
         Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Met));
-        Assert.That(result.RankingMetrics.Select(name => result.Find(name, "added", VariantComparison.Calm)!.VersusBaseline!
+        Assert.That(result.RankingMetrics.Select(name => result.Find(name, "added", VariantComparison.BaseCase)!.VersusBaseline!
             .Lower), Is.All.Zero);
     }
 

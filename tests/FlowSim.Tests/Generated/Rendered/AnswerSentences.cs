@@ -118,8 +118,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
     {
         var patterns = Phrases.Select(one => ($@"(?<![\d.])(?<value>{Quantity}) {one.Words}", one.Metric)).Concat(
             from metric in data.Metrics
-            where sentence.Names(metric.Called) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
-            let name = Regex.Escape(metric.Called)
+            where sentence.Names(metric.DisplayName) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
+            let name = Regex.Escape(metric.DisplayName)
             let part = sentence.Says("calculated") ? ":calculated" : ""
             select ($"{name}(?: is| are|:)? (?<value>{Quantity})|(?<value>{Quantity}) {name}",
                 PeriodMetrics.IsLatency(metric.Name) ? metric.Name + PeriodIn(sentence) : metric.Name + part));
@@ -159,7 +159,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
         select $"wrong change: {sentence}";
 
     private bool IsOf(JsonElement contrast, string metric, DataSample[] samples) =>
-        metric.Names(MetricCatalogue.Named(contrast.Text("metric")!).Called)
+        metric.Names(MetricCatalogue.Named(contrast.Text("metric")!).DisplayName)
         && samples.Any(sample => sample.Scope == data.ScopeOf(contrast));
 
     /// <summary>Only a command may name an arm by its set, if it has a label.</summary>

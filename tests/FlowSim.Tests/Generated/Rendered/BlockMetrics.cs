@@ -21,7 +21,7 @@ internal static class BlockMetrics
         string words = TextSearch.Pattern("^absolute ").Replace(title, "");
         HashSet<string> exported = [.. data.Estimates.Select(rows => rows.Key.Split(':')[0])];
         return MetricCatalogue.Known.Where(one => exported.Contains(one.Name))
-            .Select(one => (Words: one.Called, Metric: one.Name)).Concat(Aliases)
+            .Select(one => (Words: one.DisplayName, Metric: one.Name)).Concat(Aliases)
             .Where(one => words.StartsWith(one.Words, StringComparison.OrdinalIgnoreCase))
             .OrderByDescending(one => one.Words.Length).FirstOrDefault().Metric;
     }

@@ -119,7 +119,7 @@ internal sealed class CellData(StudyData data)
     {
         if (cell.InBlock is not null) return BlockMetrics.Of(cell.Heading, data);
         return Named(cell.Heading) ?? Named(cell.Row) ?? data.Metrics.FirstOrDefault(one =>
-            cell.Caption.Says($"^{Regex.Escape(one.Called)}([:,]| by | in the | over )"))?.Name;
+            cell.Caption.Says($"^{Regex.Escape(one.DisplayName)}([:,]| by | in the | over )"))?.Name;
     }
 
     /// <summary>The name in estimates.csv of a change from before a rollout; null for another cell.</summary>
@@ -131,9 +131,9 @@ internal sealed class CellData(StudyData data)
     public DataSample[] SamplesOf(ShownCell cell) => data.NamedBy(cell.Row, cell.Heading, cell.Caption, "base case");
 
     private string? Named(string words) => Array.Find(Aliases, alias => words.Says(alias.Words)).Metric
-        ?? data.Metrics.Where(one => Same(words, one.Name) || (words.Names(one.Called)
-                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.Called)}($|[:,]| [(\[]| over | in a )")))
-            .MaxBy(one => one.Called.Length)?.Name;
+        ?? data.Metrics.Where(one => Same(words, one.Name) || (words.Names(one.DisplayName)
+                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.DisplayName)}($|[:,]| [(\[]| over | in a )")))
+            .MaxBy(one => one.DisplayName.Length)?.Name;
 
     /// <summary>Those parts of result.json that are about a cell's set and condition.</summary>
     private IEnumerable<JsonElement> Own(JsonElement[] all, ShownCell cell)

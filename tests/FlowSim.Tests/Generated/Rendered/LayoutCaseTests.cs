@@ -185,7 +185,7 @@ public sealed class LayoutCaseTests
 
         Assert.That(Details(answer).Findings.Single(line => line.Names("[nodes-behind]")), Does.Contain("3 nodes"));
         Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
-        Assert.That(answer.Result.Premises.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
+        Assert.That(answer.Result.AssumptionRows.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
     }
 
     [Test]

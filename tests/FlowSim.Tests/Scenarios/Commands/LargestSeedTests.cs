@@ -10,5 +10,5 @@ public sealed class LargestSeedTests
     [TestCase(new ulong[] { 1, Last }, new ulong[] { 1, Last, 2, 3 })]
     [TestCase(new ulong[] { 7, 2 }, new ulong[] { 7, 2, 8, 9 })]
     public void Added_seeds_are_new(ulong[] listed, ulong[] all) =>
-        Assert.That(new SeedChoice(0, [], Count: 4).Of(listed), Is.EqualTo(all));
+        Assert.That(new SeedChoice(0, [], Count: 4).Select(listed), Is.EqualTo(all));
 }

@@ -125,7 +125,7 @@ public sealed class GridReportTests
     private static GridStudy Report(IReadOnlyList<PlannedRun> runs, PlannedRun? cut = null)
     {
         (PlannedRun, RunRecord)[] on = [.. runs.Select(run => (run, Record(run, run == cut)))];
-        return GridReport.Of(new ScenarioRuns(runs[0].Scenario, runs.Count, RunCompletion.TakeAsGiven(on)),
+        return GridReport.Evaluate(new ScenarioRuns(runs[0].Scenario, runs.Count, RunCompletion.TakeAsGiven(on)),
             runs[0].Scenario.Grid!);
     }
 

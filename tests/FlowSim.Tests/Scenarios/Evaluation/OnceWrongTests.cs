@@ -150,7 +150,7 @@ public sealed class OnceWrongTests
         foreach (Measurement run in runs)
         {
             CensoredValue lost = run.Find("execution-lost")!.Value;
-            Assert.That(lost.Bound, Is.EqualTo(CensoringKind.AtLeast));
+            Assert.That(lost.Censoring, Is.EqualTo(CensoringKind.AtLeast));
             Assert.That(lost.Value, Is.InRange(20, 40));
         }
     }

@@ -53,9 +53,9 @@ public sealed class StandstillTests
 
         CensoredValue late = Recovery(800);
         Assert.That(Recovery(500), Is.EqualTo(late));
-        Assert.That(late.Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(late.Censoring, Is.EqualTo(CensoringKind.None));
         CensoredValue early = Recovery(100);
-        Assert.That(early.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(early.Censoring, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(early.Value, Is.LessThan(late.Value));
     }
 

@@ -212,7 +212,7 @@ internal sealed class ValidateTests
 
         public string Title => "Falsified";
 
-        public ReferenceKind HeldAgainst => ReferenceKind.Mathematics;
+        public ReferenceKind ReferenceKind => ReferenceKind.Mathematics;
 
         public string Setup => "None.";
 

@@ -38,7 +38,7 @@ public sealed class AssumedApprovalsTests
         TuneBudget now = new(scenario);
         TuneBudget released =
             new(scenario with { Assumed = [.. scenario.Assumed.Where(one => one.Name.Text is not "approvals")] });
-        Assert.That((now.Fewest, now.Doubts), Is.EqualTo((released.Fewest, released.Doubts + runs)));
+        Assert.That((now.Min, now.Doubts), Is.EqualTo((released.Min, released.Doubts + runs)));
     }
 
     private static ScenarioFile Load(string keys, string profile = "mainnet-2026", string roles = AllRoles) =>

@@ -10,7 +10,7 @@ public sealed class ShowcaseTests
     [Test]
     public void It_opens_with_the_tour_and_keeps_the_released_names()
     {
-        Scenario[] own = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.World is null)];
+        Scenario[] own = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.Variant is null)];
         string[] names = [.. own.Select(scenario => scenario.Name)];
         Assert.That(own.Where(one => one.Tags is ["tour"]).Select(one => one.Name), Is.EqualTo(names[..3]));
         Assert.That(own.Where(one => one.Tags is ["main"]).Select(one => one.Name),
@@ -32,7 +32,7 @@ public sealed class ShowcaseTests
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
             Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));
-        Assert.That(study.StudyPremises, Has.Member(StudyAssumptions.NoBug));
+        Assert.That(study.StudyAssumptionRows, Has.Member(StudyAssumptions.NoBug));
     }
 
     [Test]
@@ -52,7 +52,7 @@ public sealed class ShowcaseTests
         List<ScenarioResult> results = [];
         // CI runs the whole file with its first seed.
         Selection selection = new(name, null, Sizes.AreFull ? null : 2);
-        RunOptions options = new(tiny.Scenario, selection, tiny.Results, 1, IsFresh: false, IsWatched: false);
+        RunOptions options = new(tiny.Scenario, selection, tiny.Results, 1, IsFresh: false, ChecksInvariants: false);
         new RunCommand(options with { OnResult = results.Add }, TextWriter.Null, TextWriter.Null, null).Run(default);
         Assert.That(results.Single().Problems, Is.Empty);
         DivergenceArm arm = results.Single().Divergence!.Arms.Single();

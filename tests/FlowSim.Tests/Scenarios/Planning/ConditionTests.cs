@@ -91,8 +91,8 @@ public sealed class ConditionTests
         Measurement[] calm = [StudyTests.Run("one", 1, 1), StudyTests.Run("one", 2, 9), StudyTests.Run("one", 3, 5)];
         Measurement[] off = [StudyTests.Run("one", 2, 12), StudyTests.Run("one", 3, 7), StudyTests.Run("one", 1, 4)];
         var study = CostStudy.Of(new("calm", calm), [new("off", off)], MetricCatalogue.Named("mean-view-time"));
-        Assert.That(study.Sets[0].Calm.Estimate!.Value, Is.EqualTo(5));
-        Assert.That(study.Sets[0].There[0]!.Cost!.Value, Is.EqualTo(3));
+        Assert.That(study.Sets[0].BaseCase.Estimate!.Value, Is.EqualTo(5));
+        Assert.That(study.Sets[0].ByCondition[0]!.Cost!.Value, Is.EqualTo(3));
     }
 
     /// <summary>A condition that is asked for by name is not called calm, and has the limits that hold for it.

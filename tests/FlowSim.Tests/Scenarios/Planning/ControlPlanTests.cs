@@ -18,7 +18,7 @@ public sealed class ControlPlanTests
     [TestCase("pipeline: { behaviours: [{ name: odd, of: { role: execution }, sensitivity: 1 }] }", "deviating nodes")]
     public void It_is_the_run_of_the_file_without_them(string keys, string names)
     {
-        PlannedRun control = Controls.Of(Runs(Roles, "warmup-views: 5", keys)).Single();
+        PlannedRun control = Controls.Derive(Runs(Roles, "warmup-views: 5", keys)).Single();
         Assert.That(ControlText.Names(control.Without!), Is.EqualTo(names));
         Assert.That(control.Id, Is.EqualTo(Ids(Roles, "warmup-views: 5").Single()));
     }
@@ -29,7 +29,7 @@ public sealed class ControlPlanTests
         PlannedRun run = Runs(Roles, Outage, "epoch: { views: 400, target-view-time: 800ms }",
             "protocol: { staking-views: 60, dkg-phase-views: 60, safety-threshold: 20, extension-views: 200, "
             + "governance: [{ at: 30s, recover: {} }] }").Single();
-        Assert.That((run.Spec.Protocol!.Governance.Count, Controls.Of(run).Spec.Protocol!.Governance.Count),
+        Assert.That((run.Spec.Protocol!.Governance.Count, Controls.Derive(run).Spec.Protocol!.Governance.Count),
             Is.EqualTo((1, 0)));
     }
 
@@ -42,7 +42,7 @@ public sealed class ControlPlanTests
     [TestCase($"{Roles}, upgrade-study: {{ {Hcu} }}")]
     [TestCase($"{Roles}, upgrade-study: {{ {Hcu}, verifier-restarts: {{ before: 20s, after: 20s }} }}")]
     [TestCase($"{Roles}, upgrade-study: {{ strategies: [spork], rollout: {{ staged: 1m }} }}")]
-    public void Other_scenarios_have_none(string keys) => Assert.That(Controls.Of(Runs(keys)), Is.Empty);
+    public void Other_scenarios_have_none(string keys) => Assert.That(Controls.Derive(Runs(keys)), Is.Empty);
 
     [TestCase("rollout: { late: { of: { role: execution, count: 1 }, by: 5m } }", "late operators")]
     [TestCase("rollout: { never: 20% }", "outdated nodes")]
@@ -54,14 +54,14 @@ public sealed class ControlPlanTests
     public void A_study_has_the_control_of_its_expansion(string mishap, string names)
     {
         ScenarioFile study = Load(Roles, $"upgrade-study: {{ {Hcu}, {mishap} }}");
-        PlannedRun run = Plan.Of(study).Single(), control = Controls.Of([run]).Single();
+        PlannedRun run = Plan.Of(study).Single(), control = Controls.Derive([run]).Single();
         Assert.That(ControlText.Names(control.Without!), Is.EqualTo(names));
         Assert.That((control.Spec.Stop, control.Spec.Epochs, control.Spec.Protocol),
             Is.EqualTo((run.Spec.Stop, run.Spec.Epochs, run.Spec.Protocol)));
         Assert.That(Mishaps.In(control.Spec), Is.Empty);
 
         var expansion = ScenarioFile.Of("s.yaml", ExpandedFile.TextOf(study, study.Scenarios));
-        Assert.That(Controls.Of(Plan.Of(expansion)).Single().Id, Is.EqualTo(control.Id));
+        Assert.That(Controls.Derive(Plan.Of(expansion)).Single().Id, Is.EqualTo(control.Id));
     }
 
     [TestCase("early: { execution: 2, verification: 1 }")]
@@ -72,7 +72,7 @@ public sealed class ControlPlanTests
         ScenarioResult result =
             Simulate.Yaml(Text(Roles, $"upgrade-study: {{ {Hcu}, drain: {{ window: 10s }}, {mishap} }}")).Scenarios[0];
         Measurement control = result.Control!.Sample.Runs.Single();
-        Assert.That(Symptoms.Of(control).Select(symptom => symptom.Kind), Is.Empty);
+        Assert.That(Symptoms.Detect(control).Select(symptom => symptom.Kind), Is.Empty);
         Assert.That((control["upgrades-passed"], control["diverged-nodes"]), Is.EqualTo((1.0, 0.0)));
     }
 

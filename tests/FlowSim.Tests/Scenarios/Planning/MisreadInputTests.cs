@@ -39,14 +39,14 @@ public sealed class MisreadInputTests
     [TestCase("sweep: { N_itg: [50, 1 000] }", null)]
     [TestCase("sets: [ { name: 1s 2s } ]", null)]
     public void Values_that_are_joined_get_a_note(string keys, string? said) => Assert.That(
-        PlanNotes.Of(Plan.Of(Written.Load(SomeRules.Scenario(keys))))
+        PlanNotes.Describe(Plan.Of(Written.Load(SomeRules.Scenario(keys))))
             .Where(note => note.Contains("read as one value")),
         said is null ? Is.Empty : Has.One.Contain(said));
 
     [Test]
     public void A_fault_with_an_end_is_not_asked_for_one([Values("execution", "consensus")] string role)
     {
-        string[] Notes(string recovery, string until) => [.. PlanNotes.Of(SomeStudy.Runs(Hcu + recovery,
+        string[] Notes(string recovery, string until) => [.. PlanNotes.Describe(SomeStudy.Runs(Hcu + recovery,
             $"faults: [ {{ crash: {{ role: {role}, count: 3 }}, during: 200s..{until} }} ]"))];
         Assert.That(Notes(", recovery: runbook", "2h"), Has.None.Contain("to the end of the run"));
         Assert.That(Notes(", recovery: runbook", ""), Has.One.Contain("write an end for the fault"));

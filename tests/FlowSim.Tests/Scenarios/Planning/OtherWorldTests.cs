@@ -52,7 +52,7 @@ public sealed class OtherWorldTests
     {
         ScenarioFile file = Written.Load(Text);
         Scenario other = file.With(file.Scenarios[0], ["persist=10ms"]).Scenarios[^1];
-        Assert.That(other.World, Is.EqualTo("persist=10ms"));
+        Assert.That(other.Variant, Is.EqualTo("persist=10ms"));
         Assert.That(other.Processing, Is.EqualTo(file.Scenarios[0].Processing));
     }
 
@@ -73,8 +73,8 @@ public sealed class OtherWorldTests
         ScenarioFile file = Written.Load(Text);
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         Assert.That(plan, Has.Count.EqualTo(4));
-        Assert.That(new Selection(null, null, null).Of(plan), Has.Count.EqualTo(2));
-        Assert.That(new Selection("tiny@build=1ms", "two", null).Of(plan), Has.Count.EqualTo(1));
+        Assert.That(new Selection(null, null, null).Filter(plan), Has.Count.EqualTo(2));
+        Assert.That(new Selection("tiny@build=1ms", "two", null).Filter(plan), Has.Count.EqualTo(1));
     }
 
     [TestCase("build=1ms]", "build]", "s.yaml:13:17: there is no condition 'build'; define it under 'conditions', or "

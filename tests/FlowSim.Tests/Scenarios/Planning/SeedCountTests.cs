@@ -17,7 +17,7 @@ public sealed class SeedCountTests
         Assert.That(file.Scenarios[0].Seeds, Is.EqualTo(seeds));
         Assert.That(file.With(file.Scenarios[0], []).Scenarios[0].Seeds, Is.EqualTo(seeds));
         Assert.That(file.With(77).Scenarios[0].Seeds, Is.EqualTo(seeds.Append(77UL)));
-        YamlMapping alone = SeedChoice.WrittenOut(file, LoneScenario.Of(file.Files.Root, "tiny"));
+        YamlMapping alone = SeedChoice.WrittenOut(file, LoneScenario.Read(file.Files.Root, "tiny"));
         Assert.That(ScenarioFile.Of("s.yaml", LoneScenario.TextOf(alone)).Scenarios[0].Seeds, Is.EqualTo(seeds));
     }
 
@@ -56,7 +56,7 @@ public sealed class SeedCountTests
         IReadOnlyList<ulong> Stored(int count)
         {
             var file = ScenarioFile.Load(tiny.Scenario, new Selection(null, null, null) { Seeds = count });
-            return StoredPlan.Of(file, Plan.Of(file)).Single().Load().Scenarios[0].Seeds;
+            return StoredPlan.Create(file, Plan.Of(file)).Single().Load().Scenarios[0].Seeds;
         }
     }
 
@@ -79,7 +79,7 @@ public sealed class SeedCountTests
     public void Every_command_that_may_advise_more_seeds_takes_the_largest_advice(
         [Values("run", "plan", "compare", "watch", "sensitivity", "robustness")] string verb)
     {
-        ParseResult parsed = CommandLine.Verbs.Parse([verb, "s.yaml", "--seeds", $"{SeedsNeeded.Most}"]);
+        ParseResult parsed = CommandLine.Verbs.Parse([verb, "s.yaml", "--seeds", $"{SeedsNeeded.Max}"]);
         Assert.That(parsed.Errors, Is.Empty);
     }
 

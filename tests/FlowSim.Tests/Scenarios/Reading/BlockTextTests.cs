@@ -12,13 +12,13 @@ public sealed class BlockTextTests
     public void A_file_stays_the_same(string path)
     {
         YamlMapping file = Parse(Repository.Text(path));
-        Assert.That(FlowText.Of(Parse(BlockText.Of(file))), Is.EqualTo(FlowText.Of(file)));
+        Assert.That(FlowText.Format(Parse(BlockText.Format(file))), Is.EqualTo(FlowText.Format(file)));
     }
 
     [Test]
     public void A_key_may_follow_an_anchored_value_in_braces([Values("1", "\"two words\"")] string value) =>
-        Assert.That(FlowText.Of(Parse($"{{ a: &x {value}, b: 2, c: *x }}")),
-            Is.EqualTo(FlowText.Of(Parse($"a: {value}\nb: 2\nc: {value}"))));
+        Assert.That(FlowText.Format(Parse($"{{ a: &x {value}, b: 2, c: *x }}")),
+            Is.EqualTo(FlowText.Format(Parse($"a: {value}\nb: 2\nc: {value}"))));
 
     [TestCase("b: c", "'b: c'")]
     [TestCase("What, if [this] is so?", "'What, if [this] is so?'")]
@@ -32,7 +32,7 @@ public sealed class BlockTextTests
     public void A_text_has_quotes_if_it_needs_them(string text, string written)
     {
         string quoted = System.Text.Json.JsonSerializer.Serialize(text);
-        Assert.That(BlockText.Of(Parse($"key: {quoted}")), Is.EqualTo($"key: {written}\n"));
+        Assert.That(BlockText.Format(Parse($"key: {quoted}")), Is.EqualTo($"key: {written}\n"));
     }
 
     private static YamlMapping Parse(string text) =>

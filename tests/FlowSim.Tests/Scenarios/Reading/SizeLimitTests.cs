@@ -59,12 +59,12 @@ public sealed class SizeLimitTests
         InputFile file = InputFile.BuiltIn("Templates", $"{template}.yaml");
         int sets = ScenarioFile.Of(new SourceFiles(file)).Scenarios.Sum(scenario => scenario.Sets.Count);
         YamlNode written = YamlText.Parse(file);
-        Assert.DoesNotThrow(() => WrittenSize.Refuse(written, RunLimits.MostRuns / sets, []));
-        Assert.Throws<ScenarioException>(() => WrittenSize.Refuse(written, RunLimits.MostRuns / sets + 1, []));
+        Assert.DoesNotThrow(() => WrittenSize.Validate(written, RunLimits.MaxRuns / sets, []));
+        Assert.Throws<ScenarioException>(() => WrittenSize.Validate(written, RunLimits.MaxRuns / sets + 1, []));
     }
 
     [Test]
-    public void A_study_at_the_limit_passes() => Assert.DoesNotThrow(() => WrittenSize.Refuse(
+    public void A_study_at_the_limit_passes() => Assert.DoesNotThrow(() => WrittenSize.Validate(
         YamlText.Parse(new InputFile("s.yaml", [], SomeStudy.Text("strategies: [hcu]",
             $"sweep: {{ chunks-affected: {List(10, "{0}%")}, staged: {Hundred} }}"))), 0, []));
 
@@ -85,7 +85,7 @@ public sealed class SizeLimitTests
     public void Memory_is_checked_before_a_sweep_is_expanded(long megabytes, bool isReported, string? error)
     {
         YamlNode written = YamlText.Parse(new InputFile("s.yaml", [], Sweep(100)));
-        Assert.That(() => WrittenSize.Refuse(written, 0, [], isReported ? new Selection(null, null, null) : null,
+        Assert.That(() => WrittenSize.Validate(written, 0, [], isReported ? new Selection(null, null, null) : null,
             megabytes * 1_000_000), error is null ? Throws.Nothing : Throws.Exception.Message.Contains(error));
     }
 
@@ -97,11 +97,11 @@ public sealed class SizeLimitTests
     public void A_ranking_of_all_pairs_must_fit_in_memory(string key, string? error)
     {
         Selection all = new(null, null, null);
-        IReadOnlyList<PlannedRun> runs = all.Of(Plan.Of(ScenarioFile.Of("s.yaml", Sweep(10) + key)));
-        Assert.That(() => RunLimits.RefuseRanking(runs, 1_000_000),
+        IReadOnlyList<PlannedRun> runs = all.Filter(Plan.Of(ScenarioFile.Of("s.yaml", Sweep(10) + key)));
+        Assert.That(() => RunLimits.ValidateRanking(runs, 1_000_000),
             error is null ? Throws.Nothing : Throws.Exception.Message.Contains(error));
-        Assert.DoesNotThrow(() => RunLimits.RefuseRanking(runs, 100_000_000));
-        Assert.DoesNotThrow(() => RunLimits.RefuseRanking(runs.Take(4), 1_000_000));
+        Assert.DoesNotThrow(() => RunLimits.ValidateRanking(runs, 100_000_000));
+        Assert.DoesNotThrow(() => RunLimits.ValidateRanking(runs.Take(4), 1_000_000));
     }
 
     private static string Sweep(int values) => $$"""

@@ -20,7 +20,7 @@ public sealed class BusyFileTests
     {
         int pauses = 0;
         Assert.That(() => BusyFile.Retry(() => throw busy, () => pauses++), Throws.Exception.SameAs(busy));
-        Assert.That(pauses, Is.EqualTo(BusyFile.MostTries - 1));
+        Assert.That(pauses, Is.EqualTo(BusyFile.MaxTries - 1));
     }
 
     [Test]

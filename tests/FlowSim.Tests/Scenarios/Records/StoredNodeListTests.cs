@@ -64,7 +64,7 @@ public sealed class StoredNodeListTests
             + "    faults: [ { crash: { operator: 'Team # B' }, during: 1s..2s } ]\n";
         using Written files = Folder(Scenario + naming, "id,role,operator\na,consensus,A\nb,consensus,Team # B\n");
         ScenarioFile file = files.Load();
-        StoredPlan[] plans = StoredPlan.Of(file, Plan.Of(file));
+        StoredPlan[] plans = StoredPlan.Create(file, Plan.Of(file));
         Assert.That(plans.SelectMany(plan => Ids(plan.Load())), Is.EqualTo(Ids(file)));
     }
 
@@ -73,7 +73,7 @@ public sealed class StoredNodeListTests
     {
         using Written files = Folder(Scenario, Table);
         StoredPlan plan = PlanOf(files.Load());
-        Assert.That(plan.IsOf(files.With("n.json", Table.Replace("2000", "3000")).Load()), Is.False);
+        Assert.That(plan.Matches(files.With("n.json", Table.Replace("2000", "3000")).Load()), Is.False);
     }
 
     [Test]
@@ -82,7 +82,7 @@ public sealed class StoredNodeListTests
         using Written files = Folder(Scenario, Table);
         ScenarioFile file = files.Load();
         StoredPlan whole = PlanOf(file) with { Files = file.Files.Pack() };
-        Assert.That(whole.IsOf(file), Is.True);
+        Assert.That(whole.Matches(file), Is.True);
         Assert.That(Ids(whole.Load()), Is.EqualTo(Ids(file)));
     }
 
@@ -97,7 +97,7 @@ public sealed class StoredNodeListTests
 
         ScenarioFile edited = files.With("n.json", list.Replace(Private, "edited")).Load();
         Assert.That(PlanOf(edited).Bytes(), Is.EqualTo(plan.Bytes()));
-        Assert.That(plan.IsOf(edited), Is.True);
+        Assert.That(plan.Matches(edited), Is.True);
     }
 
     private static string WithKeys(SomeSnapshot snapshot) =>
@@ -106,7 +106,7 @@ public sealed class StoredNodeListTests
     private static Written Folder(string scenarios, string list) =>
         new Written().With("s.yaml", $"format: 2\nscenarios:\n{scenarios}").With("n.json", list);
 
-    private static StoredPlan PlanOf(ScenarioFile file) => StoredPlan.Of(file, Plan.Of(file)).Single();
+    private static StoredPlan PlanOf(ScenarioFile file) => StoredPlan.Create(file, Plan.Of(file)).Single();
 
     private static string[] Ids(ScenarioFile file) => [.. Plan.Of(file).Select(run => run.Id)];
 

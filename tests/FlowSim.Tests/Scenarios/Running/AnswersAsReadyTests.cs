@@ -113,7 +113,7 @@ public sealed class AnswersAsReadyTests
     }
 
     private static RunOptions Options(Tiny tiny) =>
-        new(tiny.Scenario, new Selection(null, null, null), tiny.Results, 1, IsFresh: false, IsWatched: true);
+        new(tiny.Scenario, new Selection(null, null, null), tiny.Results, 1, IsFresh: false, ChecksInvariants: true);
 
     private static string Scenario(string name, int seed, string more = "") => $$"""
           - name: {{name}}

@@ -40,7 +40,7 @@ public sealed class RunCommandTests
         foreach (MetricDefinition metric in MetricCatalogue.All)
         {
             Assert.That(summary.Contains($"| {metric.Name} ", StringComparison.Ordinal),
-                Is.EqualTo(!metric.IsOccasional
+                Is.EqualTo(!metric.IsHiddenIfUnmeasured
                     || metric.Name is "off-schedule" or "schedule-drift" or "block-share-min" or "symptoms"),
                 metric.Name);
         }
@@ -240,7 +240,7 @@ public sealed class RunCommandTests
         using CancelAfterFirstRun output = new(source);
         using StringWriter error = new();
         var which = new Selection(null, null, null);
-        var options = new RunOptions(tiny.Scenario, which, tiny.Results, 1, IsFresh: false, IsWatched: true);
+        var options = new RunOptions(tiny.Scenario, which, tiny.Results, 1, IsFresh: false, ChecksInvariants: true);
         int code = new RunCommand(options, output, error, 200).Run(source.Token);
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));
         Assert.That(error.ToString(), Is.EqualTo(

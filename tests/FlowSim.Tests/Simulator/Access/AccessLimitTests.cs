@@ -38,7 +38,7 @@ public sealed class AccessLimitTests
 
     [Test]
     public void The_default_timeout_of_flow_go_is_no_change() =>
-        Assert.That(Planned("flags: --execution-client-timeout=3s").Asked, Is.EqualTo(Planned("").Asked));
+        Assert.That(Planned("flags: --execution-client-timeout=3s").InputHash, Is.EqualTo(Planned("").InputHash));
 
     /// <summary>The ids are from a baseline that 0.5.0 wrote, whose default was 5 s.</summary>
     [TestCase("", "0b390867fe3a", true)]
@@ -49,8 +49,8 @@ public sealed class AccessLimitTests
     {
         PlannedRun run = Planned(keys);
 
-        Assert.That(run.AskedByAnyRelease.Select(Build.ShortOf), Does.Contain(released));
-        Assert.That(Build.ShortOf(run.Asked) == released, Is.EqualTo(isCurrent));
+        Assert.That(run.InputHashesOfAllReleases.Select(Build.ShortOf), Does.Contain(released));
+        Assert.That(Build.ShortOf(run.InputHash) == released, Is.EqualTo(isCurrent));
     }
 
     private static PlannedRun Planned(string keys) => Plan.Of(Written.Load($$"""

@@ -71,7 +71,7 @@ public sealed class OrderStatisticTests
         foreach (int other in (int[])[row["k"] - 1, row["k"] + 1])
         {
             double[] values = [.. runs.Select(run => Kth(run, other).Average())];
-            Assert.That(ExpectedMean.Of(values, row.Value, Margin * row.Value, "s")!.IsShown, Is.False);
+            Assert.That(ExpectedMean.Of(values, row.Value, Margin * row.Value, "s")!.IsSignificant, Is.False);
         }
     }
 
@@ -93,7 +93,7 @@ public sealed class OrderStatisticTests
         ExpectedMean mean = ExpectedMean.Of(values, row.Value, margin * row.Value, "s")!;
         TestContext.Out.WriteLine($"{row.Id}: {mean.Estimate.ToText(4)}, closed form {row.Value:F4}, "
             + FormattableString.Invariant($"p = {mean.P:G2} for a margin of {margin:P0}"));
-        Assert.That(mean.IsShown);
+        Assert.That(mean.IsSignificant);
     }
 
     private static double Variance(double[] values)

@@ -39,7 +39,7 @@ public sealed class ResponsiveLeaderTests
         double expected = ChanceOfNone(run, off / (double)members, views);
         double[] shares = [.. Enumerable.Range(1, 20).Select(seed => ShareOfNone(run, members, off, views, seed))];
         ExpectedMean test = ExpectedMean.Of(shares, expected, 0.15 * expected, "")!;
-        Assert.That(test.IsShown, $"{test.Estimate.ToText(4)}, closed form {expected:F4}");
+        Assert.That(test.IsSignificant, $"{test.Estimate.ToText(4)}, closed form {expected:F4}");
     }
 
     /// <summary>Of windows that do not overlap, how many have no run.</summary>

@@ -56,7 +56,7 @@ public sealed class ReturnTimeTests
     {
         ExpectedMean test = ExpectedMean.Of(values, expected, margin, "")!;
         TestContext.Out.WriteLine($"{test.Estimate.ToText(4)}, closed form {expected:F4}");
-        Assert.That(test.IsShown, $"{test.Estimate.ToText(4)}, closed form {expected:F4}");
+        Assert.That(test.IsSignificant, $"{test.Estimate.ToText(4)}, closed form {expected:F4}");
     }
 
     private static double EarlyShare(int lead, int secondsBetween, ulong seed)

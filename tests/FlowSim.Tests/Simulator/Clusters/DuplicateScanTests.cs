@@ -56,8 +56,8 @@ public sealed class DuplicateScanTests
 
     [Test]
     public void A_cost_of_zero_is_the_default_run() => Assert.That(
-        Runs("processing: { deduplicate-transaction: 0s }")[0].Asked,
-        Is.EqualTo(Runs("")[0].Asked).And.Not.EqualTo(Runs(Growing)[0].Asked));
+        Runs("processing: { deduplicate-transaction: 0s }")[0].InputHash,
+        Is.EqualTo(Runs("")[0].InputHash).And.Not.EqualTo(Runs(Growing)[0].InputHash));
 
     /// <summary>Building takes 530 ms at 62 transactions per second, and 14 ms at 1.6.</summary>
     [Test, Long]

@@ -135,7 +135,7 @@ internal sealed class Performed
         string.Join('\n', RunStory.Of(Spec, Measured, RecordedTimeline.Of(Measured.Course)!).Lines(99));
 
     public IEnumerable<SymptomKind> Symptoms =>
-        FlowSim.Analysis.Comparison.Symptoms.Of(Measured).Select(one => one.Kind);
+        FlowSim.Analysis.Comparison.Symptoms.Detect(Measured).Select(one => one.Kind);
 
     /// <summary>When a role's nodes gave a kind of notice, in seconds.</summary>
     public double[] Times<T>(Role role) where T : Notice =>

@@ -80,7 +80,7 @@ public sealed class BuiltInRuleTests
         var qc = new Message.Certificate(QuorumCertificate.Trusted(new View(1), default));
         Assert.That(new Processing([spec.Processing], [], spec.Nodes, keys, new KeyedRandom(1))
             .Checked(SimTime.Zero, 0, 1, qc), Is.EqualTo(new SimTime(1_140)));
-        Assert.That(Channels.Of(qc, Role.Access), Is.EqualTo(Channel.PushBlocks));
+        Assert.That(Channels.Find(qc, Role.Access), Is.EqualTo(Channel.PushBlocks));
     }
 
     [Test]
@@ -112,7 +112,7 @@ public sealed class BuiltInRuleTests
         List<TraceEvent> trace = spec.Under(new ConsensusRules { LeaderPenalty = 100_000 }).Trace();
         Block[] chain = [.. trace.FinalizedBy(1).Select(one => one.Block)];
 
-        Assert.That(chain[^1].History!.Own.Of(new NodeId(0)), Has.Property("Count").Positive);
+        Assert.That(chain[^1].History!.Own.Get(new NodeId(0)), Has.Property("Count").Positive);
         Assert.That(chain.TakeLast(100).Count(block => block.Proposer.Index == 0), Is.GreaterThan(10));
     }
 

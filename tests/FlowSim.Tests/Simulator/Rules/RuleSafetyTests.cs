@@ -64,7 +64,7 @@ public sealed class RuleSafetyTests
         Block[] after = [.. trace[last..].FinalizedBy(trace[last].Node.Index).Select(one => one.Block)];
 
         Assert.That(after, Has.Length.GreaterThan(10));
-        Assert.That(after[^1].History!.Basis.Of(new NodeId(offline)).Count, Is.Positive);
+        Assert.That(after[^1].History!.Basis.Get(new NodeId(offline)).Count, Is.Positive);
     }
 
     /// <summary>It would otherwise tell its engine of the block a second time.</summary>

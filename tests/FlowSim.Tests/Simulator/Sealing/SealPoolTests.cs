@@ -15,7 +15,7 @@ internal sealed class SealPoolTests
         PipelineSpec pipeline = run.Spec.Pipeline!;
         pipeline = pipeline with { Sealing = pipeline.Sealing with { SealPool = limit } };
         Measurement measured = Run(run with { Spec = run.Spec with { Pipeline = pipeline } }).Measured;
-        Assert.That(RunHalt.Of(measured, PlannedWindow.Of([run]))?.Kind, Is.EqualTo(kind));
+        Assert.That(RunHalt.Of(measured, PlannedWindow.Compute([run]))?.Kind, Is.EqualTo(kind));
         Assert.That(measured["seal-pool-crashes"], Is.EqualTo(kind is HaltKind.Sealing ? 0 : 4));
     }
 }

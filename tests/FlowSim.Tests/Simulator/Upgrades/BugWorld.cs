@@ -42,7 +42,7 @@ internal static class BugWorld
         PlannedRun run = Runs(yaml)[0];
         Measurement measured = Measured(run);
         RunStory story = RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.Course)!);
-        return string.Join('\n', story.Chapters.Select(one => one.Text).Prepend(story.Headline));
+        return string.Join('\n', story.Events.Select(one => one.Text).Prepend(story.Headline));
     }
 
     public static DivergenceCase[] Diverged(Measurement run, Role role = Role.Execution) =>

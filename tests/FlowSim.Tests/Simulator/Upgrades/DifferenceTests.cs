@@ -113,7 +113,7 @@ public sealed class DifferenceTests
         Assert.That(IdOf(Of(by, "state", Two)), Is.EqualTo(plain));
         Assert.That(new[] { plain, IdOf(Of(by, "events", Two)), IdOf(Of(by, "register", Two)) }, Is.Unique);
 
-        static string IdOf(string text) => RunId.Asked(Planned(text).Spec, 0);
+        static string IdOf(string text) => RunId.HashInputs(Planned(text).Spec, 0);
     }
 
     [TestCase("events, effect: crash", "a crash produces no result")]

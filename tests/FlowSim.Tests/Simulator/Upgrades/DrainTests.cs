@@ -103,7 +103,7 @@ public sealed class DrainTests
     {
         Measurement run = Drain($"absent-verifiers: 4, {late}").Measured;
         Assert.That(run["execution-pause"], Is.GreaterThan(70));
-        Assert.That(Symptoms.Of(run).Any(one => one.Kind is SymptomKind.ExecutionStall), Is.EqualTo(isOutage));
+        Assert.That(Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.ExecutionStall), Is.EqualTo(isOutage));
     }
 
     [Test, Long]

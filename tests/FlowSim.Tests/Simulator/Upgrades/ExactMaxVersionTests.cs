@@ -46,7 +46,7 @@ public sealed class ExactMaxVersionTests
     {
         IReadOnlyList<PlannedRun> runs =
             SomeStudy.Runs($"strategies: hcu, change: {{ release: {release} }}, max-version: {cap}, {Restores}");
-        Assert.That(StructuralZeros.Of([runs[0].Spec], Role.Execution, null, null),
+        Assert.That(StructuralZeros.Find([runs[0].Spec], Role.Execution, null, null),
             Is.EqualTo(covers ? StructuralZero.VersionRanges : null));
         Assert.That(SomeStudy.Warnings(runs).Where(note => note.Contains("'max-version: exact'")),
             covers ? Is.Empty : Is.Not.Empty);
@@ -63,7 +63,7 @@ public sealed class ExactMaxVersionTests
         Assert.That(ZeroOf(wider), Is.Null);
 
         static StructuralZero? ZeroOf(string file) =>
-            StructuralZeros.Of([Plan.Of(Written.Load(file))[0].Spec], Role.Execution, null, null);
+            StructuralZeros.Find([Plan.Of(Written.Load(file))[0].Spec], Role.Execution, null, null);
     }
 
     [TestCase("true", true)]
@@ -78,7 +78,7 @@ public sealed class ExactMaxVersionTests
             """).Scenarios[0].OrderingArms.Single();
         Ordering early = new(Role.Execution, OrderingEvent.Upgrade, UpgradePeriod.BeforeActivation, true,
             UpgradePeriod.BeforeActivation);
-        Assert.That(OrderingOutcomes.Of(arm, early),
+        Assert.That(OrderingOutcomes.Run(arm, early),
             Is.EqualTo(diverges ? OrderingOutcome.Diverges : OrderingOutcome.Stops));
     }
 

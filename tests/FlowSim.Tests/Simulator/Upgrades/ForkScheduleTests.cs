@@ -164,7 +164,7 @@ public sealed class ForkScheduleTests(string strategy)
 
     private static Measurement Measured(string text) => Run(Planned(text)).Measured;
 
-    private static string Notes(string text) => string.Join('\n', PlanNotes.Of(Plan.Of(Written.Load(text))));
+    private static string Notes(string text) => string.Join('\n', PlanNotes.Describe(Plan.Of(Written.Load(text))));
 
     /// <summary>A scenario with the releases r0, r1 and so on, each given by its forks.</summary>
     private string Of(string more, params string[] releases) => Text(

@@ -86,7 +86,7 @@ public sealed class ImageCostTests
         RolloutImpact impact = RolloutImpact.Of([measured],
             ImpactPeriods.Of(SimTime.FromSeconds(40), new DivergenceWindow(default, SimTime.FromSeconds(150))))!;
         Assert.That(impact.LagTrend, Is.EqualTo(60 / 0.8 - 60 / 1.2).Within(3));
-        Assert.That(impact.Of(RolloutImpact.SealingLag)!.After.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(impact.Find(RolloutImpact.SealingLag)!.After.Censoring, Is.EqualTo(CensoringKind.AtLeast));
     }
 
     /// <summary>A block is final two block intervals after its publication, once its grandchild is validated.</summary>
@@ -99,9 +99,9 @@ public sealed class ImageCostTests
             "processing: { validate: 10ms }")));
         RolloutImpact impact = RolloutImpact.Of([measured],
             ImpactPeriods.Of(SimTime.FromSeconds(60), new DivergenceWindow(default, SimTime.FromSeconds(150))))!;
-        MeasureImpact interval = impact.Of(RolloutImpact.BlockInterval)!;
+        MeasureImpact interval = impact.Find(RolloutImpact.BlockInterval)!;
         Assert.That(interval.Before.Value, Is.EqualTo(0.8).Within(0.02));
-        Assert.That(impact.Of(RolloutImpact.Finality)!.Change.Value,
+        Assert.That(impact.Find(RolloutImpact.Finality)!.Change.Value,
             Is.EqualTo(0.150 + 2 * interval.Change.Value).Within(0.03));
     }
 

@@ -133,7 +133,7 @@ public sealed class LiveChangeTests
     internal static string Crash(string node, string during) => $"{{ crash: {{ nodes: [{node}] }}, during: {during} }}";
 
     private static StallCause StallOf(SwitchWorld world) =>
-        world.Run.Disruptions!.Single(one => one is { Of: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
+        world.Run.Disruptions!.Single(one => one is { Stage: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
 
     private static void AssertSameAs(string keys, string values)
     {

@@ -119,7 +119,7 @@ public sealed class LiveRepairTests
         world.Deeds.First(entry => entry.Notice is Notice.Diagnosed).At;
 
     private static IEnumerable<Disruption> Stalls(RunbookWorld world, StalledStage of) =>
-        world.Measured.Disruptions!.Where(one => one.Of == of);
+        world.Measured.Disruptions!.Where(one => one.Stage == of);
 
     private static IEnumerable<string> NamesOf(RunbookWorld world, Notice deed) =>
         world.Deeds.Where(entry => entry.Notice == deed).Select(entry => world.Spec.Nodes[entry.Node.Index].Name);

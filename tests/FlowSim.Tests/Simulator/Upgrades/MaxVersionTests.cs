@@ -87,14 +87,14 @@ public sealed class MaxVersionTests
     {
         OperatorWorld run = Run($"{Released}, initial: [ {{ image: new, {OfThird} }} ]", 70);
         Assert.That(run.Trace.Where(entry => entry.Notice is Notice.OutsideVersionRange)
-            .Select(entry => NoticeText.Of(entry, new NodeDirectory(run.Spec))),
+            .Select(entry => NoticeText.Describe(entry, new NodeDirectory(run.Spec))),
             Has.Member("stops: its image is too new for height 1, whose maximum version is 0.41")
                 .And.Member("stops: its image is too old for height 70, whose minimum version is 0.42.0"));
         Block[] final = [.. run.All<Notice.Finalized>().Select(one => one.Block)];
         VersionRangeText text = new(run.Spec);
         foreach (Block block in final) text.Finalized(block);
-        Assert.That(text.Of(final.First(block => block.Height.Value == 69)), Does.Contain("versions up to 0.41.x"));
-        Assert.That(text.Of(final.First(block => block.Height.Value == 70)), Does.Contain("from 0.42.0 up to 0.42.x"));
+        Assert.That(text.Describe(final.First(block => block.Height.Value == 69)), Does.Contain("versions up to 0.41.x"));
+        Assert.That(text.Describe(final.First(block => block.Height.Value == 70)), Does.Contain("from 0.42.0 up to 0.42.x"));
     }
 
     [TestCase("execution", "executed height 1")]

@@ -20,7 +20,7 @@ public sealed class MovedDrainTests
         Assert.That(run.Times(notice => notice is Notice.Ending).Min(), Is.GreaterThan(Times(run, Stopped).Max()));
         Assert.That((run.IsSealing, run.All<Notice.ChunkFault>().Count()), Is.EqualTo((true, 0)));
         Assert.That(run.Measured["upgrades-passed"], Is.EqualTo(1));
-        Assert.That(Symptoms.Of(run.Measured), Is.Empty);
+        Assert.That(Symptoms.Detect(run.Measured), Is.Empty);
     }
 
     [Test, Long]

@@ -40,7 +40,7 @@ public sealed class NodeSwitchTests
         PipelineSpec all = Planned(Piped($"switches: {{ {key}: {value} }}")).Spec.Pipeline!;
 
         Assert.That(CanonicalForm.Json(own.Spec), Is.EqualTo(CanonicalForm.Json(all)));
-        Assert.That(run.Asked, Is.Not.EqualTo(Planned("").Asked));
+        Assert.That(run.InputHash, Is.Not.EqualTo(Planned("").InputHash));
         if (RoleFlag.Named(key) is { } flag)
             Assert.That(flag.Roles, Does.Contain(run.Spec.Nodes[own.Nodes.Members[0]].Role));
     }
@@ -61,9 +61,9 @@ public sealed class NodeSwitchTests
 
     [TestCase("flags: --seal-limit=900 --hotstuff-min-timeout=2s --loglevel=info")]
     [TestCase("parameters: { flags: [--seal-limit=900], hotstuff-min-timeout: 2s }")]
-    public void Flags_stand_for_keys(string flags) => Assert.That(Planned(Rollout("consensus", flags)).Asked,
+    public void Flags_stand_for_keys(string flags) => Assert.That(Planned(Rollout("consensus", flags)).InputHash,
         Is.EqualTo(Planned(Rollout("consensus",
-            "switches: { seal-limit: 900 }, parameters: { hotstuff-min-timeout: 2s }")).Asked));
+            "switches: { seal-limit: 900 }, parameters: { hotstuff-min-timeout: 2s }")).InputHash));
 
     [TestCase("switches: { chunk-alpha: 2 }", "the same chunk assignments")]
     [TestCase("flags: --chunk-alpha=2", "the same chunk assignments")]
@@ -90,7 +90,7 @@ public sealed class NodeSwitchTests
             world.Spec.Nodes[block.Proposer.Index].Name is "consensus-001" or "consensus-002"));
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
-        Assert.That(HealthIndicators.Of(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
+        Assert.That(HealthIndicators.Compute(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
         Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is TimelineEventKind.UnapprovedSeal),
             Is.EqualTo(1));
     }
@@ -146,7 +146,7 @@ public sealed class NodeSwitchTests
         ScenarioResult result = Simulate.Yaml(Text(
             "duration: { time: 300s }; " + Rollout("collection", "flags: --ingest-max-tx-byte-size=10"))).Scenarios[0];
 
-        Assert.That(result.Divergence!.Arms[0].Impact!.Of(RolloutImpact.TransactionFinality)!.After.Bound,
+        Assert.That(result.Divergence!.Arms[0].Impact!.Find(RolloutImpact.TransactionFinality)!.After.Censoring,
             Is.EqualTo(CensoringKind.AtLeast));
     }
 }

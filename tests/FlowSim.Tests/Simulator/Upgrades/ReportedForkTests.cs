@@ -59,6 +59,6 @@ public sealed class ReportedForkTests
         DivergenceLog log = SmallUpgrade.Run(runs[0]).Measured.Divergence!;
         Assert.That(log.Cases.Where(one => one.Divergence is not null).Select(one => one.Node), Is.EqualTo(nodes));
         Assert.That(log.WrongSealAt, Is.Null);
-        Assert.That(PlannedWindow.Of(runs).Until.TotalSeconds, Is.InRange(40, 300));
+        Assert.That(PlannedWindow.Compute(runs).Until.TotalSeconds, Is.InRange(40, 300));
     }
 }

@@ -115,7 +115,7 @@ public sealed class RunbookRemedyTests
     {
         RunbookWorld world = Faulty("during: 40s..45s, loses: keys");
         Assert.That(world.Causes.ToArray(), Has.Length.EqualTo(3).And.ItemAt(2).EqualTo(IncidentCause.RepairFailed));
-        Assert.That(world.Measured.Find("sealing-lost")!.Value.Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(world.Measured.Find("sealing-lost")!.Value.Censoring, Is.EqualTo(CensoringKind.None));
         Assert.That((world.Measured["recovery-sporks"], world.Measured["recovered-outages"]), Is.EqualTo((1, 1)));
     }
 
@@ -124,7 +124,7 @@ public sealed class RunbookRemedyTests
     {
         RunbookWorld world = Faulty("during: 40s..15m", "duration: 16m");
         Assert.That(world.Causes.ToArray(), Has.Length.GreaterThan(2).And.All.EqualTo(IncidentCause.OfflineNodes));
-        Assert.That(world.Measured.Find("sealing-lost")!.Value.Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(world.Measured.Find("sealing-lost")!.Value.Censoring, Is.EqualTo(CensoringKind.None));
         Assert.That(world.Measured["recovered-outages"], Is.Zero, "the fault's end brought them back");
     }
 

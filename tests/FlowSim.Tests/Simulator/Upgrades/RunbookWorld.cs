@@ -48,7 +48,7 @@ internal sealed class RunbookWorld : IProbe
     /// unless a restore has undone its repair.</summary>
     public void AssertRecovered(string? message = null)
     {
-        Assert.That(Measured.Find("sealing-lost")!.Value.Bound, Is.EqualTo(CensoringKind.None), message);
+        Assert.That(Measured.Find("sealing-lost")!.Value.Censoring, Is.EqualTo(CensoringKind.None), message);
         Assert.That(Measured["upgrades-passed"] + Measured["called-off"], Is.Positive, message);
         foreach ((int node, List<ExecutionResult> results) in sinceRepair)
         {

@@ -69,7 +69,7 @@ public sealed class StudyBugTests
             $"1..{seeds}", $"rollout: {{ waves: 1, over: {minutes * memory / 2}m }}, time-compression: {factor}",
             executors: 3)).Divergence!.Arms[0];
         BugConditionTests.AssertBinomial(
-            arm.Of(Role.Execution)!.Nodes.Events, seeds, 1 - Math.Pow(1 - percent / 100.0, memory));
+            arm.Find(Role.Execution)!.Nodes.Events, seeds, 1 - Math.Pow(1 - percent / 100.0, memory));
     }
 
     [Test]
@@ -195,7 +195,7 @@ public sealed class StudyBugTests
         "once a process has run for 100 blocks, in both images (verifiers do not share it)")]
     [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance per node and chunk")]
     public void The_answer_states_the_bug(string bug, string expected) =>
-        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyPremises
+        Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyAssumptionRows
             .Single(one => one.Label is "bug").Text, Does.Contain(expected));
 
     [TestCase("memory: 20", "add 'when: cold' or 'when: warm'")]
@@ -248,7 +248,7 @@ public sealed class StudyBugTests
 
         Assert.That(ResultText.Of(result).Parts.Assumptions.Single(row => row.Label is "divergence").Text,
             Does.Contain("zero by construction").And.Contain("no bug"));
-        Assert.That(DivergenceTable.Of(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
+        Assert.That(DivergenceTable.Build(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
         Assert.That(new DivergenceOverview(result).Chart.Notes, Has.One.EndWith("by construction, assuming no bug."));
     }
 

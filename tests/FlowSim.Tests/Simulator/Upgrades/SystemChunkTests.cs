@@ -34,7 +34,7 @@ public sealed class SystemChunkTests
     public void It_is_a_change_of_rules_that_the_schedule_does_not_estimate()
     {
         PlannedRun run = Runs($"{Study}, restores: {{}}")[0];
-        Assert.That(StructuralZeros.Of([run.Spec], Role.Execution, null, null), Is.Null);
+        Assert.That(StructuralZeros.Find([run.Spec], Role.Execution, null, null), Is.Null);
         Assert.That(run.Scenario.EstimatedArms, Is.Empty);
     }
 

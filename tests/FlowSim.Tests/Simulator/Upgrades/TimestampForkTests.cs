@@ -106,8 +106,8 @@ public sealed class TimestampForkTests
             Does.Contain(FormattableString.Invariant($"height {FirstHeight(trace)} ")));
         ActivationText text = new(run.Spec);
         Block block = Block.Root(default);
-        Assert.That(text.Of(block with { Timestamp = Activation }), Does.Contain("by the rules of image new"));
-        Assert.That(text.Of(block with { Timestamp = Activation - Block.MinInterval }), Does.Contain("the old rules"));
+        Assert.That(text.Describe(block with { Timestamp = Activation }), Does.Contain("by the rules of image new"));
+        Assert.That(text.Describe(block with { Timestamp = Activation - Block.MinInterval }), Does.Contain("the old rules"));
     }
 
     [TestCase("from-time: 30s", "from-time: 5m", "the run is planned to end at 40s")]

@@ -27,7 +27,7 @@ public sealed class VerifierFlagTests
 
         Assert.That(run.Who<Notice.StoppedAtBoundary>().Intersect(Verifiers()), Is.Empty);
         Assert.That(run.Reached().Sealed, Is.EqualTo(StopHeight - 1));
-        Assert.That(observer.Measure().Disruptions!.Last(stall => stall.Of is StalledStage.Sealing).Obstacle.Nodes
+        Assert.That(observer.Measure().Disruptions!.Last(stall => stall.Stage is StalledStage.Sealing).Obstacle.Nodes
             .Select(node => node.How), Is.Not.Empty.And.All.EqualTo(NodeStallState.Outdated));
     }
 

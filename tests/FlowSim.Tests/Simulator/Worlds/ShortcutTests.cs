@@ -12,7 +12,7 @@ public sealed class ShortcutTests
     private static readonly TestHooks Plain = TestHooks.Default with
     {
         Participant = start => new PlainCore(new Replica(start)),
-        Keeper = (_, keeper) => new PlainKeeper((ProtocolStateEngine)keeper),
+        ProtocolState = (_, keeper) => new PlainKeeper((ProtocolStateEngine)keeper),
     };
 
     [Test]
@@ -211,7 +211,7 @@ public sealed class ShortcutTests
 
         public void Step(SimTime now, in Input input, Effects into) => core.Step(now, input, into);
 
-        public FilterResult WorthOf(Message message) => core.WorthOf(message);
+        public FilterResult Filter(Message message) => core.Filter(message);
     }
 
     private sealed class PlainKeeper(ProtocolStateEngine keeper) : IEngine, IPayloads, IEjectionStatus, IBeaconKeys
@@ -231,7 +231,7 @@ public sealed class ShortcutTests
 
         public bool Admits(NodeId sender, Message message) => keeper.Admits(sender, message);
 
-        public FilterResult WorthOf(Message message) => keeper.WorthOf(message);
+        public FilterResult Filter(Message message) => keeper.Filter(message);
 
         public void Incorporated(SimTime now, Block block, Effects into) => keeper.Incorporated(now, block, into);
 

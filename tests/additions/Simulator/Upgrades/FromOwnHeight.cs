@@ -12,7 +12,7 @@ internal sealed record FromOwnHeight(Height First) : Strategy
 
     private sealed class FromFirst(Height first, Image image) : IBehaviours
     {
-        public Behaviour Of(Height height, CommittedState? state) =>
+        public Behaviour Get(Height height, CommittedState? state) =>
             height < first ? Behaviour.Specified : image.ForEveryBlock;
     }
 }

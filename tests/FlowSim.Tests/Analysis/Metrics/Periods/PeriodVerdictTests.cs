@@ -23,7 +23,7 @@ public sealed class PeriodVerdictTests
             ["p99 finality after the recovery", "p99 finality during the disturbance", "Length of the recovery"]));
         Assert.That(ResultText.Of(result).Appendix.Blocks.Select(block => block.Rows[0].Key!.Metric),
             Is.SupersetOf([$"{P99}:before", $"{P99}:recovery", P99]));
-        Assert.That(ChangeChart.Of(result)!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
+        Assert.That(ChangeChart.Build(result)!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
             Is.EqualTo(["same", "new"]));
     }
 
@@ -124,7 +124,7 @@ public sealed class PeriodVerdictTests
         var file = ScenarioFile.Of("s.yaml", Text($"decides: [{P50}]; conditions: [ {{ name: late, {Late} }} ]; "
             + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
         ScenarioRuns on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), default);
-        RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Worlds, null);
+        RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Variants, null);
         Assert.That(robustness.WorstCases.Select(one => one.Metric), Has.All.EqualTo($"{P50}:after"));
         Assert.That(RobustnessTopic.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));
     }
@@ -133,7 +133,7 @@ public sealed class PeriodVerdictTests
     public void An_audit_covers_the_verdicts_by_period()
     {
         Measurement[] runs = [.. Result($"{Wide}; decides: [{P50}]").Samples.SelectMany(sample => sample.Runs)];
-        Criteria criteria = Criteria.Usual.Deciding;
+        Criteria criteria = Criteria.Default.Deciding;
         Audit divided = Audit.Of(runs, criteria, studies: 2, mostSeeds: 5);
         Audit pooled = Audit.Of([.. runs.Select(run => run with { Periods = null })], criteria, 2, 5);
         // Four latencies in three periods and the recovery's length, for each set and for their difference.

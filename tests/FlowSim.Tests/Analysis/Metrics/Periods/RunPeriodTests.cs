@@ -37,7 +37,7 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"upgrade: {{ {Images(LowGains)}, {Rollout("20m")} }}; duration: 10m; {Nodes(7)}");
         Assert.That((run.Periods!.Settling, run[$"{P50}:after"]), Is.EqualTo((Settling.TooShort, (double?)null)));
-        Assert.That(run.Find($"{P50}:during")!.Value.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(run.Find($"{P50}:during")!.Value.Censoring, Is.EqualTo(CensoringKind.AtLeast));
     }
 
     [Test]
@@ -48,7 +48,7 @@ public sealed class RunPeriodTests
     public void A_drift_is_settled_but_no_recovery()
     {
         Measurement run = Run($"set-config: [ {Live("40s", "700ms")} ]");
-        Assert.That((run.Periods!.Settling, run.Find("recovery-length")!.Value.Bound),
+        Assert.That((run.Periods!.Settling, run.Find("recovery-length")!.Value.Censoring),
             Is.EqualTo((Settling.Settled, CensoringKind.AtLeast)));
     }
 
@@ -63,7 +63,7 @@ public sealed class RunPeriodTests
     {
         Measurement run = Run($"faults: [ {Crash("60s..", "count: 3")} ]; may-halt: true");
         Assert.That((run.Periods!.Settling, run[$"{P50}:after"]), Is.EqualTo((Settling.Halted, (double?)null)));
-        Assert.That(run.Find($"{P50}:recovery")!.Value.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(run.Find($"{P50}:recovery")!.Value.Censoring, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(run[$"{P99}:before"], Is.LessThan(4));
     }
 

@@ -40,7 +40,7 @@ public sealed class SettledLatencyTests
 
     private static IEnumerable<MetricEstimate> Settled(ScenarioResult result) =>
         from sample in result.Periods!
-        where sample.Runs - sample.UnsteadyRuns - sample.TooShortRuns - sample.HaltedRuns >= Median.Fewest
+        where sample.Runs - sample.UnsteadyRuns - sample.TooShortRuns - sample.HaltedRuns >= Median.Min
         from latency in result.PrimaryMetrics
         select result.Find($"{latency}:after", sample.Set);
 

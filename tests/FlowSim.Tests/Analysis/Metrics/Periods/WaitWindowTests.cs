@@ -53,7 +53,7 @@ public sealed class WaitWindowTests
             waits.Add(At(second), took, took + Millisecond, isOpen: second >= 600 - open);
         }
 
-        Assert.That(waits.FindHighest(0.9, [.. SecondRange.ListWindows(600)])!.Value.Bound, Is.EqualTo(bound));
+        Assert.That(waits.FindHighest(0.9, [.. SecondRange.ListWindows(600)])!.Value.Censoring, Is.EqualTo(bound));
     }
 
     private static SimTime At(int second) => SimTime.FromSeconds(second);

@@ -64,7 +64,7 @@ public sealed class BaselineDecisionTests
     [Test]
     public void A_winner_has_no_gain_quoted_over_a_poor_set()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50, P99],
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50, P99],
             Set("today", (P50, 3), (P99, 5)), Set("a", (P50, 2), (P99, 5)), Set("poor", (P50, 4), (P99, 9))));
         Assert.That(Answer(result), Has.Member("a is best.").And.None.Contain("poor"));
     }
@@ -81,7 +81,7 @@ public sealed class BaselineDecisionTests
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
         var shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]);
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], runs) with { Shortlist = shortlist });
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], runs) with { Shortlist = shortlist });
 
         Assert.That(result.Decision!.Outcome, Is.EqualTo(outcome));
         Assert.That(Answer(result)[0], Does.Contain(line));
@@ -139,7 +139,7 @@ public sealed class BaselineDecisionTests
         Assert.That(withoutWinner, Is.Positive);
     }
 
-    private static ScenarioResult Result(params Measurement[][] sets) => SetEvaluation.Of(Judged([P50], sets));
+    private static ScenarioResult Result(params Measurement[][] sets) => SetEvaluation.Evaluate(Judged([P50], sets));
 
     private static string[] Answer(ScenarioResult result) => [.. ResultText.Of(result).Parts.Answer];
 

@@ -107,8 +107,8 @@ public sealed class ChangeLatencyTests
 
         PhaseEstimates seal = PhasesOf(result, ChangeMeasure.TransactionSeal);
 
-        Assert.That((result.Subject, LatencySubject.IsOf(result)), Is.EqualTo((AnswerSubject.Risk, false)));
-        Assert.That(PeriodTopic.Of(result).Tables, Has.Count.EqualTo(1));
+        Assert.That((result.Subject, LatencySubject.IsAboutLatency(result)), Is.EqualTo((AnswerSubject.Risk, false)));
+        Assert.That(PeriodTopic.Describe(result).Tables, Has.Count.EqualTo(1));
         Assert.That(seal.After!.Value, Is.EqualTo(seal.Before!.Value).Within(1.5));
         Assert.That(seal.During!.Value, Is.InRange(seal.Before.Value + 5, seal.Peak!.Value - 5));
     }

@@ -97,13 +97,13 @@ public sealed class CommitteeSizeTests
         const string P50 = "wait-to-finality-p50";
         Measurement[] runs =
             [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
-        Criteria criteria = Criteria.Usual.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
+        Criteria criteria = Criteria.Default.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
         SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
         StudyComparison judged = StudyComparison.Of(runs, criteria) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
-        Assert.That(ResultText.Of(SetEvaluation.Of(judged)).Answer, Does.StartWith(
+        Assert.That(ResultText.Of(SetEvaluation.Evaluate(judged)).Answer, Does.StartWith(
             "The limit on median finality latency is not confirmed at any level, for consensus nodes from 4 up to 7 "
             + "(too few seeds)."));
     }

@@ -13,7 +13,7 @@ public sealed class CorrectedCaseTests
         int from = text.IndexOf("      - name: one-in-dkg", StringComparison.Ordinal);
         string first = text[from..text.IndexOf("      - name: six-in-dkg", StringComparison.Ordinal)];
         text += With(first, "one-in", "again-in") + With(With(first, "one-in", "two-in"), "count: 1", "count: 2");
-        string[] notes = [.. PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
+        string[] notes = [.. PlanNotes.Describe(Plan.Of(ScenarioFile.Of("s.yaml", text)))
             .Where(note => note.Contains("during the DKG"))];
         Assert.That(notes, Has.Length.EqualTo(2));
         Assert.That(notes[0], Does.StartWith("one-in-dkg: 1 of 8").And.Not.Contain("fallback")
@@ -25,7 +25,7 @@ public sealed class CorrectedCaseTests
     public void Overshoot_does_not_grow_with_the_length_of_the_run()
     {
         CensoredValue?[] brief = Overshoots(With(AnswerCases.Text("long-overshoot"), "3800s", "380s"));
-        Assert.That(brief.Select(one => one?.Bound), Is.All.EqualTo(CensoringKind.None));
+        Assert.That(brief.Select(one => one?.Censoring), Is.All.EqualTo(CensoringKind.None));
         Assert.That(Overshoots(AnswerCases.Text("long-overshoot")), Is.EqualTo(brief));
 
         static CensoredValue?[] Overshoots(string text) =>

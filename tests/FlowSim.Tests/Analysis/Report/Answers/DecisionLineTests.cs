@@ -18,7 +18,7 @@ public sealed class DecisionLineTests
     {
         IEnumerable<Measurement[]> better = "abcdef".Take(winners)
             .Select((name, i) => Runs($"{name}", seeds, _ => [(P50, 2 + 0.001 * i)]));
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], [Runs("today", seeds, _ => [(P50, 3)]), .. better]));
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], [Runs("today", seeds, _ => [(P50, 3)]), .. better]));
 
         Assert.That(FirstLine(result with { SeedsWithOutage = 1 }), Is.EqualTo(expected));
     }
@@ -116,8 +116,8 @@ public sealed class DecisionLineTests
     public void Among_the_sets_that_flow_go_has(string sets, string expected)
     {
         StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
-        ScenarioResult result = SetEvaluation.Of(judged);
-        Decision decision = new DecisionRule(judged.Worlds, null, set => sets.Split(' ').Contains(set)).Decide();
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        Decision decision = new DecisionRule(judged.Variants, null, set => sets.Split(' ').Contains(set)).Decide();
 
         Assert.That(new DecisionLine(result, decision, new DisplayNames(result)) { IsInFlowGo = true }.Text(),
             Is.EqualTo($"In today's flow-go, {expected}"));
@@ -197,7 +197,7 @@ public sealed class DecisionLineTests
     {
         Measurement[] runs = [.. Arm("today", divergedRuns: 20), .. Arm("a", runsOfLeader)];
         StudyComparison judged = MadeUpArms.Judge(runs);
-        ScenarioResult result = SetEvaluation.Of(judged) with
+        ScenarioResult result = SetEvaluation.Evaluate(judged) with
         {
             Arms = [new("today", "today", "hcu"), new("a", "a", "hcu")],
             Divergence = MadeUpRuns.Result(runs),
@@ -218,7 +218,7 @@ public sealed class DecisionLineTests
     }
 
     private static ScenarioResult WithWinner() =>
-        SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2))));
+        SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2))));
 
     /// <summary>A result's decision, but with every set unbeaten.</summary>
     private static Decision Opened(ScenarioResult result) => result.Decision! with
@@ -233,11 +233,11 @@ public sealed class DecisionLineTests
 
     private static string Verdict(StudyComparison judged)
     {
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         return Line(result, result.Decision!);
     }
 
-    private static string FirstLine(StudyComparison judged) => FirstLine(SetEvaluation.Of(judged));
+    private static string FirstLine(StudyComparison judged) => FirstLine(SetEvaluation.Evaluate(judged));
 
     private static string FirstLine(ScenarioResult result) => ResultText.Of(result).Parts.Answer[0];
 }

@@ -49,7 +49,7 @@ public sealed class DecisionTests
     public void Equal_winners_are_all_named_whatever_their_order([Range(0, 1)] int first)
     {
         Measurement[][] sets = [Set("a", (P50, 2)), Set("b", (P50, 2.01))];
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), sets[first], sets[1 - first]));
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 3)), sets[first], sets[1 - first]));
         Assert.That(result.Decision!.Winners, Is.EqualTo(new[] { "a", "b" }));
         Assert.That(result.Decision.PlaceOf("today").Place, Is.EqualTo(SetPlace.Beaten));
         Assert.That(result.Decision.AreEquivalent, Is.False, "ten seeds cannot show it");
@@ -75,7 +75,7 @@ public sealed class DecisionTests
     [Test]
     public void A_set_that_is_usually_better_and_worse_on_average_is_a_trade_off()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
             Runs("risky", 200, seed => [(P50, seed % 5 == 0 ? 9 : 1.8)])));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.TradeOff));
         Assert.That(result.Find(P50, "risky")!.SkewedMean, Is.EqualTo(3.24).Within(1e-9));
@@ -84,7 +84,7 @@ public sealed class DecisionTests
     [Test]
     public void Rare_harm_is_a_drawback_before_it_is_significant()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 2)),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 2)),
             Runs("short", 10, seed => [(P50, seed == 7 ? 20 : 1.8)])));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(result.Drawbacks.Select(one => (one.Kind, one.Contrast.Set)),
@@ -156,7 +156,7 @@ public sealed class DecisionTests
     [Test]
     public void A_drawback_names_the_winner_even_if_it_is_the_baseline_and_the_verdict_is_unrated()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50],
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
             Set("today", (P50, 2), (Timeouts, 244), ("wait-over-10s", 0)),
             Set("longer", (P50, 3), (Timeouts, 186), ("wait-over-10s", 0.2))));
         Contrast drawback = result.Drawbacks.Single().Contrast;
@@ -168,7 +168,7 @@ public sealed class DecisionTests
     [Test]
     public void Epochs_that_end_early_are_the_first_drawback()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50],
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
             Set("today", (P50, 2), (EndError, 0.3), (Timeouts, 1)),
             Set("tuned", (P50, 1), (EndError, -3), (Timeouts, 900))));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric)),
@@ -179,7 +179,7 @@ public sealed class DecisionTests
     [Test]
     public void Contrary_runs_are_counted_and_bounded()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Runs("today", 39, _ => [(P50, 2)]),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Runs("today", 39, _ => [(P50, 2)]),
             Runs("other", 39, seed => [(P50, seed < 5 ? 2.01 : 1.5)])));
         Contrast gain = result.Decision!.Gains.Single();
         Assert.That((gain.Lower, gain.Higher, gain.Pairs, gain.IsOfMostRuns), Is.EqualTo((34, 5, 39, true)));
@@ -205,7 +205,7 @@ public sealed class DecisionTests
     }
 
     internal static StudyComparison Judged(string[] decides, params Measurement[][] sets) =>
-        StudyComparison.Of([.. sets.SelectMany(set => set)], Criteria.Usual with { Decides = decides });
+        StudyComparison.Of([.. sets.SelectMany(set => set)], Criteria.Default with { Decides = decides });
 
     /// <summary>Ten runs about some values.</summary>
     internal static Measurement[] Set(string name, params (string Metric, double Value)[] values) =>

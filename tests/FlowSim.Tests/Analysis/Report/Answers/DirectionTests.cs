@@ -12,7 +12,7 @@ public sealed class DirectionTests
     public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
     {
         StudyComparison judged = Study(change, spread: 0.02);
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         using StringWriter csv = new();
         CompareCsv.Write(csv, judged);
         string[] lines = csv.ToString().Split('\n');
@@ -27,7 +27,7 @@ public sealed class DirectionTests
     public void Results_and_charts_have_one_word_for_a_likely_change()
     {
         StudyComparison judged = Study(0.5, spread: 0.02, seeds: 7);
-        Assert.That(Words(SetEvaluation.Of(judged), judged), Has.All.StartWith("likely worse"));
+        Assert.That(Words(SetEvaluation.Evaluate(judged), judged), Has.All.StartWith("likely worse"));
     }
 
     [Test]
@@ -86,8 +86,8 @@ public sealed class DirectionTests
     public void A_set_that_stalls_longer_is_not_ahead_per_block(double longWaits, bool isAhead)
     {
         const string PerBlock = "finality-p50";
-        StudyComparison judged = Judged([PerBlock], Set("today", (PerBlock, 3), (StallGuard.Tells.Name, 0)),
-            Set("a", (PerBlock, 2.999), (StallGuard.Tells.Name, longWaits)));
+        StudyComparison judged = Judged([PerBlock], Set("today", (PerBlock, 3), (StallGuard.Metric.Name, 0)),
+            Set("a", (PerBlock, 2.999), (StallGuard.Metric.Name, longWaits)));
         Assert.That(judged.Metrics[0].Others[0].Direction, Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
     }
 
@@ -95,7 +95,7 @@ public sealed class DirectionTests
     public void Censored_runs_count_against_a_direction(int censored, bool isAhead)
     {
         Measurement[] runs = [.. Set("a", (P50, 1.99)).Select((run, i) =>
-            i < censored ? run with { Values = [run.Values[0] with { Bound = CensoringKind.AtLeast }] } : run)];
+            i < censored ? run with { Values = [run.Values[0] with { Censoring = CensoringKind.AtLeast }] } : run)];
         Assert.That(Judged([P50], Set("today", (P50, 2)), runs).Metrics[0].Others[0].Direction,
             Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
     }
@@ -121,12 +121,12 @@ public sealed class DirectionTests
         Runs("today", seeds, _ => [(P50, 2)]),
         Runs("a", seeds, seed => [(P50, 2 + change + spread * (seed / (seeds - 1.0) - 0.5))]));
 
-    private static AnswerParts Parts(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
+    private static AnswerParts Parts(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged)).Parts;
 
     private static string[] Words(ScenarioResult result, StudyComparison judged) =>
     [
         ResultText.Of(result).Parts.Results!.Blocks[0].Rows[1].Verdict,
-        DifferenceChart.Of(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,
+        DifferenceChart.Build(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,
         MarginRow.Of(judged.Metrics[0]).Cells[0].Label,
         CompareTable.VerdictText(judged.Metrics[0], judged.Metrics[0].Others[0]),
     ];

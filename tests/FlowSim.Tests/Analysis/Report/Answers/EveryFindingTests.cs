@@ -178,7 +178,7 @@ public sealed partial class EveryFindingTests
     {
         Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(run => run with { Gaps = [NotStored.Causes] })
             .Select(change ?? (run => run))];
-        return SetEvaluation.Of(DecisionTests.Judged([P50], runs) with
+        return SetEvaluation.Evaluate(DecisionTests.Judged([P50], runs) with
         {
             Shortlist = max is null ? null : Shortlist.Of(
                 [new SetLimit(new Limit(MetricCatalogue.Named(P50), null, max), null, [])],
@@ -209,7 +209,7 @@ public sealed partial class EveryFindingTests
 
     private static ScenarioResult Tuned()
     {
-        ScenarioResult result = SetEvaluation.Of(
+        ScenarioResult result = SetEvaluation.Evaluate(
             DecisionTests.Judged([P50], DecisionTests.Set("today", (P50, 3)), DecisionTests.Set("a", (P50, 2))));
         ProposedSet set = new("a", [new ChangedParameter("hotstuff-min-timeout", "950ms", "2s", false)])
         {

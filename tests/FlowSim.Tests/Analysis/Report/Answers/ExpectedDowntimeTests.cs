@@ -32,7 +32,7 @@ public sealed class ExpectedDowntimeTests
     }
 
     private static StudyComparison Judge(params IEnumerable<Measurement>[] arms) =>
-        StudyComparison.Of([.. arms.SelectMany(runs => runs)], Criteria.Usual with { Decides = [Metric] });
+        StudyComparison.Of([.. arms.SelectMany(runs => runs)], Criteria.Default with { Decides = [Metric] });
 
     private static IEnumerable<Measurement> Arm(string set, Func<int, double> outage, string? failure = null) =>
         Enumerable.Range(1, 40).Select(seed => new Measurement(new RunKey("s", set, (ulong)seed),

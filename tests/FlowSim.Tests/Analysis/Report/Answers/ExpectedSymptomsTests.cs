@@ -82,10 +82,10 @@ public sealed class ExpectedSymptomsTests
         Assert.That(StateWith(older), Is.EqualTo(LimitState.Unconfirmed));
 
         LimitState? StateWith(Measurement last) => new SetLimit(new Limit(HealthObserver.Symptoms, null, 0), null, [])
-            .Of(last.Key.Set, new VariantRuns(VariantComparison.Calm, [.. calm[..9], last])) switch
+            .FindBreach(last.Key.Set, new VariantRuns(VariantComparison.BaseCase, [.. calm[..9], last])) switch
         {
             null => null,
-            { IsShown: true } => LimitState.Broken,
+            { IsSignificant: true } => LimitState.Broken,
             _ => LimitState.Unconfirmed,
         };
     }

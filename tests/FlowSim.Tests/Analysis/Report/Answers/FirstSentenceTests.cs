@@ -15,7 +15,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void A_set_that_beats_the_baseline_leads_although_the_best_set_is_open()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
             Runs("noisy", 10, seed => [(P50, seed % 2 == 0 ? 1 : 4)])));
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
@@ -28,7 +28,7 @@ public sealed class FirstSentenceTests
     {
         StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
             Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
         Assert.That(new SetOverview(result, judged).Subject, Is.EqualTo("a"));
     }
@@ -69,7 +69,7 @@ public sealed class FirstSentenceTests
         ResultFinding found = ResultText.FindingsOf(FindingCatalogue.Frame(["a", "b"]) with
         {
             Divergence = MadeUpRuns.Result(runs),
-            Samples = [.. ScopedRuns.Of(runs, condition: null)],
+            Samples = [.. ScopedRuns.Group(runs, condition: null)],
         }).Single(one => one.Code is "plan-deviation");
         Assert.That(found.Message, Does.Contain("in 1 of 2 runs of b (1 action)."));
         Assert.That(found.Example, Is.EqualTo(runs[2].Key));
@@ -97,7 +97,7 @@ public sealed class FirstSentenceTests
     public void Tied_sets_get_the_same_drawbacks_in_any_order([Range(0, 1)] int first)
     {
         Measurement[][] twins = [Set("a", (P50, 2), (Timeouts, 300)), Set("b", (P50, 2.001), (Timeouts, 300))];
-        ScenarioResult result = SetEvaluation.Of(
+        ScenarioResult result = SetEvaluation.Evaluate(
             Judged([P50], Set("long", (P50, 3), (Timeouts, 200)), twins[first], twins[1 - first]));
         Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
@@ -108,7 +108,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void Sets_in_contention_all_get_their_drawbacks()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 2), (Timeouts, 100)),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 2), (Timeouts, 100)),
             Set("a", (P50, 1.99), (Timeouts, 300)), Set("b", (P50, 1.995), (Timeouts, 300))));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(result.Drawbacks.Select(one => one.Contrast.Set), Is.EqualTo((string[])["a", "b"]));
@@ -119,7 +119,7 @@ public sealed class FirstSentenceTests
     {
         StudyComparison judged = Judged([P50], Set("today", (P50, 2)),
             Runs("a", 10, seed => [(P50, 1.8 + 0.025 * (seed * 7 % 10))]));
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         Contrast open = result.Decision!.Open.Single();
         Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((VerdictKind.Undecided, true)));
         string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
@@ -135,7 +135,7 @@ public sealed class FirstSentenceTests
     [Test]
     public void Without_a_primary_metric_the_expectations_are_the_question()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([], Set("a", (P50, 3), (EndError, 0.1)),
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([], Set("a", (P50, 3), (EndError, 0.1)),
             Set("b", (P50, 2), (EndError, 0.2))));
         result = result with { Expectations = [new ExpectationResult(EndError, null, -1, 1, 20, 0)] };
         Assert.That(ResultText.Of(result).Answer,
@@ -169,7 +169,7 @@ public sealed class FirstSentenceTests
         [
             .. MadeUpArms.Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             .. MadeUpArms.Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, halts && i < 2 ? 1.0 : 0))),
-        ], Criteria.Usual with { Decides = [WindowMetrics.Diverged.Name] });
+        ], Criteria.Default with { Decides = [WindowMetrics.Diverged.Name] });
     }
 
     [Test]
@@ -198,10 +198,10 @@ public sealed class FirstSentenceTests
         Assert.That(DivergenceText.Answer(lucky), Does.Match(@"\ba \(by chance\)"));
     }
 
-    private static ComposedAnswer Said(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged));
+    private static ComposedAnswer Said(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged));
 
     private static ComposedAnswer OfArms(StudyComparison judged) => ResultText.Of(SetEvaluation.WithArms(
-        SetEvaluation.Of(judged), judged, [.. judged.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
+        SetEvaluation.Evaluate(judged), judged, [.. judged.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
     {
         Divergence = MadeUpRuns.Result([.. judged.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
     });

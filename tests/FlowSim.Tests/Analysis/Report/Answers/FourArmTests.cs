@@ -15,9 +15,9 @@ public sealed class FourArmTests
         int[] halts = [Seeds, 0, haltsOfRival, 2];
         Measurement[] runs = [.. Sets.SelectMany((set, i) =>
             MadeUpArms.Arm(set, Enumerable.Range(0, Seeds).Select(run => (0.0, run < halts[i] ? 1.0 : 0))))];
-        var judged = StudyComparison.Of(runs, Criteria.Usual with { Decides = [WindowMetrics.Halted.Name] });
+        var judged = StudyComparison.Of(runs, Criteria.Default with { Decides = [WindowMetrics.Halted.Name] });
         DivergenceResult rates = Rates(0, 0, 0, 0);
-        ScenarioResult result = SetEvaluation.Of(judged) with
+        ScenarioResult result = SetEvaluation.Evaluate(judged) with
         {
             Arms = [.. Sets.Select(set => new StudyArm(set, set, "hcu"))],
             Divergence = rates with
@@ -31,14 +31,14 @@ public sealed class FourArmTests
 
     [Test]
     public void Each_arm_has_its_count_of_runs_with_a_divergence() => Assert.That(
-        AnswerLines.Of(FrequencyText.Of(Rates(1, 19, 2, 20)).Text).Where(AnswerLines.IsItem),
+        AnswerLines.Split(FrequencyText.Describe(Rates(1, 19, 2, 20)).Text).Where(AnswerLines.IsItem),
         Is.EqualTo(["  a: 1 of 20 runs", "  b: 19 of 20 runs", "  c: 2 of 20 runs", "  d: 20 of 20 runs"]));
 
     [TestCase(true, "none"), TestCase(false, "an unknown number")]
     public void A_censored_zero_is_unknown_unless_the_plan_rules_divergence_out(bool isRuledOut, string words)
     {
         DivergenceResult rates = Rates(1);
-        RoleDivergence role = rates.Arms[0].Of(Role.Execution)!;
+        RoleDivergence role = rates.Arms[0].Find(Role.Execution)!;
         KindRate zero = new(CaseKind.Upgrade, Frequency.OfRuns([false, false]), Censored: 1, Uncounted: 0)
         { ByConstruction = isRuledOut ? StructuralZero.SameRules : null };
         rates = rates with { Arms = [rates.Arms[0] with { Roles = [role with { Kinds = [zero] }] }] };

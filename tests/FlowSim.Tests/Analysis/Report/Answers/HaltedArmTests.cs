@@ -81,7 +81,7 @@ public sealed class HaltedArmTests
         RuleChange change = new("new", 9, null, null, tookEffect ? MadeUpRuns.At(150) : null);
         ArmRuns arm = new("a", [run with { Upgrade = run.Upgrade! with { Changes = [change] } }], 1) { Plans = [plan] };
         RoleDivergence role =
-            DivergenceResult.Of("s", MadeUpRuns.Window, plan.Nodes, [arm]).Arms[0].Of(Role.Execution)!;
+            DivergenceResult.Of("s", MadeUpRuns.Window, plan.Nodes, [arm]).Arms[0].Find(Role.Execution)!;
         Assert.That((role.ByConstruction is not null, role.Nodes.Censored == 0), Is.EqualTo((tookEffect, tookEffect)));
     }
 
@@ -90,7 +90,7 @@ public sealed class HaltedArmTests
     {
         StudyComparison judged = Judged([Paused], null, [.. Enumerable.Repeat(new Course(0, 0, 1), 5)]);
         // A pause lasts over 10 s, and five runs leave a chance of 1 - 0.025^(1/5) for one.
-        Assert.That(SetEvaluation.Of(judged).Find(Paused, Name(0))!.Estimate!.High,
+        Assert.That(SetEvaluation.Evaluate(judged).Find(Paused, Name(0))!.Estimate!.High,
             Is.GreaterThan(10 * (1 - Math.Pow(0.025, 0.2))));
     }
 
@@ -99,11 +99,11 @@ public sealed class HaltedArmTests
     {
         Assert.That(High(10.2), Is.GreaterThanOrEqualTo(High(0)).And.GreaterThan(180 * (1 - Math.Sqrt(0.025))));
 
-        static double High(double pause) => SetEvaluation.Of(StudyComparison.Of(
+        static double High(double pause) => SetEvaluation.Evaluate(StudyComparison.Of(
             [.. ((double[])[0, pause]).Select((one, seed) => new Course(0, one, 1).Measured("a", seed) with
             {
                 PlannedPause = 180,
-            })], Criteria.Usual with { Decides = [Paused] })).Find(Paused, "a")!.Estimate!.High!.Value;
+            })], Criteria.Default with { Decides = [Paused] })).Find(Paused, "a")!.Estimate!.High!.Value;
     }
 
     [Test]
@@ -128,7 +128,7 @@ public sealed class HaltedArmTests
     private static StudyComparison Judged(string[] aims, Limit? limit, params Course[][] arms)
     {
         Measurement[] runs = [.. arms.SelectMany((arm, i) => arm.Select((run, seed) => run.Measured(Name(i), seed)))];
-        Criteria criteria = Criteria.Usual with { Decides = aims };
+        Criteria criteria = Criteria.Default with { Decides = aims };
         return StudyComparison.Of(runs, criteria) with
         {
             Shortlist = limit is null ? null

@@ -32,7 +32,7 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Text(Committee, epoch, Whole, faults));
         Assert.That(Math.Abs(result.Samples[0].Runs[0]["epoch-end-error"]!.Value), Is.GreaterThan(5));
-        Assert.That(Harm.Of(result.Samples[0].Runs), Is.Empty);
+        Assert.That(Harm.FindAll(result.Samples[0].Runs), Is.Empty);
         Assert.That(Finding(result, "off-schedule")?.Metric, Is.Null, "only an error against true time may be found");
     }
 
@@ -176,7 +176,7 @@ public sealed class HarmCaseTests
             $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: 0% }}, {study} }}"));
         Assert.That(result.Samples[0].Runs[0].Outages?.Sealing.TotalSeconds, Is.GreaterThan(200));
         Assert.That(result.Findings.Any(one => one.Code is "outage"), Is.EqualTo(faults.Length > 0), "unless planned");
-        Assert.That(Harm.Of(result.Samples[0].Runs), Is.Empty);
+        Assert.That(Harm.FindAll(result.Samples[0].Runs), Is.Empty);
     }
 
     /// <summary>The scenario that <c>shrink</c> writes before its first reduction.</summary>

@@ -129,7 +129,7 @@ public sealed class HarmTableTests
         StudyComparison judged = runs.Of(Length, Decides, Sets).Judged;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
         return Answer(TuneEvaluation.With(
-            SetEvaluation.Of(judged), judged, TuneEvaluation.Of(judged, [set], searchedFlags: true)));
+            SetEvaluation.Evaluate(judged), judged, TuneEvaluation.Evaluate(judged, [set], searchedFlags: true)));
     }
 
     private static string Badge(Planted runs) =>
@@ -180,7 +180,7 @@ public sealed class HarmTableTests
                 "wait-to-finality-p50", (isFast ? 2 : 3) + noise);
             if (run.Upgrade is not null) run = With(run, "sealing-lost", (isFast ? 10 : 5000) + noise);
             if (Code is null || !(isFast || IsShared) || planned.Spec.Seed > Seeds
-                || planned.Scenario.World != Condition) return run;
+                || planned.Scenario.Variant != Condition) return run;
             Outage[] stall = [new(SimTime.FromSeconds(100), SimTime.FromSeconds(130))];
             return Code switch
             {

@@ -102,7 +102,7 @@ public sealed class KeyTableTests
         PageAnswer answer = Shown(tiny, "--scenario", "tiny@chunks-affected=100%");
         Assert.That(answer.ProblemsShown().Where(one => one is { Code: "halt", Place: "hcu" }).Select(one => one.Label),
             Has.Some.StartWith("cause: "));
-        Assert.That(tiny.LastResult!.Premises.Select(row => row.Text), Has.One.Contain("within 20 s"));
+        Assert.That(tiny.LastResult!.AssumptionRows.Select(row => row.Text), Has.One.Contain("within 20 s"));
     }
 
     [Test, Long]
@@ -126,7 +126,7 @@ public sealed class KeyTableTests
         var rate = Frequency.Of([(1, 4), (1, 4), .. clean], [true, true, .. clean.Select(_ => false)]);
         double worst = Frequency.Of([(4, 4), (4, 4), .. clean]).Rate!.High;
         Assert.That(worst, Is.GreaterThan(rate.Rate!.High));
-        Assert.That(rate.Shown, Is.EqualTo(rate.Rate with { High = worst }));
+        Assert.That(rate.ForDisplay, Is.EqualTo(rate.Rate with { High = worst }));
     }
 
     [Test, Long]

@@ -13,7 +13,7 @@ public sealed class LastingHarmTests
         ComposedAnswer statement = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
         Assert.That(statement.Answer, Does.Contain("did not repair"));
         Assert.That(statement.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
-        Assert.That(RollbackText.Of(ResultOf(Run([Diverged(2), .. repaired]))).List(), Is.Empty);
+        Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).List(), Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
 
@@ -39,6 +39,6 @@ public sealed class LastingHarmTests
     {
         Runs = runs.Length,
         Divergence = Result(runs),
-        Samples = [.. ScopedRuns.Of(runs, condition: null)],
+        Samples = [.. ScopedRuns.Group(runs, condition: null)],
     };
 }

@@ -71,7 +71,7 @@ public sealed class LatencyBudgetTests
     {
         ScenarioResult half = With(run => run.Budget! with { Transactions = 2 * run.Budget.Sealed });
         Assert.That(Said(half), Does.Contain("50%"));
-        Assert.That(StageBudget.Of(half)!.Tables[0].Rows[^1][^1], Is.EqualTo("50%"));
+        Assert.That(StageBudget.Describe(half)!.Tables[0].Rows[^1][^1], Is.EqualTo("50%"));
         Assert.That(StageChart.All(half)[0].Bars[1].Text, Does.Contain("50%"));
         Assert.That(StageChart.All(half)[0].Bars[1].Unsealed, Is.EqualTo(0.5));
         ScenarioResult none = With(run => run.Key.Set is "slow" ? new LatencyBudget(9, 0, []) : run.Budget);
@@ -100,7 +100,7 @@ public sealed class LatencyBudgetTests
     }
 
     private static string Said(ScenarioResult result) =>
-        string.Concat(StageBudget.Of(result)!.List().Select(claim => claim.Sentence));
+        string.Concat(StageBudget.Describe(result)!.List().Select(claim => claim.Sentence));
 
     private static ScenarioResult With(Func<Measurement, LatencyBudget?> budget) => Compared.Value with
     {

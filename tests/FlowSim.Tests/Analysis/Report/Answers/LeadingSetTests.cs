@@ -23,7 +23,7 @@ public sealed class LeadingSetTests
     [TestCase(850, 1.2, "block-rate Worse, mean-view-time LargeChange")]
     public void Only_what_a_set_did_not_ask_for_is_a_drawback(int targetMilliseconds, double view, string expected)
     {
-        Criteria criteria = Criteria.Usual with
+        Criteria criteria = Criteria.Default with
         {
             Decides = [P50],
             Timings = new Dictionary<string, SetTiming>()
@@ -35,7 +35,7 @@ public sealed class LeadingSetTests
         Measurement[] today = Set("today", (P50, 3), (View, 0.8), (Rate, 1.25));
         var judged = StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
         IEnumerable<string> found =
-            SetEvaluation.Of(judged).Drawbacks.Select(one => $"{one.Contrast.Metric} {one.Kind}");
+            SetEvaluation.Evaluate(judged).Drawbacks.Select(one => $"{one.Contrast.Metric} {one.Kind}");
         Assert.That(string.Join(", ", found), Is.EqualTo(expected));
     }
 
@@ -44,7 +44,7 @@ public sealed class LeadingSetTests
     {
         StudyComparison calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
         StudyComparison judged = calm with { Conditions = [new VariantComparison("offline", calm)] };
-        Series[] all = [.. Overview.Of(SetEvaluation.Of(judged), judged, []).Charts.OfType<Intervals>()
+        Series[] all = [.. Overview.Of(SetEvaluation.Evaluate(judged), judged, []).Charts.OfType<Intervals>()
             .SelectMany(chart => chart.Series).Distinct()];
         Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["today", "a"]));
         Assert.That(all.Select(one => one.Colour), Is.Unique);
@@ -80,6 +80,6 @@ public sealed class LeadingSetTests
     }
 
     private static string VerdictOnRival(Func<int, double> latency) =>
-        SetEvaluation.Of(Judged([P50], Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])))
+        SetEvaluation.Evaluate(Judged([P50], Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])))
             .PartsShown().Results!.Blocks.Single().Rows[1].Verdict;
 }

@@ -97,7 +97,7 @@ public sealed class OverrideTests
             .Replace("chunks-affected: 3%", "release: minor"));
         Assert.That(file.Scenarios[1].Cancelled.Select(one => (one.Set, one.Keys)),
             isCancelled ? Is.EqualTo([("b", "upgrade-study.change.chunks-affected")]) : Is.Empty);
-        Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.World: "c" })
+        Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.Variant: "c" })
             .DistinctBy(run => run.Id).Count(), Is.EqualTo(isCancelled ? 2 : 1));
     }
 
@@ -176,8 +176,8 @@ public sealed class OverrideTests
     {
         var file = ScenarioFile.Of("s.yaml", Consensus("processing: { persist: 1ms }", "challenge: [disk=slow]",
             Assumed.Replace("because", Reversed + "because")));
-        Assert.That(Plan.Of(file).Where(run => run.Scenario.World is not null)
-            .Select(run => run.Spec.Processing.Persist.Least).Distinct(), Is.EqualTo([150_000_000]));
+        Assert.That(Plan.Of(file).Where(run => run.Scenario.Variant is not null)
+            .Select(run => run.Spec.Processing.Persist.Min).Distinct(), Is.EqualTo([150_000_000]));
     }
 
     [Long]
@@ -214,11 +214,11 @@ public sealed class OverrideTests
         var file = ScenarioFile.Of("s.yaml",
             Study(QuickRestores, $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
         StudySource source = file.Scenarios[0].StudySource!;
-        IReadOnlyList<ModelVariant> variants = StudyInputs.Of(source.Text, source.Profile, file.Files)
+        IReadOnlyList<ModelVariant> variants = StudyInputs.Select(source.Text, source.Profile, file.Files)
             .Single(one => name == one.Name.Text).Instead;
         Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
         WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
-        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Of(InputList.Called(name)!
+        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Format(InputList.FindByName(name)!
             .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, one)).Keys)!))), Is.EqualTo(last));
         Assert.That(varied.Sets[0].Study, Is.Null);
     }

@@ -24,14 +24,14 @@ public sealed class PlanCaveatTests
     [TestCase("strategies: hcu", "divergence-window: 0s..100s", "short-window")]
     [TestCase("strategies: hcu", "expect: [ { metric: halted, max: 20 } ]", "cannot-fail")]
     public void Each_has_its_cause(string study, string key, string? cause) => Assert.That(
-        PlanCaveats.Of([SomeStudy.Runs(study, key)]).Select(one => one.Cause).SingleOrDefault(), Is.EqualTo(cause));
+        PlanCaveats.FindAll([SomeStudy.Runs(study, key)]).Select(one => one.Cause).SingleOrDefault(), Is.EqualTo(cause));
 
     [Test]
     public void One_of_a_condition_names_it()
     {
         IReadOnlyList<PlannedRun> runs = SomeStudy.Runs(OfConsensus + "late: { share: 20%, by: 10s } }",
             "conditions: [ { name: few, upgrade-study: { rollout: { late: { share: 5% } } } } ]");
-        Assert.That(PlanCaveats.Of(runs.GroupBy(run => run.Scenario)).Single().Condition, Is.EqualTo("few"));
+        Assert.That(PlanCaveats.FindAll(runs.GroupBy(run => run.Scenario)).Single().Condition, Is.EqualTo("few"));
     }
 
     [Test]

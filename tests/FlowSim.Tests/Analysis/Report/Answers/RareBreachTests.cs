@@ -28,7 +28,7 @@ public sealed class RareBreachTests
     public void Without_a_winner_every_set_has_its_breach_told()
     {
         StudyComparison judged = Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
         Assert.That(ResultText.Summary(result), Does.StartWith("limit; "));
@@ -40,7 +40,7 @@ public sealed class RareBreachTests
     {
         StudyComparison judged =
             Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Runs("b", 20, _ => [(P99, 40)])], P99);
-        Assert.That(SetEvaluation.Of(judged).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
+        Assert.That(SetEvaluation.Evaluate(judged).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
     }
 
     [Test]
@@ -59,7 +59,7 @@ public sealed class RareBreachTests
     {
         SetStanding set = Limited(Forks, 0.1, null, Runs("base", runs, _ => [(Forks, 0)])).Shortlist!.Sets.Single();
         Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, false)));
-        Assert.That(LimitResult.Of(set).SingleOrDefault()?.Estimate!.High,
+        Assert.That(LimitResult.FindAll(set).SingleOrDefault()?.Estimate!.High,
             isMet ? Is.Null : Is.EqualTo(1 - Math.Pow(0.025, 1.0 / runs)).Within(1e-9));
     }
 
@@ -106,7 +106,7 @@ public sealed class RareBreachTests
 
     private static string Short(StudyComparison judged)
     {
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         using StringWriter text = new();
         new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
         return string.Join(' ', text.ToString().Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));

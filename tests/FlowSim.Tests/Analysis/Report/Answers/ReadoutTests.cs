@@ -105,7 +105,7 @@ public sealed class ReadoutTests
     public void A_cost_gets_a_line_and_a_mechanism_stays_in_the_details()
     {
         const string PerBlock = "finality-p50";
-        ComposedAnswer said = ResultText.Of(SetEvaluation.Of(Judged([P50],
+        ComposedAnswer said = ResultText.Of(SetEvaluation.Evaluate(Judged([P50],
             Exact("today", (P50, 3), (Timeouts, 100), (PerBlock, 1)),
             Exact("a", (P50, 2), (Timeouts, 300), (PerBlock, 2)))));
 
@@ -119,7 +119,7 @@ public sealed class ReadoutTests
     [Test]
     public void A_set_that_flow_go_lacks_is_marked_once([Values(3, 20)] int seeds)
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
 
         string answer = ResultText.Of(result with { SetsWithRules = ["a"] }).Conclusion;
 
@@ -128,5 +128,5 @@ public sealed class ReadoutTests
 
     private static Measurement[] Exact(string set, params (string, double)[] values) => Runs(set, 20, _ => values);
 
-    private static AnswerParts PartsOf(StudyComparison judged) => ResultText.Of(SetEvaluation.Of(judged)).Parts;
+    private static AnswerParts PartsOf(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged)).Parts;
 }

@@ -42,9 +42,9 @@ public sealed class ShortAnswerTests
         double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
         StudyComparison judged = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
             Runs("new", 10, seed => [(P50, after[seed])]));
-        ScenarioResult result = SetEvaluation.Of(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(judged);
         SummaryTable[] tables =
-            [ResultText.Of(result).Tables[0], StackedTable.Of(judged, _ => true), CompareTable.Of(judged, _ => true)];
+            [ResultText.Of(result).Tables[0], StackedTable.Build(judged, _ => true), CompareTable.Build(judged, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
             .Append([MarginRow.Of(judged.Metrics.First(one => one.Metric.Name is P50)).Cells[0].Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
@@ -57,7 +57,7 @@ public sealed class ShortAnswerTests
     [Test]
     public void Only_a_coloured_terminal_gets_escapes()
     {
-        ScenarioResult result = SetEvaluation.Of(Judged([P50], Set("today", (P50, 40)), Set("new", (P50, 20))));
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 40)), Set("new", (P50, 20))));
         using StringWriter coloured = new();
         new AnswerWriter(new Coloured(coloured), 100).Write(ResultText.Of(result).Parts);
         Assert.That(coloured.ToString(), Does.Contain("\e[1mAnswer"));
@@ -68,7 +68,7 @@ public sealed class ShortAnswerTests
     public void Many_sets_and_long_descriptions_wrap_to_the_terminal([Values(40, 80, 100)] int columns)
     {
         string text = string.Join(' ', Enumerable.Repeat("long", 30));
-        ScenarioResult result = SetEvaluation.Of(Judged([P50],
+        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
             [.. Enumerable.Range(0, 15).Select(i => Runs($"s{(char)('a' + i)}", 20, _ => [(P50, 20 - i)]))]));
         string said = Printed(
             result with { Descriptions = new Dictionary<string, string>() { ["sa"] = text } },
@@ -101,7 +101,7 @@ public sealed class ShortAnswerTests
         Assert.That(rows[1].Bar!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
         Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
-        Assert.That(string.Join(' ', tiny.LastResult!.Premises.Select(row => row.Text)),
+        Assert.That(string.Join(' ', tiny.LastResult!.AssumptionRows.Select(row => row.Text)),
             Does.Contain("100% of chunks").And.Contain("no bug"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }

@@ -105,7 +105,7 @@ public sealed class SlowerNetworkTests
     [Test]
     public void A_slower_network_does_not_win_through_a_third_set()
     {
-        Criteria criteria = Criteria.Usual with
+        Criteria criteria = Criteria.Default with
         {
             Decides = [P50],
             Choices = new Dictionary<string, string>() { ["today"] = "", ["slow"] = "", ["tuned"] = "750ms" },
@@ -122,7 +122,7 @@ public sealed class SlowerNetworkTests
     [TestCase(0.011, null)]
     public void A_network_is_slower_only_by_a_difference_that_matters(double longer, string? winner)
     {
-        Criteria criteria = Criteria.Usual with
+        Criteria criteria = Criteria.Default with
         {
             Decides = [P50],
             Choices = new Dictionary<string, string>() { ["right"] = "", ["wrong"] = "" },
@@ -137,9 +137,9 @@ public sealed class SlowerNetworkTests
     public void A_set_that_stalls_longer_is_not_likely_better(double longWaits, string verdict)
     {
         const string PerBlock = "finality-p50";
-        Measurement[] today = Set("today", (PerBlock, 3), (StallGuard.Tells.Name, 0))[..5];
-        Measurement[] other = Set("other", (PerBlock, 2), (StallGuard.Tells.Name, longWaits))[..5];
-        Contrast change = SetEvaluation.Of(Judged([PerBlock], today, other)).Find(PerBlock, "other")!.VersusBaseline!;
+        Measurement[] today = Set("today", (PerBlock, 3), (StallGuard.Metric.Name, 0))[..5];
+        Measurement[] other = Set("other", (PerBlock, 2), (StallGuard.Metric.Name, longWaits))[..5];
+        Contrast change = SetEvaluation.Evaluate(Judged([PerBlock], today, other)).Find(PerBlock, "other")!.VersusBaseline!;
         Assert.That(ContrastText.Word(change), Is.EqualTo(verdict));
     }
 

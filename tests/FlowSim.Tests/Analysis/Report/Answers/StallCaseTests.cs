@@ -65,8 +65,8 @@ public sealed class StallCaseTests
         {
             Measurement older =
                 RecordMigration.Complete(run with { Health = run.Health! with { Crashes = [] } }, SimTime.Zero);
-            Assert.That(Symptoms.Of(run).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
-            Assert.That(Symptoms.Of(older).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Assert.That(Symptoms.Detect(run).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
+            Assert.That(Symptoms.Detect(older).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Measurement inFallback = run with { Health = run.Health! with { Fallback = 60 } };
             Measurement joining = run with
             {
@@ -106,7 +106,7 @@ public sealed class StallCaseTests
         RunStall halt = RunStalls.HaltOf(run)!;
         double end = run.Upgrade!.End.TotalSeconds * run.Clock!.Factor;
         Assert.That(halt.Start!.Value.TotalSeconds + halt.Length.Seconds.Value, Is.EqualTo(end).Within(1));
-        Assert.That(halt.Length.Seconds.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(halt.Length.Seconds.Censoring, Is.EqualTo(CensoringKind.AtLeast));
         Assert.That(run["sealing-lost"], Is.LessThan(run.Upgrade.End.TotalSeconds));
     }
 
@@ -115,7 +115,7 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("diverged-loop");
         Measurement run = result.Samples[0].Runs[0];
-        RunSymptom loop = Symptoms.Of(run).Single();
+        RunSymptom loop = Symptoms.Detect(run).Single();
         Assert.That((CrashLoops.MainCause(run), loop.IsConsequence), Is.EqualTo((CrashCause.DivergedState, true)));
         Assert.That(loop.Size?.Value, Is.EqualTo(run.Starts.Count(start => start.EndedBy is StopCause.Failure)));
         Assert.That(result.Problems.Select(one => one.Kind), Does.Contain(ProblemKind.ExpectationMissed));

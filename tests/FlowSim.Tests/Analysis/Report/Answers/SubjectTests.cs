@@ -80,7 +80,7 @@ public sealed class SubjectTests
     public void A_bug_is_described_once_with_its_effect(string bug, string sets, string words)
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
-        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyPremises
+        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptionRows
             .Single(one => one.Label is "bug").Text, Does.StartWith($"A bug {words}"));
     }
 

@@ -89,7 +89,7 @@ public sealed class SymptomPageTests
         RunbookRequest order = new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
             StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        RunbookResult[] planned = [new(order.Playbook.Rehearsals(order)[0], [run])];
+        RunbookResult[] planned = [new(order.Strategy.Rehearsals(order)[0], [run])];
         Assert.That(new BriefVerdict(order, planned).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
         Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
@@ -139,7 +139,7 @@ public sealed class SymptomPageTests
     {
         StudyComparison judged = Judged([P50], sets);
         return new PageScenario("s", "?", judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
-        { Subject = subject }.With(SetEvaluation.Of(judged), judged);
+        { Subject = subject }.With(SetEvaluation.Evaluate(judged), judged);
     }
 
     private static IEnumerable<Tone> Tones(PageScenario page) =>

@@ -79,7 +79,7 @@ public sealed class ThresholdTests
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
-        ScenarioResult result = SetEvaluation.Of(judged) with
+        ScenarioResult result = SetEvaluation.Evaluate(judged) with
         {
             Bounds = [.. BoundResult.OfLimits(judged)],
             Levels = [.. written.Select(level =>

@@ -86,7 +86,7 @@ public sealed class UnchangedRunTests
     {
         Measurement[] runs = [.. DecisionTests.Set("a", ("wait-to-finality-p50", 3))
             .Concat(DecisionTests.Set("b", ("wait-to-finality-p50", 2)))];
-        VariantComparison Case(string variant, string digest) => new(VariantComparison.Calm, DecisionTests.Judged(
+        VariantComparison Case(string variant, string digest) => new(VariantComparison.BaseCase, DecisionTests.Judged(
             ["wait-to-finality-p50"], [.. runs.Select(run => run with { Digest = digest })]))
         { Instead = variant };
         Assert.That(RobustnessResult.Of([Case("", "1"), Case("x", "1")], ["b"], ["a", "b"]).Robust, Is.Empty);

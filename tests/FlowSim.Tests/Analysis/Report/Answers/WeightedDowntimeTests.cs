@@ -19,7 +19,7 @@ public sealed class WeightedDowntimeTests
     {
         (string Set, double Outage)[] arms = [("slow", 1_800), ("fast", 600), ("changed", 300), ("ideal", 0)];
         StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
-        DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Of(judged), judged,
+        DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Evaluate(judged), judged,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
         Assert.That(text.BestChange()!.Text, Does.Contain("is ideal, with 0.5 min")
             .And.Contain("significantly less than with fast"));
@@ -51,7 +51,7 @@ public sealed class WeightedDowntimeTests
     {
         Measurement halted = Run("a", 1, 0) with { Values = [new(Metric, 500, CensoringKind.AtLeast)] };
         Assert.That(WeightedDowntime.Sum(new WeightedRun("calm", 1 - chance, Run("a", 1, 0)),
-            [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Bound, Is.EqualTo(bound));
+            [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Censoring, Is.EqualTo(bound));
     }
 
     /// <summary>Arm b calls off some of its 40 upgrades, under a condition with a chance of 5%.</summary>
@@ -117,11 +117,11 @@ public sealed class WeightedDowntimeTests
     {
         StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
         return SetEvaluation.WithArms(
-            SetEvaluation.Of(judged), judged, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
+            SetEvaluation.Evaluate(judged), judged, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
     }
 
     private static StudyComparison Judge(Measurement[] runs) =>
-        StudyComparison.Of(runs, Criteria.Usual with { Decides = [Metric] });
+        StudyComparison.Of(runs, Criteria.Default with { Decides = [Metric] });
 
     private static IEnumerable<Measurement> Arm(
         string set, double chance, Func<int, double> calm, Func<int, double> bad) =>

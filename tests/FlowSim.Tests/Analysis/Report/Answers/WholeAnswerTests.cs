@@ -71,7 +71,7 @@ public sealed class WholeAnswerTests
     }
 
     private static IReadOnlyList<AssumptionRow> Premises(params string[] keys) =>
-        Simulate.Yaml(Text(keys)).Scenarios[0].Premises;
+        Simulate.Yaml(Text(keys)).Scenarios[0].AssumptionRows;
 
     private static AnswerParts PartsOf(params string[] keys) =>
         ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]).Parts;

@@ -57,8 +57,8 @@ public sealed class SameRunsTests
         var file = ScenarioFile.Of("s.yaml", Scenarios.Studies.SomeStudy.Text(Hcu, Drain));
         string text = ExpandedFile.TextOf(file, file.Scenarios);
 
-        Assert.That(ScenarioFile.Of("e.yaml", text).Scenarios[0].ToldArms, Has.Exactly(2).Items);
-        Assert.That(ScenarioFile.Of("e.yaml", text.Replace("name: drain", "name: other")).Scenarios[0].ToldArms,
+        Assert.That(ScenarioFile.Of("e.yaml", text).Scenarios[0].ReportedArms, Has.Exactly(2).Items);
+        Assert.That(ScenarioFile.Of("e.yaml", text.Replace("name: drain", "name: other")).Scenarios[0].ReportedArms,
             Is.Empty);
     }
 

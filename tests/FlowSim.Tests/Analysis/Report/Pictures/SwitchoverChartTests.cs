@@ -29,7 +29,7 @@ public sealed class SwitchoverChartTests
     {
         using Tiny tiny = new(Text(keys, "decides: [mean-view-time]"));
         tiny.AsTyped("run");
-        Assert.That(ChangeChart.Of(tiny.LastResult!) is not null, Is.EqualTo(hasChart));
+        Assert.That(ChangeChart.Build(tiny.LastResult!) is not null, Is.EqualTo(hasChart));
     }
 
     [Test]
@@ -37,7 +37,7 @@ public sealed class SwitchoverChartTests
     {
         using Tiny tiny = new(Text(Epochs, "sweep: { KP: [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9] }"));
         tiny.AsTyped("run");
-        IReadOnlyList<TimeChart> charts = ChangeChart.Of(tiny.LastResult!)!.Conditions;
+        IReadOnlyList<TimeChart> charts = ChangeChart.Build(tiny.LastResult!)!.Conditions;
 
         Assert.That(charts.Select(chart => chart.Name),
             Is.EqualTo(["8 of 10 sets (part 1)", "2 of 10 sets (part 2)"]));

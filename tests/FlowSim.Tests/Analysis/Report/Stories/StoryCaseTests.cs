@@ -76,13 +76,13 @@ public sealed class StoryCaseTests
     public void A_stall_of_collection_names_its_nodes(string fault, string cause, string nodes)
     {
         Told told = new("4 1 2 3 2", $"{OneCluster}; faults: [ {{ {fault}, during: 60s.. }} ]");
-        Disruption stall = told.Run.Disruptions!.Single(one => one.Of is StalledStage.Collection);
+        Disruption stall = told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Collection);
 
         Assert.That((stall.Obstacle.Cause.ToString(), stall.During),
             Is.EqualTo((cause, new Outage(SimTime.FromSeconds(60), null))));
         Assert.That(told.Story.Headline,
             Does.Contain("Collection stalled for at least").And.Contain(CauseText.Because(stall.Obstacle)));
-        Assert.That(told.Story.KeyChapter.Text, Does.Contain(nodes));
+        Assert.That(told.Story.KeyEvent.Text, Does.Contain(nodes));
     }
 
     [Test]
@@ -90,7 +90,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 2 3 2", OneCluster + "; faults: [ { crash: { nodes: [access-002] }, during: 20s.. } ]");
 
-        Assert.That(told.Run.Disruptions!.Single().Of, Is.EqualTo(StalledStage.Clients));
+        Assert.That(told.Run.Disruptions!.Single().Stage, Is.EqualTo(StalledStage.Clients));
         Assert.That(told.Story.Headline, Does.Match("of transactions were not sealed, because access nodes were"));
         Assert.That(told.Text, Does.Match("Some clients are not served.*access-002 is offline"));
     }
@@ -118,7 +118,7 @@ public sealed class StoryCaseTests
             + "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]");
         Disruption slow = told.Run.Disruptions!.Single();
 
-        Assert.That((slow.Of, slow.Obstacle.Cause), Is.EqualTo((StalledStage.Execution, StallCause.SlowExecution)));
+        Assert.That((slow.Stage, slow.Obstacle.Cause), Is.EqualTo((StalledStage.Execution, StallCause.SlowExecution)));
         Assert.That(told.Story.Headline, Does.Match("sealed late or not at all, because blocks were executed"));
         Assert.That(slow.During.From.TotalSeconds, Is.InRange(70, 80));
     }
@@ -144,7 +144,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 5 1", "upgrade-study: { strategies: hcu, change: { chunks-affected: 5% }, "
             + $"rollout: {{ roles: execution-and-verification, over: 1m }}, {procedure} }}");
-        StoryEvent pause = told.Story.KeyChapter;
+        StoryEvent pause = told.Story.KeyEvent;
 
         Assert.That(pause.Text, Does.Match($"^Sealing stops, as planned.* while {role} nodes switch images"));
         Assert.That(pause.Marked, Is.Not.Empty.And.All.StartWith(role));
@@ -194,7 +194,7 @@ public sealed class StoryCaseTests
             + "{ strategies: [rolling], change: { chunks-affected: 0% }, rollout: { roles: [verification] } }");
 
         Assert.That(told.Run.Health!.UnsealedShare, Is.InRange(0.1, 0.2));
-        Assert.That(told.Story.Headline, Does.StartWith(SymptomText.Clause(Symptoms.Of([told.Run]).Single()).Text));
+        Assert.That(told.Story.Headline, Does.StartWith(SymptomText.Clause(Symptoms.Detect([told.Run]).Single()).Text));
     }
 
     [Test]
@@ -281,7 +281,7 @@ public sealed class StoryCaseTests
 
         Assert.That(told.Story.Headline, Does.StartWith("Finalization stalled for ").And.Contain(" 24 h, because"));
         Assert.That(length, Is.EqualTo(24 * 3_600).Within(120));
-        Assert.That(length, Is.EqualTo(Symptoms.Of(told.Run)[0].Size!.Value.Value).Within(1));
+        Assert.That(length, Is.EqualTo(Symptoms.Detect(told.Run)[0].Size!.Value.Value).Within(1));
     }
 
     [Test]
@@ -352,10 +352,10 @@ public sealed class StoryCaseTests
 
         public RunStory Story { get; }
 
-        public string Text => string.Join(' ', Story.Chapters.Select(one => one.Text));
+        public string Text => string.Join(' ', Story.Events.Select(one => one.Text));
 
         public double Real(string text) => Story.Clock!.Real(Chapter(text).At.TotalSeconds);
 
-        public StoryEvent Chapter(string text) => Story.Chapters.Single(one => one.Text.Contains(text));
+        public StoryEvent Chapter(string text) => Story.Events.Single(one => one.Text.Contains(text));
     }
 }

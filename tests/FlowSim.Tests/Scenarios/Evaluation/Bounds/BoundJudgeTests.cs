@@ -68,7 +68,7 @@ public sealed class BoundJudgeTests
     public void A_rate_needs_a_case_in_some_run(int cases, string expected)
     {
         const string Rate = "diverged-per-rejoin";
-        VariantRuns there = new(VariantComparison.Calm, [.. Runs(Rate, "", "0 0").Runs.Select((run, i) => run with
+        VariantRuns there = new(VariantComparison.BaseCase, [.. Runs(Rate, "", "0 0").Runs.Select((run, i) => run with
         {
             Counts = new Dictionary<string, RateCount>() { [Rate] = new(0, i * cases, 0) },
         })]);
@@ -88,7 +88,7 @@ public sealed class BoundJudgeTests
     private static VariantRuns Runs(string metric, string first, string second)
     {
         (RunKey Key, string Word)[] all = [.. Words("a", first), .. Words("b", second)];
-        return new VariantRuns(VariantComparison.Calm, [.. all.Where(one => one.Word is not "!").Select(one =>
+        return new VariantRuns(VariantComparison.BaseCase, [.. all.Where(one => one.Word is not "!").Select(one =>
             new Measurement(one.Key, Values(one.Word), new DurationHistogram(), new ViewSeries(1, [])))])
         { Violations = [.. all.Where(one => one.Word is "!").Select(one => one.Key)] };
 

@@ -71,13 +71,13 @@ public sealed class BoundPropertyTests
     /// <summary>A cap on <c>off-schedule</c> judges whether that symptom was observed.</summary>
     private static bool IsLenient(Measurement? run, string metric) =>
         metric is "off-schedule" && run is not null
-        && (run.Halted is null || Symptoms.Of(run).Any(one => one.Kind is SymptomKind.OffSchedule));
+        && (run.Halted is null || Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.OffSchedule));
 
     /// <summary>Judges a bound that every exact value meets, in one run and in a set of its copies.</summary>
     private static void AssertDirectly(MetricDefinition metric, RunKey key, Measurement? run)
     {
         SetLimit wide = new(new Limit(metric, -1e9, 2e9), null, []);
-        bool isExact = ValueOf(run, metric.Name) is { Bound: CensoringKind.None };
+        bool isExact = ValueOf(run, metric.Name) is { Censoring: CensoringKind.None };
         RunCheck expected = new BoundJudge(IsExpectation: true).Judge(wide, key, run);
         if (isExact && run!.Halted is null) Assert.That(expected.Verdict, Is.EqualTo(BoundVerdict.Met), metric.Name);
         if (isExact) return;
@@ -87,8 +87,8 @@ public sealed class BoundPropertyTests
         RunKey[] copies = [.. from set in (string[])["a", "b"]
                               from seed in Enumerable.Range(1, 5)
                               select key with { Set = set, Seed = (ulong)seed }];
-        VariantRuns there = run is null ? new(VariantComparison.Calm, []) { Violations = copies }
-            : new(VariantComparison.Calm, [.. copies.Select(copy => run with { Key = copy })]);
+        VariantRuns there = run is null ? new(VariantComparison.BaseCase, []) { Violations = copies }
+            : new(VariantComparison.BaseCase, [.. copies.Select(copy => run with { Key = copy })]);
         foreach (SetLimit limit in (SetLimit[])[wide, wide with { Than = "a" }])
         {
             SetCheck limited = BoundJudge.OfLimits.Judge(limit, "b", there);

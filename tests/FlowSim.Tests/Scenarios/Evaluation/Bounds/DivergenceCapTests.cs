@@ -69,7 +69,7 @@ public sealed class DivergenceCapTests
         Assert.That(job.Call("check", [.. Night, "--accept", "first"]).Code, Is.Zero);
         Assert.That(job.CheckedBounds().Fields("verdict"), Is.EqualTo((string[])["met"]));
 
-        string[] causes = [.. NewSeeds.Of(new DateOnly(2027, 1, 2), 2).Select(CauseWith)];
+        string[] causes = [.. NewSeeds.Derive(new DateOnly(2027, 1, 2), 2).Select(CauseWith)];
         Assert.That(causes, Does.Contain("no-case"));
 
         string CauseWith(ulong seed)

@@ -70,7 +70,7 @@ public sealed class SameVerdictTests
         Assert.That(whole.AsTyped("run", OneRun).Code, Is.EqualTo(code), "--set beside the other set's runs");
 
         // The released tables have no columns for the metrics of the window.
-        if (!MetricCatalogue.Named(metric).IsOfWindow)
+        if (!MetricCatalogue.Named(metric).IsWindowMetric)
             Assert.That(Exported(selected, metric), Is.EqualTo(verdict is "met" ? 0.0 : null), "export");
 
         Assert.That(NewSeedMisses(whole), Is.EqualTo(verdict is not "met"), "check --new-seeds");

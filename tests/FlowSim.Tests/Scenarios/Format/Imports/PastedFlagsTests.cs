@@ -34,7 +34,7 @@ public sealed class PastedFlagsTests
             Is.Not.EqualTo(flag.ChangedIn(runs[0].EffectiveScenario, runs[0].Set)));
         // In flow-go, the in-process ledger needs no flag.
         if (pasted.Length == 0) return;
-        string copied = Quote.Yaml(CopiedFlags.Of(runs[1].Scenario, runs[1].Set));
+        string copied = Quote.Yaml(CopiedFlags.Format(runs[1].Scenario, runs[1].Set));
         Assert.That(Runs($"{WithProtocol}, parameters: {{ flags: {copied} }}")[0].Id, Is.EqualTo(runs[1].Id));
     }
 
@@ -43,7 +43,7 @@ public sealed class PastedFlagsTests
     {
         PlannedRun run = Runs($"{Plain}, parameters: {{ flags: --chunk-alpha=4 --chunk-workers=7 --tx-limit=9 "
             + "--required-construction-seal-approvals=5 --emergency-sealing-active }")[0];
-        Assert.That(CopiedFlags.Of(run.Scenario, run.Set),
+        Assert.That(CopiedFlags.Format(run.Scenario, run.Set),
             Does.StartWith("# For consensus nodes\n--chunk-alpha=4 --emergency-sealing-active=true\n#")
                 .And.Contain("# For collection nodes\n--tx-limit=9\n")
                 .And.Contain("# For verification nodes\n--chunk-alpha=4 --chunk-workers=7\n"));
@@ -61,7 +61,7 @@ public sealed class PastedFlagsTests
 
     [Test]
     public void Every_profile_that_a_runbook_accepts_has_the_verifiers_that_it_assumes() => Assert.That(
-        Profile.BuiltIn.Where(name => Profile.Named(name).World.Find("pipeline") is not null)
+        Profile.BuiltIn.Where(name => Profile.Named(name).Model.Find("pipeline") is not null)
             .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name)).Scenarios[0]
                 .Pipeline!.Spec)
             .Select(spec => (spec.Verification.PerChunk, spec.Sealing.RequiredApprovals)).Distinct(),
@@ -146,8 +146,8 @@ public sealed class PastedFlagsTests
     [TestCase(Plain)]
     [TestCase(Study)]
     public void Runs_that_release_040_stored_are_planned_without_these_flags(string keys) => Assert.That(
-        StoredReading.Of("264b45", () => Runs($"{keys}, sets: [{{ name: a, flags: --chunk-alpha=4 }}]")[0].Id),
-        Is.EqualTo(StoredReading.Of("264b45", () => Runs($"{keys}, sets: [{{ name: a }}]")[0].Id)));
+        StoredReading.ReadAs("264b45", () => Runs($"{keys}, sets: [{{ name: a, flags: --chunk-alpha=4 }}]")[0].Id),
+        Is.EqualTo(StoredReading.ReadAs("264b45", () => Runs($"{keys}, sets: [{{ name: a }}]")[0].Id)));
 
     [Test]
     public void A_profile_takes_flags_too()
@@ -155,7 +155,7 @@ public sealed class PastedFlagsTests
         using Tiny tiny = new(TextOf(Plain).Replace("mainnet-2026", "own.yaml"));
         YamlMapping profile = (YamlMapping)YamlText.Parse(InputFile.BuiltIn("Profiles", "mainnet-2026.yaml"));
         File.WriteAllText(tiny.PathOf("own.yaml"),
-            BlockText.Of(profile.With("parameters", Yaml.Mapping(("flags", "--chunk-workers=7")))));
+            BlockText.Format(profile.With("parameters", Yaml.Mapping(("flags", "--chunk-workers=7")))));
         Assert.That(Plan.Of(ScenarioFile.Load(tiny.Scenario))[0].Spec.Pipeline!.Verification.ChunkWorkers,
             Is.EqualTo(7));
     }
@@ -164,7 +164,7 @@ public sealed class PastedFlagsTests
     public void A_set_that_is_written_out_again_keeps_its_flags()
     {
         var file = ScenarioFile.Of("s.yaml", TextOf($"{Plain}, sets: [{{ name: a, flags: --chunk-workers 7 }}]"));
-        string again = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, Plan.Of(file)[0], "Why?"));
+        string again = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?"));
         Assert.That(Plan.Of(ScenarioFile.Of("s.yaml", again))[0].Spec.Pipeline!.Verification.ChunkWorkers,
             Is.EqualTo(7));
     }

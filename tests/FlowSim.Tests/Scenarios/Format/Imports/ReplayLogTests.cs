@@ -247,7 +247,7 @@ public sealed class ReplayLogTests
         File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
         RunbookRequest order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order)));
+        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Strategy.Rehearsals(order)));
         Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
         Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
         Assert.That(order.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");

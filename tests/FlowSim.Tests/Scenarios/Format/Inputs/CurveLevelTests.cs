@@ -19,9 +19,9 @@ public sealed class CurveLevelTests
         ScenarioResult brief = Run(Links, Sweep, "duration: 50s");
         Assert.That(brief.Answer, Does.Contain("too short to judge the epoch schedule at 800ms."));
 
-        ScenarioResult longer = Run(Links, Sweep, NeededDuration.Of(brief)!.Trim('\''));
+        ScenarioResult longer = Run(Links, Sweep, NeededDuration.Find(brief)!.Trim('\''));
         Assert.That(longer.Answer, Does.Match("^The epoch was on course to end .* late at added link latency 800ms"));
-        Assert.That(NeededDuration.Of(longer), Is.Null);
+        Assert.That(NeededDuration.Find(longer), Is.Null);
     }
 
     [Test]

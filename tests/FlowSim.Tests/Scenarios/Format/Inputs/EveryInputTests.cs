@@ -111,7 +111,7 @@ public sealed class EveryInputTests
     {
         Assert.That(Lists().Select(list => list.Path), Is.EquivalentTo(Entries.Keys));
         Assert.That(Lists().SelectMany(KeysOf).Select(key => key.Path)
-            .Where(path => InputList.Called(path)?.Entry?.Path != path), Is.Empty);
+            .Where(path => InputList.FindByName(path)?.Entry?.Path != path), Is.Empty);
     }
 
     [Test]
@@ -178,7 +178,7 @@ public sealed class EveryInputTests
     }
 
     private static string? Exception(string path) => InputList.WhyShared(path)
-        ?? (InputList.Called(path) ?? InputList.Called(path.Split('.')[0]) switch
+        ?? (InputList.FindByName(path) ?? InputList.FindByName(path.Split('.')[0]) switch
         {
             { Field.OnlyInSets: not null } whole => whole,
             _ => throw new AssertionException($"{path} is neither an input nor a declared exception"),
@@ -189,7 +189,7 @@ public sealed class EveryInputTests
     private static void Compare(string path, JsonNode schema, YamlMapping usual,
         Func<YamlMapping, YamlNode, YamlMapping> write, bool mayBeInvalid = false)
     {
-        InputPath input = InputList.Called(path)!;
+        InputPath input = InputList.FindByName(path)!;
         string unchanged = Outcome(usual);
         (string Value, string Run)? best = null;
         foreach (string sample in Forms(schema).SelectMany(form => form["enum"]?.AsArray().Reverse() ?? [])
@@ -197,7 +197,7 @@ public sealed class EveryInputTests
         {
             string run = Outcome(write(usual, Yaml.Word(sample)));
             if (best is null || run is not ['!', ..]) best = (sample, run);
-            if (run is not ['!', ..] && (input.IsOfStudy || run != unchanged)) break;
+            if (run is not ['!', ..] && (input.BelongsToStudy || run != unchanged)) break;
         }
 
         Assert.That(best, Is.Not.Null, $"no sample fits {path}");
@@ -206,12 +206,12 @@ public sealed class EveryInputTests
         // have a cluster.
         if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group" or "cluster"))
             Assert.That(expected, Does.Not.StartWith("!"), path);
-        string name = input.Names.Concat(input.Endings).Where(one => InputList.Called(one) == input)
+        string name = input.Names.Concat(input.Endings).Where(one => InputList.FindByName(one) == input)
             .MinBy(one => one.Length)!;
         Same(expected, $"sets: [{{ name: a, {name}: {value} }}]");
         Same(expected, $"sweep: {{ {path}: [{value}] }}");
         // A study has one schedule for all its sets and conditions.
-        if (input.IsOfStudy) expected = Outcome(usual, $"sets: [{{ name: a }}, {{ name: b, {path}: {value} }}]");
+        if (input.BelongsToStudy) expected = Outcome(usual, $"sets: [{{ name: a }}, {{ name: b, {path}: {value} }}]");
         Same(expected, $"conditions: [{{ name: a, {name}: {value} }}]");
 
         void Same(string run, string keys) =>
@@ -226,7 +226,7 @@ public sealed class EveryInputTests
         if (path.Split('.') is [.., "lognormal", _] inner)
             needed = needed.Put(Parsed($"median: {(inner[1] is "jitter" ? "0.1" : "5ms")}, sigma: 0.1"),
                 inner.AsSpan(..^1));
-        return Keys(AllRoles, "warmup-views: 2", FlowText.Of(needed));
+        return Keys(AllRoles, "warmup-views: 2", FlowText.Format(needed));
     }
 
     private static YamlMapping Entry(EntryKey key) => Parsed($"{key.Kind!.Key}: " + key.Kind.Key switch
@@ -249,7 +249,7 @@ public sealed class EveryInputTests
             SourceFiles files = new(new InputFile("s.yaml", [], ""));
             return Plan.Of(ScenarioFile.ParseDraft(
                 files, ScenarioMigration.FormatOf(Parsed("format: 2")), scenario.With(Parsed(more)), []))
-                [^1].Asked;
+                [^1].InputHash;
         }
         catch (ScenarioException refused)
         {

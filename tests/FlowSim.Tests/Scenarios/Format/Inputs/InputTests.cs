@@ -13,7 +13,7 @@ public sealed class InputTests
         const string Study = "upgrade-study: { strategies: [hcu], restarts: {}, restores: {}, joiners: {}, "
             + "rollout: { wait-for: started }, early: { execution: 1 }, recovery: runbook }";
         string[] usual = Ids(Study);
-        foreach (InputPath input in InputList.All.Where(one => one is { IsOfStudy: true, Refusal: null }
+        foreach (InputPath input in InputList.All.Where(one => one is { BelongsToStudy: true, Refusal: null }
             && !one.Path.Contains(".rules.") && one.Field.Default is not null))
         {
             // A written start-up of 0s is part of the run ID.
@@ -21,7 +21,7 @@ public sealed class InputTests
             // A release's switch has no default of its own: without it, the scenario's applies.
             if (input.Path.Contains(".switches.")) continue;
             if (input.ValueIn(Parsed(Study)) is { } value and not YamlScalar { Text: Field.None })
-                Assert.That(Ids(FlowText.Of(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
+                Assert.That(Ids(FlowText.Format(input.Put(Parsed(Study), value))), Is.EqualTo(usual), input.Path);
         }
     }
 

@@ -73,7 +73,7 @@ public sealed class KeyConditionTests
         ?? FieldAt(path[..path.LastIndexOf('.')]);
 
     private string[] Outcomes(string text) =>
-        In(text, file => Plan.Of(file).Select(run => outcomes.GetOrAdd(run.Asked, _ => Outcome(run))).ToArray());
+        In(text, file => Plan.Of(file).Select(run => outcomes.GetOrAdd(run.InputHash, _ => Outcome(run))).ToArray());
 
     private static string Outcome(PlannedRun run)
     {

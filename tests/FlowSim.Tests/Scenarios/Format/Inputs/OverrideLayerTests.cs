@@ -113,7 +113,7 @@ public sealed class OverrideLayerTests
             + "overrides-sets: true }]");
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(ScenarioFile.Of("a.yaml", alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }

@@ -53,7 +53,7 @@ public sealed class SetTableTests
         LiveScenario live = new(file, file.Scenarios[0], plan);
         Assert.That(live.Draft(new LiveEdits().With(live.Controls[0], "1")).Plan.Select(run => run.Set.Name),
             Is.EqualTo(["current", "option-a", "candidate"]));
-        string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, plan[1], "Why?"));
+        string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, plan[1], "Why?"));
         Assert.That(Plan.Of(ScenarioFile.Of("a.yaml", alone))[0].Id, Is.EqualTo(plan[1].Id));
     }
 

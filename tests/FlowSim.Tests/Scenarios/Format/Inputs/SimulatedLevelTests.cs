@@ -34,7 +34,7 @@ public sealed class SimulatedLevelTests
     [TestCase(Crashes, "crash.during: [10s..20s, 20s..]", "10s..20s|20s..")]
     public void Each_set_has_its_own_level(string keys, string sweep, string levels)
     {
-        var all = SimulatedLevels.Of(Load(AllRoles, keys, $"sweep: {{ {sweep} }}").Scenarios[0]);
+        var all = SimulatedLevels.List(Load(AllRoles, keys, $"sweep: {{ {sweep} }}").Scenarios[0]);
         Assert.That(all.DistinctBy(one => one.Set).Select(one => SweepLabels.Brief(one.Level)).Distinct(),
             Is.EqualTo(levels.Split('|')));
     }

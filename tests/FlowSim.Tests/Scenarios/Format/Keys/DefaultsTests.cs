@@ -63,7 +63,7 @@ public sealed class DefaultsTests
         Assert.That(tuned.With([tuned.Space.Home], [1]).Scenarios[0].Sets.Select(set => set.Name),
             Is.EqualTo(new[] { "base", "tried-1" }));
         file = Written.Load(Plain);
-        Assert.That(FlowSim.Scenarios.Shrinking.ShrinkInput.Of(file.Files.Root, Plan.Of(file)[0], "Why?")
+        Assert.That(FlowSim.Scenarios.Shrinking.ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
             .Find("sets")!.InOneLine, Is.EqualTo("[{ name: base }]"));
     }
 

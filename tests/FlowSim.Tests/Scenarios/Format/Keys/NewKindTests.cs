@@ -107,7 +107,7 @@ public sealed class NewKindTests
     }
 
     private static OracleDispatcher Watching(RunSpec spec) => OracleCatalogue.Watching(spec,
-        [.. OracleCatalogue.Of(spec), watch => new BlocksHaveHeights(watch.Cast)],
+        [.. OracleCatalogue.Select(spec), watch => new BlocksHaveHeights(watch.CheckedNodes)],
         oracle => oracle is BlocksHaveHeights);
 
     private sealed record Hold(Window During, NodeSet Senders, NodeSet Receivers)
@@ -145,7 +145,7 @@ public sealed class NewKindTests
 
     private sealed class BlocksHaveHeights(CheckedNodes cast) : Oracle("Every block above the root has a height.", cast)
     {
-        public override IReadOnlyList<Type> Hears { get; } = [typeof(Notice.Incorporated)];
+        public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated)];
 
         public override void On(in TraceEvent entry)
         {

@@ -27,13 +27,13 @@ public sealed class SetConfigKeyTests
             + $"{{ name: b, {Set(At("12s", Faster))} }}, {{ name: c, set-config: none }}, {{ name: d, {Set()} }} ]; "
             + $"conditions: [ {{ name: more, {Set(At("13s", Faster))} }} ]"));
         IReadOnlyList<PlannedRun> runs = Plan.Of(file);
-        string alone = LoneScenario.TextOf(LoneVariant.Of(file.Files.Root, file.Scenarios[1]));
+        string alone = LoneScenario.TextOf(LoneVariant.Build(file.Files.Root, file.Scenarios[1]));
 
         Assert.That(runs.Select(run => run.Spec.LiveChanges.Select(one => one.At.TotalSeconds)),
             Is.EqualTo((double[][])[[11], [12], [], [], [11, 13], [12, 13], [13], [13]]));
-        Assert.That(runs[2].Asked, Is.EqualTo(Planned("").Asked));
-        Assert.That(Plan.Of(ScenarioFile.Of("alone.yaml", alone)).Select(run => run.Asked),
-            Is.EqualTo(runs.Skip(4).Select(run => run.Asked)));
+        Assert.That(runs[2].InputHash, Is.EqualTo(Planned("").InputHash));
+        Assert.That(Plan.Of(ScenarioFile.Of("alone.yaml", alone)).Select(run => run.InputHash),
+            Is.EqualTo(runs.Skip(4).Select(run => run.InputHash)));
     }
 
     [Test]

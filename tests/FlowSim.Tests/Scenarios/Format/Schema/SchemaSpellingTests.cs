@@ -32,7 +32,7 @@ public sealed class SchemaSpellingTests
         Field[] keys = [.. Fields(ScenarioFormat.Section, []).DistinctBy(Kind, StringComparer.Ordinal)];
         Section<int> all = new("all keys",
             [.. keys.Select((key, index) => new Renamed($"k{index}", key) { Default = key.Default })], _ => 0);
-        using Ajv ajv = new(() => LenientSchema.Of(JsonSchema.Usual(all)).ToJsonString());
+        using Ajv ajv = new(() => LenientSchema.Widen(JsonSchema.Canonical(all)).ToJsonString());
         // Most samples are errors for most keys, and errors are slow to word.
         int step = Sizes.Of(5, full: 1);
         (Field Key, string Sample, string Text)[] accepted =

@@ -38,7 +38,7 @@ public sealed class ActivationRuleTests
         Assert.That(NoteOn(With(Release)), Is.Null);
     }
 
-    private static string? NoteOn(string text) => PlanNotes.Of(Plan.Of(ScenarioFile.Of("s.yaml", text)))
+    private static string? NoteOn(string text) => PlanNotes.Describe(Plan.Of(ScenarioFile.Of("s.yaml", text)))
         .SingleOrDefault(note => note.Contains("will exit as outdated"));
 
     private static string Text(string strategy, string governance, string support, string more) => $$"""

@@ -37,5 +37,5 @@ public sealed class BoundRuleTests
     }
 
     private static IReadOnlyList<string> Notes(string key) =>
-        PlanNotes.Of(SomeStudy.Runs("strategies: [hcu, rolling], rollout: { across: epoch-switchover }", key));
+        PlanNotes.Describe(SomeStudy.Runs("strategies: [hcu, rolling], rollout: { across: epoch-switchover }", key));
 }

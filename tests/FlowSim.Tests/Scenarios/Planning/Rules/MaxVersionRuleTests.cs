@@ -65,7 +65,7 @@ public sealed class MaxVersionRuleTests
     [Test]
     public void Shrinking_takes_no_maximum_for_an_amount()
     {
-        YamlMapping scenario = LoneScenario.Of(
+        YamlMapping scenario = LoneScenario.Read(
             ScenarioFile.Of("s.yaml", Text("name: hcu, initial-max-version: 0.41")).Files.Root, "operators");
         Assert.That(Reductions.All.SelectMany(reduce => reduce(scenario)).Select(LoneScenario.TextOf)
             .SelectMany(text => text.Split("max-version: ").Skip(1)), Is.Not.Empty.And.All.Match(@"^0\.4[12]\b"));
@@ -73,5 +73,5 @@ public sealed class MaxVersionRuleTests
 
     private static string IdOf(string text) => Plan.Of(Written.Load(text))[0].Id;
 
-    private static IReadOnlyList<string> Notes(string text) => PlanNotes.Of(Plan.Of(Written.Load(text)));
+    private static IReadOnlyList<string> Notes(string text) => PlanNotes.Describe(Plan.Of(Written.Load(text)));
 }

@@ -185,7 +185,7 @@ public sealed class PlanRuleTests
         try
         {
             using Written files = new Written().With("s.yaml", scenario).With("rtt.csv", "from,to,ms\na,b,9\nb,c,9");
-            return SomeProcedure.With(() => string.Join('\n', PlanNotes.Of(Plan.Of(files.Load()))));
+            return SomeProcedure.With(() => string.Join('\n', PlanNotes.Describe(Plan.Of(files.Load()))));
         }
         catch (ScenarioException refused)
         {

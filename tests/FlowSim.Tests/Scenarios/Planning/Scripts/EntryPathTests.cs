@@ -89,7 +89,7 @@ public sealed class EntryPathTests
 
     [Test]
     public void A_slider_for_a_share_replaces_a_count() => Assert.That(
-        InputList.Called("crash.share")!.Put(Parsed("faults.crash.count: 2"), Yaml.Word("50%")).Entries
+        InputList.FindByName("crash.share")!.Put(Parsed("faults.crash.count: 2"), Yaml.Word("50%")).Entries
             .Select(entry => entry.Key.Text), Is.EqualTo(["faults.crash.share"]));
 
     [TestCase("sets: [{ name: a, operators.downtime: 9s }]", "write 'upgrade.operators.downtime'")]

@@ -64,7 +64,7 @@ public sealed class GroupTests
     [TestCase("role: execution, count: 4", false)]
     [TestCase("group: a, role: execution, count: 1", false)]
     public void A_repeated_selector_without_a_name_is_a_caveat(string keys, bool isNoted) => Assert.That(
-        PlanCaveats.Of([Runs($"faults: [{{ crash: {{ {keys} }}, during: 20s..30s }}]",
+        PlanCaveats.FindAll([Runs($"faults: [{{ crash: {{ {keys} }}, during: 20s..30s }}]",
                 Upgrade($"mistakes: [{{ act: stage, image: v2, at: 25s, of: {{ {keys} }} }}]"))])
             .Any(one => one.Cause is "repeated-selector"), Is.EqualTo(isNoted));
 

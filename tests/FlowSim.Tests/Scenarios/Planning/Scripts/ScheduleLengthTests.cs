@@ -38,7 +38,7 @@ public sealed class ScheduleLengthTests
     {
         PlannedRun plain = Planned(Script(Timeout, InTurn)), bounded = Planned(Script(Timeout, InTurn), bound);
         Assert.That((bounded.End - plain.End).TotalSeconds, Is.InRange(60, 150));
-        Assert.That(PlannedWindow.Of([bounded]), Is.EqualTo(PlannedWindow.Of([plain])));
+        Assert.That(PlannedWindow.Compute([bounded]), Is.EqualTo(PlannedWindow.Compute([plain])));
     }
 
     [TestCase("", InTurn, Healthy)]
@@ -60,8 +60,8 @@ public sealed class ScheduleLengthTests
 
     [Test]
     public void The_stored_runs_of_0_10_0_keep_theirs() => Assert.That(
-        StoredReading.Of("182990", () => Planned(Script(Timeout, InTurn), Healthy).Id),
-        Is.EqualTo(StoredReading.Of("182990", () => Planned(Script(Timeout, InTurn)).Id)));
+        StoredReading.ReadAs("182990", () => Planned(Script(Timeout, InTurn), Healthy).Id),
+        Is.EqualTo(StoredReading.ReadAs("182990", () => Planned(Script(Timeout, InTurn)).Id)));
 
     private static string Script(string parameters, string rollout) =>
         "upgrade: { images: [ { name: old, version: 0.42.0 }, { name: new, version: 0.42.0"

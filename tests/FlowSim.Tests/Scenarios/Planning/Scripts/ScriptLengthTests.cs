@@ -21,7 +21,7 @@ public sealed class ScriptLengthTests
         string[] keys = [Upgrade(Rollback), "sweep: { rollouts.2.from: [1m, 3h] }",
             "conditions: [{ name: c, upgrade.operators.downtime: 2m }]"];
         Assert.That(UntimedRuns(keys).Select(run => run.End),
-            Has.All.EqualTo(PlannedWindow.Of(Runs([.. keys, "duration: 4h"])).Until));
+            Has.All.EqualTo(PlannedWindow.Compute(Runs([.. keys, "duration: 4h"])).Until));
         AssertStandAlone(ScenarioFile.Of("s.yaml", Untimed(keys)));
     }
 
@@ -30,7 +30,7 @@ public sealed class ScriptLengthTests
     {
         string script = Upgrade("rollouts: [{ image: v2, from: 9s, window: 1h, of: { count: 1 } }]");
         Assert.That(Enumerable.Range(1, 6).Select(seed => UntimedRuns(script, $"seeds: [{seed}]"))
-            .SelectMany(runs => (SimTime[])[runs[0].End, PlannedWindow.Of(runs).Until]).Distinct(), Has.One.Items);
+            .SelectMany(runs => (SimTime[])[runs[0].End, PlannedWindow.Compute(runs).Until]).Distinct(), Has.One.Items);
     }
 
     [TestCase("", "faults: [{ loss: 1%, during: 9m..10m }]")]
@@ -49,7 +49,7 @@ public sealed class ScriptLengthTests
     {
         PlannedRun[] plain = UntimedRuns(Upgrade(Rollback)), runs = UntimedRuns(Upgrade(Rollback), keys);
         Assert.That((runs[0].End - plain[0].End).TotalSeconds, Is.EqualTo(seconds));
-        Assert.That(PlannedWindow.Of(runs), Is.EqualTo(PlannedWindow.Of(plain)));
+        Assert.That(PlannedWindow.Compute(runs), Is.EqualTo(PlannedWindow.Compute(plain)));
     }
 
     [TestCase("packet-loss: 28%, during: 0s..100s", 100)]

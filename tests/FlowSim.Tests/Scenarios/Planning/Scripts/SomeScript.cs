@@ -27,7 +27,7 @@ internal static class SomeScript
     {
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(ScenarioFile.Of("a.yaml", alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }

@@ -21,7 +21,7 @@ public sealed class AssumptionRowTests
     {
         const string study = "strategies: hcu, recovery: runbook";
         Scenario[] all = [.. Runs(study, $"conditions: [ {{ name: odd, {keys} }} ]").Select(run => run.Scenario)];
-        IReadOnlyList<AssumptionRow> rows = ScenarioAssumptions.Of(all[0], [all[^1]], release: []);
+        IReadOnlyList<AssumptionRow> rows = ScenarioAssumptions.List(all[0], [all[^1]], release: []);
 
         Assert.That(rows.Select(row => row.Label).Distinct(),
             Is.EqualTo((string[])["release", "operators", "hcu", "recovery", "load", "period", "odd", "network"]));

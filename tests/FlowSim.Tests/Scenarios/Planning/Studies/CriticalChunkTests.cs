@@ -152,7 +152,7 @@ public sealed class CriticalChunkTests
 
     private static HaltRiskResult Estimate(params IEnumerable<Measurement>[] sets)
     {
-        var judged = StudyComparison.Of([.. sets.SelectMany(runs => runs)], Criteria.Usual);
+        var judged = StudyComparison.Of([.. sets.SelectMany(runs => runs)], Criteria.Default);
         return HaltRiskResult.Of(FindingCatalogue.Frame(judged.Study.Sets), judged)!;
     }
 }

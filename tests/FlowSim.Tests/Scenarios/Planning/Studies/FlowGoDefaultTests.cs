@@ -120,7 +120,7 @@ public sealed class FlowGoDefaultTests
         string study = $"strategies: rolling, rollout: {{ over: 2m, {key}";
         PlannedRun run = PlanStudy("mainnet-2025", $"{study} }}", Tiny)[0];
         Assert.That(run.Spec.Upgrade!.Rollouts.Single(one => HasExecutors(one, run.Spec)).WaitsForCatchUp, Is.True);
-        Assert.That(run.Scenario.StudyPremises.Select(one => one.Text), Has.Some.Contain("instead of 'over'"));
+        Assert.That(run.Scenario.StudyAssumptionRows.Select(one => one.Text), Has.Some.Contain("instead of 'over'"));
         Assert.That(() => PlanStudy("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
             Throws.TypeOf<ScenarioException>().With.Message.Contain("2m is too short"));
     }
@@ -132,7 +132,7 @@ public sealed class FlowGoDefaultTests
         Measurement run = Measure(Runs("mainnet-2025", Tiny, "pipeline: { clusters: 1, workload: { rate: 0.1 } }",
             "processing: { load-state: 90s }", Script(
                 $"rollouts: [ {{ image: new, of: {{ role: execution }}, from: 30s, max-offline: 34%{wait} }} ]"))[0]);
-        Assert.That(run.Health!.Stalls.Count(stall => stall.Of is StalledStage.Sealing), Is.EqualTo(stalls));
+        Assert.That(run.Health!.Stalls.Count(stall => stall.Stage is StalledStage.Sealing), Is.EqualTo(stalls));
         Assert.That(run.Health.Awaited, Is.Empty, "the default length covers the rollout");
     }
 
@@ -145,15 +145,15 @@ public sealed class FlowGoDefaultTests
         IReadOnlyList<PlannedRun> runs = Runs("mainnet-2026", Tiny, "pipeline: { workload: { rate: 0.1 } }",
             "processing: { load-state: 2m }",
             (act is null ? $"duration: 5m\n    {fault}" : Script(act)).Replace("TWO", Two));
-        Stall stall = Measure(runs[0]).Health!.Stalls.Single(one => one.Of is StalledStage.Sealing);
+        Stall stall = Measure(runs[0]).Health!.Stalls.Single(one => one.Stage is StalledStage.Sealing);
         Assert.That((stall.IsOpen, stall.Length.TotalSeconds is > 120 and < 160), Is.EqualTo((false, true)));
-        Assert.That(PlanNotes.Of(runs), Has.Some.Contain("only 1 of 3 execution nodes work"));
+        Assert.That(PlanNotes.Describe(runs), Has.Some.Contain("only 1 of 3 execution nodes work"));
     }
 
     [TestCase("10m", true)]
     [TestCase("30d", false)]
     public void The_plan_reports_random_restores_that_leave_too_few_nodes(string every, bool isReported) => Assert.That(
-        PlanNotes.Of([Hcu($"restores: {{ every: {every} }}")]).Any(note => note.Contains("restores leave fewer")),
+        PlanNotes.Describe([Hcu($"restores: {{ every: {every} }}")]).Any(note => note.Contains("restores leave fewer")),
         Is.EqualTo(isReported));
 
     /// <summary>The note's share against the restores that 1,000 seeds draw, with a standard error of up to 1.6%.
@@ -165,7 +165,7 @@ public sealed class FlowGoDefaultTests
     {
         PlannedRun run = Hcu($"time-compression: 1, restores: {{ {restores} }}");
         EventScreen screen = EventScreen.OfRestores(run.Spec, Role.Execution, new Window(SimTime.Zero, run.End))!;
-        string note = PlanNotes.Of([run]).Single(one => one.Contains("restores leave fewer"));
+        string note = PlanNotes.Describe([run]).Single(one => one.Contains("restores leave fewer"));
         Assert.That(int.Parse(Regex.Match(note, @"about (\d+)% of runs").Groups[1].Value, CultureInfo.InvariantCulture),
             Is.EqualTo(Enumerable.Range(1, 1_000).Count(Stalls) / 10.0).Within(5));
 

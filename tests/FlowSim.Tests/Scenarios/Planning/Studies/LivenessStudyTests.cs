@@ -22,7 +22,7 @@ public sealed class LivenessStudyTests
         Assert.That(result.TimeCompression!.Factor, Is.GreaterThan(100));
         Assert.That((few["late-consensus-weight"], many["late-consensus-weight"]), Is.EqualTo((1 / 7d, 3 / 7d)));
         Assert.That(few.Find("finalization-stall"), Is.EqualTo(new CensoredValue(0, CensoringKind.AtLeast)));
-        Assert.That(many.Find("finalization-stall")!.Value.Bound, Is.EqualTo(CensoringKind.None));
+        Assert.That(many.Find("finalization-stall")!.Value.Censoring, Is.EqualTo(CensoringKind.None));
         SetSample hidden = new("few", [few]);
         Assert.That(hidden.AtWorst("finalization-stall").Single(),
             Is.GreaterThan(86_400).And.EqualTo(hidden.Ceiling(WindowMetrics.FinalizationStall)));
@@ -46,7 +46,7 @@ public sealed class LivenessStudyTests
             $"{Version}, rollout: {{ over: 1d, waves: 1, wait-for: caught-up, phase: staking, late: {{ by: 1d }} }}",
             "nodes: { consensus: 20, collection: 1, execution: 2, verification: 3, access: 1 }", "seeds: [2]",
             LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
-        Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Bound),
+        Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Censoring),
             Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions),
             Has.One.Contains($"--set {Quote.Argument(result.Samples[0].Runs[0].Key.Set)} --seed 2"));
@@ -78,7 +78,7 @@ public sealed class LivenessStudyTests
     {
         Measurement run = new(default, [new("halted", 1), new("next-epoch-missed", 0), new("finalization-stall", 0)],
             new DurationHistogram(), new ViewSeries(1, []));
-        Assert.That(CensoredValues.ValuesOf(run).Select(value => value.Bound),
+        Assert.That(CensoredValues.ValuesOf(run).Select(value => value.Censoring),
             Is.EqualTo([CensoringKind.None, CensoringKind.None, CensoringKind.AtLeast]));
     }
 

@@ -85,10 +85,10 @@ public sealed class ObservationPeriodTests
             + "{ chunks-affected: 0%, bug: { chunks-affected: 100% } }, operators: { swap-delay: 11m }, "
             + StoppingVerifiers, Network, LightLoad))
             .Scenarios[0].Divergence!;
-        RoleDivergence execution = result.Arms[0].Of(Role.Execution)!;
+        RoleDivergence execution = result.Arms[0].Find(Role.Execution)!;
         Assert.That(result.Arms[0].Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Divergence!.At),
             Has.All.GreaterThan(result.Window.Until));
-        Assert.That((execution.Nodes.Events, execution.Of(CaseKind.Upgrade)!.Diverged.Events), Is.EqualTo((2, 2)));
+        Assert.That((execution.Nodes.Events, execution.Find(CaseKind.Upgrade)!.Diverged.Events), Is.EqualTo((2, 2)));
     }
 
     /// <summary>Under hcu, execution nodes run the bug for half the rollout. A block has its system chunk, and at this
@@ -108,7 +108,7 @@ public sealed class ObservationPeriodTests
             + Invariant($"time-compression: {factor}, {StoppingVerifiers}"),
             Network, "pipeline: { workload: { rate: 0.1 } }", Invariant($"seeds: 1..{seeds}")))
             .Scenarios[0].Divergence!.Arms[0];
-        int runs = arm.Of(Role.Execution)!.Nodes.Events / 2;
+        int runs = arm.Find(Role.Execution)!.Nodes.Events / 2;
         Assert.That(Binomial.CDF(expected, seeds, runs), Is.InRange(0.005, 0.995), Invariant($"{runs} of {seeds}"));
         Assert.That(arm.NodesOutsideWindow, Is.Zero);
     }

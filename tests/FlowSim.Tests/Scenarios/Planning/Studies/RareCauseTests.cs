@@ -72,7 +72,7 @@ public sealed class RareCauseTests
             RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             bool hasCause = metrics.Measure(Simulation.Run(run.Spec, [metrics])).Divergence!.Cases
                 .Any(one => (one.Kind, one.Role) == (strata.Cause.Event, strata.Cause.Role));
-            Assert.That(hasCause, Is.EqualTo(strata.Of(run.Spec.Seed) == Stratum.WithCause), run.Name);
+            Assert.That(hasCause, Is.EqualTo(strata.Find(run.Spec.Seed) == Stratum.WithCause), run.Name);
         }
     }
 

@@ -70,8 +70,8 @@ internal sealed class ReturningNodeTests
             + "restarts: { every: upgrade, for: 2h, returns-with: image-on-disk, of: { role: execution, count: 3 } }");
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(result.TimeCompression!.Factor, Is.EqualTo(12));
-        Assert.That(run.Health!.Stalls.Where(stall => stall.Of is StalledStage.Sealing)
-            .Max(stall => RealLengths.Of(run, stall).Seconds.Value), Is.InRange(7_200 - 60, 7_200 + 120));
+        Assert.That(run.Health!.Stalls.Where(stall => stall.Stage is StalledStage.Sealing)
+            .Max(stall => RealLengths.Compute(run, stall).Seconds.Value), Is.InRange(7_200 - 60, 7_200 + 120));
         Assert.That(result.Divergence!.Arms[0].Halts, Is.Empty);
     }
 
@@ -100,7 +100,7 @@ internal sealed class ReturningNodeTests
     {
         RunSpec run = Runs(
             $"strategies: {strategy}, restarts: {{ every: upgrade, for: 1m, returns-with: {image}, {One} }}")[0].Spec;
-        Assert.That(StructuralZeros.Of([run], Role.Execution, CaseKind.Restart, null) is not null, Is.EqualTo(isZero));
+        Assert.That(StructuralZeros.Find([run], Role.Execution, CaseKind.Restart, null) is not null, Is.EqualTo(isZero));
     }
 
     [Test, Long]

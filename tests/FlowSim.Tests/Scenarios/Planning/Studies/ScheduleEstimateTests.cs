@@ -86,7 +86,7 @@ public sealed class ScheduleEstimateTests
             Is.EqualTo((string[])[$"  {line}"]));
 
         using LiveSession session = LiveSessionTests.Open(Text(Study, QuickRestores));
-        using var state = JsonDocument.Parse(LiveJson.Of(session.State, 0));
+        using var state = JsonDocument.Parse(LiveJson.Serialize(session.State, 0));
         Assert.That(state.RootElement.GetProperty("panel").Texts("estimates"), Is.EqualTo((string[])[line]));
     }
 
@@ -96,7 +96,7 @@ public sealed class ScheduleEstimateTests
         foreach (Ordering ordering in Ordering.All.Where(one => one.Role == Role.Execution))
         {
             Assert.That(ScheduleEstimator.IsUnsafe(ordering), Is.EqualTo(
-                OrderingOutcomes.Of(new OrderingArm(StrategySetup.Hcu), ordering) == OrderingOutcome.Diverges),
+                OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), ordering) == OrderingOutcome.Diverges),
                 ordering.Name);
         }
     }
@@ -107,7 +107,7 @@ public sealed class ScheduleEstimateTests
         1 - Math.Exp(-(days - (1 - Math.Exp(-Affected * days)) / Affected) / every);
 
     private static ScheduleEstimate? EstimateOf(string study, params string[] keys) =>
-        ScheduleEstimator.Of(ScenarioFile.Of("s.yaml", Text(study, [.. keys, QuickRestores])).Scenarios[0], 0);
+        ScheduleEstimator.Estimate(ScenarioFile.Of("s.yaml", Text(study, [.. keys, QuickRestores])).Scenarios[0], 0);
 
     private static string PlanOf(string study, params string[] keys)
     {

@@ -50,7 +50,7 @@ internal static class SomeStudy
     public static string[] Warnings(IEnumerable<PlannedRun> runs) =>
     [
         .. IneffectiveKeyText.Sentences(runs.First().Scenario.IdleKeys!.Value),
-        .. PlanNotes.Of(runs).Where(note => !note.Contains("implemented in flow-go")),
+        .. PlanNotes.Describe(runs).Where(note => !note.Contains("implemented in flow-go")),
     ];
 
     /// <summary>The <see cref="Steps"/> without the restarts that the upgrade height triggers.</summary>

@@ -56,7 +56,7 @@ public sealed class StudyArmTests
     public void Sets_without_overrides_have_the_runs_of_the_grid()
     {
         const string Study = "joiners: {}, restores: {}, rollout: { across: epoch-switchover, staged: 5m }";
-        Assert.That(Runs(Study, Sets()).Select(run => run.Asked), Is.EqualTo(Runs(Study).Select(run => run.Asked)));
+        Assert.That(Runs(Study, Sets()).Select(run => run.InputHash), Is.EqualTo(Runs(Study).Select(run => run.InputHash)));
     }
 
     [TestCaseSource(nameof(Pairs))]
@@ -80,7 +80,7 @@ public sealed class StudyArmTests
         }
 
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))
-            .Select(run => (run.Set.Name, run.Asked)), Is.EqualTo(runs.Select(run => (run.Set.Name, run.Asked))));
+            .Select(run => (run.Set.Name, run.InputHash)), Is.EqualTo(runs.Select(run => (run.Set.Name, run.InputHash))));
     }
 
     [Test, Long]
@@ -178,12 +178,12 @@ public sealed class StudyArmTests
         Assert.That((scenario.Expectations[0].Set, scenario.Limits[0].Than!.Text, runs.Count),
             Is.EqualTo(("rolling+all+0.01", "hcu+all+0.01", 12)));
         foreach (string name in (string[])["hcu", "hcu+all+0.01"])
-            Assert.That(new Selection(null, name, 1).Of(runs).Single().Set.Name, Is.EqualTo("hcu+all+0.01"));
+            Assert.That(new Selection(null, name, 1).Filter(runs).Single().Set.Name, Is.EqualTo("hcu+all+0.01"));
         Assert.That(file.Scenarios[1].DivergenceWindow, Is.EqualTo(scenario.DivergenceWindow));
         Assert.That(scenario.DivergenceWindow!.Until - scenario.StudyActivation!.Value,
             Is.GreaterThan(Runs("")[0].Scenario.DivergenceWindow!.Until - SimTime.Zero - SimDuration.FromSeconds(120)));
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)).WithSeeds(2))
-            .Select(run => run.Asked), Is.EqualTo(runs.Select(run => run.Asked)));
+            .Select(run => run.InputHash), Is.EqualTo(runs.Select(run => run.InputHash)));
     }
 
     [Test]
@@ -208,7 +208,7 @@ public sealed class StudyArmTests
     {
         string second = Text(other).Split("scenarios:\n")[1].But(("name: study", "name: other"));
         using StringWriter told = new();
-        PlanNotes.Tell(Plan.Of(ScenarioFile.Of("s.yaml", Text("") + second)), told);
+        PlanNotes.Print(Plan.Of(ScenarioFile.Of("s.yaml", Text("") + second)), told);
         Assert.That(told.ToString().Contains("the rates of study and other are not comparable"), Is.EqualTo(warns));
     }
 

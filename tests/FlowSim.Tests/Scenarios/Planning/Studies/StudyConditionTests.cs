@@ -53,7 +53,7 @@ public sealed class StudyConditionTests
                 "study-emergency-sealing-on 0"]));
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(Written.Load(alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }
@@ -68,7 +68,7 @@ public sealed class StudyConditionTests
         Assert.That(file.Scenarios, Has.Count.GreaterThan(40));
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(Written.Load(alone)).Single().Id, Is.EqualTo(run.Id), run.Name);
         }
     }
@@ -78,7 +78,7 @@ public sealed class StudyConditionTests
     public void Every_shipped_study_expands_to_the_same_runs(string path)
     {
         ScenarioFile file = ShippedFile.Load(path);
-        Scenario[] studies = [.. file.Scenarios.Where(one => LoneScenario.Of(file.Files.Root, one.NameInFile)
+        Scenario[] studies = [.. file.Scenarios.Where(one => LoneScenario.Read(file.Files.Root, one.NameInFile)
             .Find("upgrade-study") is YamlMapping study && study.Find("rare-cause") is null)];
         if (studies.Length > 0) AssertSameRuns(file with { Scenarios = studies });
         else Assert.That(Repository.Text(path), Does.Contain("rare-cause"));
@@ -121,13 +121,13 @@ public sealed class StudyConditionTests
             PlannedOutage = 600,
         }];
         Estimate shift = SensitivityStudy.Of(runs, [new OtherRuns("a", "b", runs)],
-            Criteria.Usual with { Decides = ["expected-downtime"] }).Answers[0].Others[0].Moved!;
+            Criteria.Default with { Decides = ["expected-downtime"] }).Answers[0].Others[0].Moved!;
         Assert.That((double[])[-shift.Low, shift.High], Is.All.InRange(500, 700));
     }
 
     private static string AssertSameRuns(ScenarioFile file)
     {
-        string text = ExpandedFile.TextOf(file, file.Scenarios.Where(one => one.World is null));
+        string text = ExpandedFile.TextOf(file, file.Scenarios.Where(one => one.Variant is null));
         Assert.That(Runs(ScenarioFile.Of(file.Name, text)), Is.EqualTo(Runs(file)));
         return text;
 

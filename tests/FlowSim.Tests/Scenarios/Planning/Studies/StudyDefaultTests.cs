@@ -78,12 +78,12 @@ public sealed class StudyDefaultTests
     {
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
-        Assert.That(result.Premises.Single(one => one.Label is "release").Text, Does.Contain("no execution result"));
+        Assert.That(result.AssumptionRows.Single(one => one.Label is "release").Text, Does.Contain("no execution result"));
         Assert.That(result.Answer, Does.Contain("no node diverged"));
     }
 
     private static string Habits(string study, params string[] keys) => string.Join(' ',
-        Runs(study, keys)[0].Scenario.StudyPremises.Where(one => one.Label is "operators").Select(one => one.Text)
+        Runs(study, keys)[0].Scenario.StudyAssumptionRows.Where(one => one.Label is "operators").Select(one => one.Text)
             .Where(text => text.Contains("swap the") || text.Contains("A restart") || text.Contains("ledger")));
 
     private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions

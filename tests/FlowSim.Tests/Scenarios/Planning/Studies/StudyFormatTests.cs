@@ -48,7 +48,7 @@ public sealed class StudyFormatTests
     [TestCase("strategies: HCU", "strategies: [hcu]")]
     [TestCase("strategies: 'Rolling, Protocol Version'", "strategies: [rolling, protocol-version]")]
     public void Defaults_and_other_spellings_give_the_same_runs(string typed, string meant) =>
-        Assert.That(Runs(typed).Select(run => run.Asked), Is.EqualTo(Runs(meant).Select(run => run.Asked)));
+        Assert.That(Runs(typed).Select(run => run.InputHash), Is.EqualTo(Runs(meant).Select(run => run.InputHash)));
 
     [TestCase("rollout: { canary: 5m }", "'5m' is not a count such as 1")]
     [TestCase("rollout: { canary: { count: 1, share: 5% } }", "mutually exclusive")]

@@ -43,7 +43,7 @@ public sealed class StudyInputTests
             ("execution-nodes=5", "execution: 7", "execution: 5"), ("joiners=none", "share: 5%", "share: 0%"),
         ])
         {
-            var runs = Plan.Of(file.With(file.Scenarios[0], [variant])).ToLookup(run => run.Scenario.World is null);
+            var runs = Plan.Of(file.With(file.Scenarios[0], [variant])).ToLookup(run => run.Scenario.Variant is null);
             string text = SomeStudy.Text(Study, Seven).Replace(written, edited);
             Assert.That(runs[false].Select(run => run.Id),
                 Is.EqualTo(Plan.Of(ScenarioFile.Of("s.yaml", text)).Select(run => run.Id)), variant);
@@ -160,7 +160,7 @@ public sealed class StudyInputTests
             .Replace("mainnet-2025", Plain));
         var variants = ModelVariants.Of(file, file.Scenarios[0], InputSensitivity.Of(file, file.Scenarios[0]));
         Assert.That(variants.Names, Does.Contain(variant));
-        Assert.That(variants.IsOfInput(variant), Is.EqualTo(isOfInput));
+        Assert.That(variants.VariesStudyInput(variant), Is.EqualTo(isOfInput));
     }
 
     private static VariedInputs InputsOf(string study, string key = Direct)

@@ -69,8 +69,8 @@ public sealed class StudyPlanTests
             Assert.That(longer.Scenario.DivergenceWindow, Is.EqualTo(usual.Scenario.DivergenceWindow));
             Assert.That(usual.Spec.Stop.Time, Is.EqualTo(usual.Scenario.DivergenceWindow!.ObservedUntil));
             Assert.That(longer.Spec.Epochs.Take(usual.Spec.Epochs.Count), Is.EqualTo(usual.Spec.Epochs));
-            Assert.That(RunId.Asked(longer.Spec with { Stop = usual.Spec.Stop, Epochs = usual.Spec.Epochs }, 0),
-                Is.EqualTo(RunId.Asked(usual.Spec, 0)));
+            Assert.That(RunId.HashInputs(longer.Spec with { Stop = usual.Spec.Stop, Epochs = usual.Spec.Epochs }, 0),
+                Is.EqualTo(RunId.HashInputs(usual.Spec, 0)));
         }
     }
 

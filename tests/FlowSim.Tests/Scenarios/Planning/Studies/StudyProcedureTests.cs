@@ -57,7 +57,7 @@ public sealed class StudyProcedureTests
     [TestCase("verifiers: by-operator, early: none, outdated: none, change: { release: minor }")]
     [TestCase("early: { execution: 0 }, outdated: {}, verifier-restarts: { before: 0s }")]
     public void Keys_that_ask_for_nothing_keep_the_runs(string keys) =>
-        Assert.That(Runs(keys).Select(run => run.Asked), Is.EqualTo(Runs("").Select(run => run.Asked)));
+        Assert.That(Runs(keys).Select(run => run.InputHash), Is.EqualTo(Runs("").Select(run => run.InputHash)));
 
     [TestCase("hcu", "", new[] { Role.Verification })]
     [TestCase("hcu", "staged: 1m", new[] { Role.Execution, Role.Verification })]
@@ -89,7 +89,7 @@ public sealed class StudyProcedureTests
             "sets: [ { name: a }, { name: b, upgrade-study: { change: { chunks-affected: 2% } } } ]",
             "challenge: [share=more, 'early,share=more']");
         IReadOnlyList<PlannedRun> runs = Plan.Of(ScenarioFile.Of("s.yaml", text));
-        Assert.That(runs.Select(run => (run.Scenario.World, run.Set.Name,
+        Assert.That(runs.Select(run => (run.Scenario.Variant, run.Set.Name,
                 run.Spec.Upgrade!.Rollouts.Any(rollout => rollout.NotBefore is not null),
                 run.Spec.Upgrade.Images[1].ForEveryBlock.SensitivityPerBillion / 10_000_000)),
             Is.EqualTo(new (string?, string, bool, long)[]
@@ -142,8 +142,8 @@ public sealed class StudyProcedureTests
         ScenarioFile file = ScenarioFile.Of("s.yaml",
             Text($"{ByOperator}, early: {{ execution: 1, verification: 1 }}, outdated: {{ verification: 1 }}"));
         Assert.That(Warnings(Plan.Of(file)), Is.Empty);
-        Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))[0].Asked,
-            Is.EqualTo(Plan.Of(file)[0].Asked));
+        Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))[0].InputHash,
+            Is.EqualTo(Plan.Of(file)[0].InputHash));
     }
 
     /// <summary>Every chunk differs, so that any exposure shows.</summary>
@@ -158,7 +158,7 @@ public sealed class StudyProcedureTests
             + "rollout: { over: 1m }, restarts: { every: 5m }", LightLoad)[0];
         Measurement measured = Simulate(run);
         Assert.That(measured.UnsealedSince is not null, Is.EqualTo(halts));
-        Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null && StructuralZeros.Of(
+        Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null && StructuralZeros.Find(
                 [run.Spec], one.Role, one.Kind, one.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : one.Group)
             is not null), Is.Empty);
     }

@@ -13,8 +13,8 @@ public sealed class StudyRecoveryTests
     ];
 
     [Test]
-    public void No_recovery_keeps_the_runs() => Assert.That(Runs("recovery: none").Select(run => run.Asked),
-        Is.EqualTo(Runs("").Select(run => run.Asked)));
+    public void No_recovery_keeps_the_runs() => Assert.That(Runs("recovery: none").Select(run => run.InputHash),
+        Is.EqualTo(Runs("").Select(run => run.InputHash)));
 
     [TestCase("runbook")]
     [TestCase("{}")]
@@ -25,7 +25,7 @@ public sealed class StudyRecoveryTests
             + $"chunks-affected: 1% }} }}, outdated: {{ verification: 1 }}, recovery: {recovery}"));
         Assert.That(Plan.Of(file).Select(run => run.Spec.Upgrade!.Runbook!.Fix), Is.EqualTo(new int?[] { 3, null, 3 }));
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))
-            .Select(run => run.Asked), Is.EqualTo(Plan.Of(file).Select(run => run.Asked)));
+            .Select(run => run.InputHash), Is.EqualTo(Plan.Of(file).Select(run => run.InputHash)));
     }
 
     [Test]
@@ -90,7 +90,7 @@ public sealed class StudyRecoveryTests
         PlannedRun run = Runs("strategies: hcu, change: { chunks-affected: 100% }, verifiers: by-operator, rollout: { "
             + $"over: 1m }}, verifier-restarts: {{ before: 1m, after: 0s }}, {RunbookWorld.Quick}",
             RunbookWorld.Nodes)[0];
-        Measurement measured = WindowValues.Of(
+        Measurement measured = WindowValues.AddTo(
             new RunbookWorld(run).Measured, run.Spec, run.Scenario.DivergenceWindow!, null);
         Assert.That(measured["halted"], Is.EqualTo(1));
         Assert.That(CensoredValues.ValuesOf(measured), Is.EqualTo(measured.Values));

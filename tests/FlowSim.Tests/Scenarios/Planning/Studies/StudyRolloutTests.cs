@@ -90,7 +90,7 @@ public sealed class StudyRolloutTests
 
         Assert.That(everLate, Has.Count.EqualTo(nodes.Length));
 
-        int[] Late(long share, ulong seed) => LateSelection.Of(
+        int[] Late(long share, ulong seed) => LateSelection.Select(
             new WrittenLate(default, share, RolesFormat.All, null!), nodes, new KeyedRandom(seed)).Members.ToArray();
     }
 

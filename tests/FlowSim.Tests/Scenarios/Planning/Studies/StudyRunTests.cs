@@ -71,8 +71,8 @@ public sealed class StudyRunTests
         Assert.That(output.ToString(), Does.Not.Contain("upgrade-study"));
         IReadOnlyList<PlannedRun> expanded = Plan.Of(ScenarioFile.Of("e.yaml", output.ToString()));
         IReadOnlyList<PlannedRun> written = Plan.Of(files.Load());
-        Assert.That(expanded.Select(run => (run.Key, run.Asked, run.Scenario.DivergenceWindow, run.Scenario.MayHalt)),
-            Is.EqualTo(written.Select(run => (run.Key, run.Asked, run.Scenario.DivergenceWindow, true))));
+        Assert.That(expanded.Select(run => (run.Key, run.InputHash, run.Scenario.DivergenceWindow, run.Scenario.MayHalt)),
+            Is.EqualTo(written.Select(run => (run.Key, run.InputHash, run.Scenario.DivergenceWindow, true))));
         Assert.That(Simulation.Run(expanded[0].Spec, []).Digest,
             Is.EqualTo(Simulation.Run(written[0].Spec, []).Digest));
     }

@@ -50,8 +50,8 @@ public sealed class TimeCompressionTests
     {
         IReadOnlyList<PlannedRun> runs = Runs(study);
         Assert.That(runs[0].Scenario.Compression, Is.Null);
-        Assert.That(runs.Select(run => run.Asked),
-            Is.EqualTo(Runs($"time-compression: 1, {study}").Select(run => run.Asked)));
+        Assert.That(runs.Select(run => run.InputHash),
+            Is.EqualTo(Runs($"time-compression: 1, {study}").Select(run => run.InputHash)));
     }
 
     [TestCase("faults: [ { crash: { role: access, count: 1 }, during: 1h..2h } ]")]
@@ -178,8 +178,8 @@ public sealed class TimeCompressionTests
         var file = ScenarioFile.Of("s.yaml", Text($"{Days}, {Slow}"));
         IReadOnlyList<PlannedRun> expanded =
             Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)));
-        Assert.That(expanded.Select(run => (run.Key, run.Asked, run.Scenario.Compression)),
-            Is.EqualTo(Plan.Of(file).Select(run => (run.Key, run.Asked, run.Scenario.Compression))));
+        Assert.That(expanded.Select(run => (run.Key, run.InputHash, run.Scenario.Compression)),
+            Is.EqualTo(Plan.Of(file).Select(run => (run.Key, run.InputHash, run.Scenario.Compression))));
     }
 
     [Test]

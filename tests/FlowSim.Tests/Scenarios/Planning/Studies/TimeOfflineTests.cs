@@ -94,7 +94,7 @@ public sealed class TimeOfflineTests
             $"sets: [ {{ name: plain }}, {{ name: careful, upgrade-study: {{ restarts: {{ {restarts} }} }} }} ]");
         IReadOnlyList<PlannedRun> runs = With("returns-with: image-on-disk");
 
-        Assert.That(runs[1].Asked, Is.EqualTo(With("every: 30m")[1].Asked).And.Not.EqualTo(runs[0].Asked));
+        Assert.That(runs[1].InputHash, Is.EqualTo(With("every: 30m")[1].InputHash).And.Not.EqualTo(runs[0].InputHash));
         Assert.That(Warnings(runs), Has.One.Contains("every node every 30 min").And.None.Contains("no effect"));
     }
 
@@ -105,7 +105,7 @@ public sealed class TimeOfflineTests
         IReadOnlyList<PlannedRun> runs =
             Runs($"strategies: hcu, change: {{ chunks-affected: 0.001% }}, {outage}", MinuteToDay, "seeds: 1..8");
         Assert.That(Warnings(runs), Is.Empty);
-        var premises = runs[0].Scenario.StudyPremises.ToLookup(one => one.Label);
+        var premises = runs[0].Scenario.StudyAssumptionRows.ToLookup(one => one.Label);
         Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
         Assert.That(premises["hcu"].Select(one => one.Text), Has.One.EndsWith($"returns with the {image} image."));
     }
@@ -162,7 +162,7 @@ public sealed class TimeOfflineTests
     {
         var file = ScenarioFile.Of("s.yaml", Text(study, key));
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))
-            .Select(run => run.Asked), Is.EqualTo(Plan.Of(file).Select(run => run.Asked)));
+            .Select(run => run.InputHash), Is.EqualTo(Plan.Of(file).Select(run => run.InputHash)));
     }
 
     [Test]

@@ -34,7 +34,7 @@ public sealed class UnfinishedObservationTests
             Assert.That((estimate.Value, estimate.Censoring), Is.EqualTo((0, CensoringKind.AtLeast)), metric);
         }
 
-        Assert.That(result.Divergence!.Arms[0].Of(Role.Execution)!.Nodes.Censored, Is.EqualTo(1));
+        Assert.That(result.Divergence!.Arms[0].Find(Role.Execution)!.Nodes.Censored, Is.EqualTo(1));
         Assert.That(result.Find("diverged-verification-share", result.Sets[0])!.Estimate!.Censoring,
             Is.EqualTo(CensoringKind.None));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
@@ -106,7 +106,7 @@ public sealed class UnfinishedObservationTests
             "processing: { load-state: 5m }", "seeds: 1..3"];
         ScenarioResult result = Result(Study, loading);
         Assert.That(result.TimeCompression!.Factor, Is.GreaterThan(10));
-        Assert.That(result.Divergence!.Arms[0].Of(Role.Execution)!.Of(CaseKind.Restart), Is.Not.Null);
+        Assert.That(result.Divergence!.Arms[0].Find(Role.Execution)!.Find(CaseKind.Restart), Is.Not.Null);
         Assert.That(Finding(result), Is.Null);
     }
 
@@ -118,7 +118,7 @@ public sealed class UnfinishedObservationTests
             Regex.Match(Finding(Result(Staged, Fault))!.Message, "'(divergence-window: .*?)'").Groups[1].Value;
         ScenarioResult result = Result(Staged, Fault, window);
         Assert.That(Finding(result), Is.Null);
-        Assert.That(result.Divergence!.Arms[0].Of(Role.Execution)!.Of(CaseKind.Restart)!.Diverged.Total, Is.EqualTo(1));
+        Assert.That(result.Divergence!.Arms[0].Find(Role.Execution)!.Find(CaseKind.Restart)!.Diverged.Total, Is.EqualTo(1));
     }
 
     [TestCase($"faults: [ {{ crash: {One}, during: 20s..2m }} ]", 240)]
@@ -152,9 +152,9 @@ public sealed class UnfinishedObservationTests
                   mistakes: [ { act: restore-backup, of: { nodes: [execution-001] }, at: 70s, backup: 20s } ]
             """;
         ScenarioResult brief = Plain(Keys, 100);
-        Assert.That(brief.Divergence!.Arms[0].Of(Role.Execution)!.Nodes.Censored, Is.EqualTo(1));
+        Assert.That(brief.Divergence!.Arms[0].Find(Role.Execution)!.Nodes.Censored, Is.EqualTo(1));
         Frequency whole =
-            Plain(Keys, (int)Finding(brief)!.Evidence.Value!).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
+            Plain(Keys, (int)Finding(brief)!.Evidence.Value!).Divergence!.Arms[0].Find(Role.Execution)!.Nodes;
         Assert.That((whole.Events, whole.Censored), Is.EqualTo((1, 0)));
     }
 
@@ -175,8 +175,8 @@ public sealed class UnfinishedObservationTests
                   operators: { swap-delay: 5s }
             """;
         // A shorter run ends in a sealing stall, which would censor the node anyway.
-        Frequency brief = Plain(Keys, 157).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
-        Frequency whole = Plain(Keys, 240).Divergence!.Arms[0].Of(Role.Execution)!.Nodes;
+        Frequency brief = Plain(Keys, 157).Divergence!.Arms[0].Find(Role.Execution)!.Nodes;
+        Frequency whole = Plain(Keys, 240).Divergence!.Arms[0].Find(Role.Execution)!.Nodes;
         Assert.That((brief.Events, brief.Censored, whole.Events), Is.EqualTo((0, 1, 1)));
     }
 

@@ -163,7 +163,7 @@ public sealed class UnsafeOrderingsTests
         SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
         SimTime announcement = ExpectedStarts.AnnouncementOf(run);
         SimTime state = one.Group!.Value.IsStateOld == true ? SimTime.Min(one.BeganAt, announcement) : activation;
-        return OrderingOutcomes.Of(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
+        return OrderingOutcomes.Run(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
             ExpectedStarts.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement,
             activation));
     }

@@ -75,7 +75,7 @@ public sealed class ActivationConflictTests
 
         using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
         using Written files = new Written().With("state.json", root.ToJsonString());
-        return [.. ActivationConflicts.Of(fleet.Order with
+        return [.. ActivationConflicts.FindAll(fleet.Order with
         {
             At = DateTime.UnixEpoch.AddSeconds(Mainnet.Now).AddHours(4),
             Height = height,

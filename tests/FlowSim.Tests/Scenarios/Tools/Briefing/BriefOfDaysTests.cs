@@ -118,7 +118,7 @@ public sealed class BriefOfDaysTests
         Assert.That(order.Epoch!.Until(read.AddDays(14), order.Lengths).Select(epoch =>
             (epoch.Ends - epoch.KeysFrom, epoch.KeysUntil - epoch.KeysFrom)), Is.EqualTo(Enumerable.Repeat(
                 (TimeSpan.FromSeconds(32_000), TimeSpan.FromSeconds(24_000)), 2)));
-        Assert.That((order.HasUsualKeys, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
+        Assert.That((order.HasDefaultKeys, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
     }
 
     private static (int Code, string Output, string Error) Brief(Written files, string strategy, string at)

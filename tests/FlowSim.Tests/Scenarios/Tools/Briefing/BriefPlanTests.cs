@@ -30,7 +30,7 @@ public sealed class BriefPlanTests
             }
             catch (ScenarioException)
             {
-                Assert.That(order.Playbook.Name, Is.AnyOf("hcu", "protocol-version"), "others take every fleet");
+                Assert.That(order.Strategy.Name, Is.AnyOf("hcu", "protocol-version"), "others take every fleet");
                 continue;
             }
 
@@ -65,7 +65,7 @@ public sealed class BriefPlanTests
         using Written files = new();
         RunbookRequest order = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
         Assert.That(order.Plan.Nodes(StepKind.Revert), Is.Empty);
-        Assert.That(VersionChecks.Of(order, order.Plan).Select(check => check.Text),
+        Assert.That(VersionChecks.Select(order, order.Plan).Select(check => check.Text),
             Has.Exactly(checks).StartsWith("verificationB"));
     }
 
@@ -99,7 +99,7 @@ public sealed class BriefPlanTests
         Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to the repair."));
 
         string Evidence(Cause cause) =>
-            new FailureCause(cause, []).Row(order, new(order.Playbook.Rehearsals(order).First(), [resumed]))[^1];
+            new FailureCause(cause, []).Row(order, new(order.Strategy.Rehearsals(order).First(), [resumed]))[^1];
     }
 
     /// <summary>The versions that each node starts in a run, after its current one.</summary>
@@ -136,14 +136,14 @@ public sealed class BriefPlanTests
         {
             Timing = VerifierTiming.Candidates(order).Single(one => one.Name == name),
         };
-        Assert.That(Duties.Of(order)[2],
+        Assert.That(Duties.List(order)[2],
             Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
         Assert.That(new BriefSheet(order, []).Make().Step("Start the restart script").Command,
             Does.EndWith($" finalized {block} && RESTART"));
         Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
-        long? Blocks(string scenario) => order.Playbook.Rehearsals(order)
+        long? Blocks(string scenario) => order.Strategy.Rehearsals(order)
             .Single(one => one.Name == scenario).Upgrade.Rollouts[0].NotBefore;
     }
 
@@ -232,7 +232,7 @@ public sealed class BriefPlanTests
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
 
         Sheet sheet = new BriefSheet(order, []).Make();
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.Of(order);
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(order);
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)
         {
@@ -258,7 +258,7 @@ public sealed class BriefPlanTests
             }
         }
 
-        Assert.That(printed, Is.EquivalentTo(Simulated(spec, order.Playbook.MomentIn(order))), round);
+        Assert.That(printed, Is.EquivalentTo(Simulated(spec, order.Strategy.MomentIn(order))), round);
         if (upgrade.Strategy is not HeightCoordinatedUpgrade) return;
 
         // Real nodes compare their whole tag with the boundary that the page names.
@@ -344,7 +344,7 @@ public sealed class BriefPlanTests
 
     /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
     private static IReadOnlyList<PlannedRun> Resolve(Written files, RunbookRequest order) => Plan.Of(files.With("s.yaml",
-        RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Playbook.Rehearsals(order))).Load());
+        RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Strategy.Rehearsals(order))).Load());
 
     private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);
 

@@ -26,7 +26,7 @@ public sealed class BriefProcedureTests
     public void A_drain_seals_the_results_of_a_shared_bug_without_a_halt()
     {
         Measurement run = Run("drain", "shared-bug");
-        Assert.That(Harm.Of(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
+        Assert.That(Harm.FindAll(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
         Assert.That(RunbookResult.WrongOf(run).Select(start => start.By), Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
     }
 
@@ -35,7 +35,7 @@ public sealed class BriefProcedureTests
     {
         Measurement run = Run("drain", "cancelled");
         Assert.That((run["upgrades-passed"], run["sealing-lost"]), Is.EqualTo((0, 0)));
-        Assert.That(Symptoms.Of(run), Is.Empty);
+        Assert.That(Symptoms.Detect(run), Is.Empty);
     }
 
     [TestCase("as-planned", false)]
@@ -52,10 +52,10 @@ public sealed class BriefProcedureTests
     {
         using Written files = Fleet("0.49.0");
         RunbookRequest order = Order(files.PathOf("nodes.csv"), "at-height");
-        RunbookResult[] halted = [new(order.Playbook.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
+        RunbookResult[] halted = [new(order.Strategy.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
         Assert.That(new BriefVerdict(order, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
-        FailureCause trouble = FailureCause.Of(order, halted).Single(one => one.Trial(order) is not null);
+        FailureCause trouble = FailureCause.FindAll(order, halted).Single(one => one.Trial(order) is not null);
         RunbookScenario trial = trouble.Trial(order)!;
         files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
         Assert.That(trouble.Row(order, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
@@ -82,7 +82,7 @@ public sealed class BriefProcedureTests
     public void Emergency_sealing_trades_halts_for_unverified_seals(string variant, string harms)
     {
         Measurement run = Run("at-height", variant);
-        Assert.That(string.Join(' ', Harm.Of(run).Select(harm => harm.Code)), Is.EqualTo(harms));
+        Assert.That(string.Join(' ', Harm.FindAll(run).Select(harm => harm.Code)), Is.EqualTo(harms));
         Assert.That(run["emergency-seals"] > 0, Is.EqualTo(harms is not "halt"));
     }
 
@@ -132,7 +132,7 @@ public sealed class BriefProcedureTests
         IReadOnlyList<SheetPart> parts = Draft(order).Parts;
         SheetPart own = parts.Single(part => part.Question is "Which nodes are yours?");
         Assert.That((parts[0].Table.Count, own.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
-        Assert.That(own.Table.Skip(1), Is.EqualTo(Duties.Of(order).Skip(Duties.Heads)));
+        Assert.That(own.Table.Skip(1), Is.EqualTo(Duties.List(order).Skip(Duties.Heads)));
     }
 
     private static Sheet Draft(RunbookRequest order) =>
@@ -160,7 +160,7 @@ public sealed class BriefProcedureTests
     {
         using Written files = Fleet(verifiers);
         RunbookRequest order = Order(files.PathOf("nodes.csv"), procedure);
-        IReadOnlyList<RunbookScenario> all = [.. order.Playbook.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
+        IReadOnlyList<RunbookScenario> all = [.. order.Strategy.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
         files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", all));
         return new RunbookWorld(Plan.Of(files.Load()).Single(run => run.Scenario.Name == variant)).Measured;
     }

@@ -46,10 +46,10 @@ public sealed class BriefTests
             string world = minutes is 30 ? "testnet-2026" : "mainnet-2025";
             RunbookRequest asked = new(Inventory.Read(list, "0.50.0"), Named(name),
                 SimDuration.FromSeconds(60 * minutes), null, null, world, 3);
-            Assert.That(asked.Playbook.Duties(asked).All(duty => duty.From <= duty.Until), name);
+            Assert.That(asked.Strategy.Duties(asked).All(duty => duty.From <= duty.Until), name);
             RunbookRequest order = asked.Rehearsed;
             files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
-                order.Playbook.Rehearsals(order)));
+                order.Strategy.Rehearsals(order)));
             IReadOnlyList<PlannedRun> runs = Plan.Of(files.Load());
             Assert.That(runs.Count(run => run.Scenario.Name is "as-planned"), Is.EqualTo(3));
             Assert.That(runs.Select(run => run.Id), Is.Unique, "what is otherwise makes other runs");
@@ -176,7 +176,7 @@ public sealed class BriefTests
         Assert.That((Ending(24).Fatal, Ending(8.4).Fatal, Ending(8.3).Fatal is null),
             Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
         string all = StopText.Warning(order) + string.Join('\n', lost.All) + string.Join('\n', new Preparations(
-            order with { Playbook = Named("hcu") }, 4).All);
+            order with { Strategy = Named("hcu") }, 4).All);
         Assert.That(all, Does.Contain("It has 4 collection nodes, and needs 7 to spare one.")
             .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));
     }
@@ -252,7 +252,7 @@ public sealed class BriefTests
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);
         files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
-                order.Playbook.Rehearsals(order)));
+                order.Strategy.Rehearsals(order)));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
         string[] runs = [.. spec.Nodes.Select((node, i) =>
             $"{node.Name} {spec.Upgrade!.Images[spec.Upgrade.Initial[i]].Version}")];
@@ -278,7 +278,7 @@ public sealed class BriefTests
         Assert.That(ready.Verdict, Does.StartWith("No. First "));
 
         // The height asks less: a late verification node refuses only what the new rules change.
-        LateNodes height = new(order with { Playbook = Named("hcu") }, order.Clusters);
+        LateNodes height = new(order with { Strategy = Named("hcu") }, order.Clusters);
         Assert.That(height.MayBeLate(Role.Verification), Is.InRange(20, 30));
         Assert.That(height.Part.Table.Single(row => row[0] is "Verification")[2], Is.EqualTo("2"),
             "any three halt sealing in the end");

@@ -22,7 +22,7 @@ public sealed class HaltRiskTests
 
     [Test]
     public void For_a_measured_release_it_holds_at_the_upper_confidence_limit() =>
-        Assert.That((Compared(0.00015) with { MostShare = 0.00087 }).Best, Is.EqualTo(VerifierTiming.Drain));
+        Assert.That((Compared(0.00015) with { MaxShare = 0.00087 }).Best, Is.EqualTo(VerifierTiming.Drain));
 
     [Test]
     public void A_lead_within_the_noise_is_said_to_be_open() =>

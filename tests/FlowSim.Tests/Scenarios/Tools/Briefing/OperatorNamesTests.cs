@@ -205,7 +205,7 @@ public sealed class OperatorNamesTests
             + "hotstuff-happy-path-max-round-failures: 3, cruise-ctl-fallback-proposal-duration: 1s, "
             + "cruise-ctl-min-view-duration: 10ms, cruise-ctl-max-view-duration: 1s, cruise-ctl-enabled: false }"));
         Scenario scenario = ScenarioFile.Load(tiny.Scenario).Scenarios[0];
-        string[] lines = CopiedFlags.Of(scenario, scenario.Sets[0]).Split('\n');
+        string[] lines = CopiedFlags.Format(scenario, scenario.Sets[0]).Split('\n');
         AssertListed(lines[1], "watch", [.. NodeFlags.Select(flag => flag with { Name = $"--{flag.Name}" })]);
         Assert.That(Assigned(lines[2]), Is.EquivalentTo(Constants.Select(constant => constant.Name)));
         Assert.That(Assigned(lines[5]).Prepend(Regex.Match(lines[4], @"\w+\.cdc").Value),

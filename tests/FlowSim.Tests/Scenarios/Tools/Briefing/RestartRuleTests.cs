@@ -29,7 +29,7 @@ public sealed class RestartRuleTests
         bool activates = strategy is not "rolling";
         ulong seed = (ulong)((100 * list) + minutes + (activates ? 1 : 0));
         var (outcome, trace) = fleet.Run(fleet.Scenario() with { Seed = seed });
-        double longest = RunStalls.Of(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
+        double longest = RunStalls.FindAll(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
         string symptoms = SymptomSentences.Under($"With {string.Join('/', counts)} nodes", outcome.OtherSymptoms);
         Assert.That(StopText.Warning(fleet.Order), Is.Empty);
         Assert.That(trace.Most, Is.EquivalentTo(fleet.PrintedLimits.Append(new(Role.Execution, 1))));
@@ -55,7 +55,7 @@ public sealed class RestartRuleTests
         PlannedRun run = fleet.Planned(planned with { Seed = (ulong)list, Length = planned.Length + checks });
         using CheckingOperators operators = new(run.Spec);
         Measurement measured = operators.Follow(run);
-        double longest = RunStalls.Of(measured).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
+        double longest = RunStalls.FindAll(measured).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
         CheckingOperators.Reading[] others = [.. operators.Readings.Where(one => !one.IsHealthy)];
         TestContext.Out.WriteLine(FormattableString.Invariant(
             $"{counts.Sum()} nodes, {operators.Readings.Count} checks, longest stall {longest:0} s"));
@@ -114,7 +114,7 @@ public sealed class RestartRuleTests
         {
             using RunbookFleet fleet = new(strategy, minutes, Least);
             return [.. RolloutsOf(fleet.Scenario()).Select(rollout => BlockText.InLine(rollout)),
-                .. Duties.Of(fleet.Order)[2].Skip(1)];
+                .. Duties.List(fleet.Order)[2].Skip(1)];
         }
     }
 
@@ -124,7 +124,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
-        RunbookScenario trial = FailureCause.Of(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
+        RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
@@ -206,7 +206,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         RunbookScenario trial =
-            FailureCause.Of(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
+            FailureCause.FindAll(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 
@@ -225,12 +225,12 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("hcu", 2, [1, 1, 3, 3, 2], edit: Upgraded("execution-[01]|verification"));
         RunSpec spec = fleet.Planned(fleet.Scenario("no-ledger-service")).Spec;
-        SimTime beforeWindow = SimTime.Zero + fleet.Order.Playbook.MomentIn(fleet.Order) - SimDuration.FromSeconds(61);
+        SimTime beforeWindow = SimTime.Zero + fleet.Order.Strategy.MomentIn(fleet.Order) - SimDuration.FromSeconds(61);
         RunbookFleet.Absences trace = new(spec);
         Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
         Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingSteps.CompareFirst));
-        Assert.That(Duties.Of(fleet.Order)[1][^1], Does.Contain("at most 1 access node may be offline"));
+        Assert.That(Duties.List(fleet.Order)[1][^1], Does.Contain("at most 1 access node may be offline"));
     }
 
     [TestCase("cluster-restarts", "caught-up"), TestCase("no-new-software", "rollout"), Long]
@@ -251,7 +251,7 @@ public sealed class RestartRuleTests
     {
         string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "reference", "runbooks.md"));
         string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
-        Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.LeastNodes(role)}\b[^|]*\|\n"));
+        Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.MinNodes(role)}\b[^|]*\|\n"));
     }
 
     private static int[] CountsOf(int list)

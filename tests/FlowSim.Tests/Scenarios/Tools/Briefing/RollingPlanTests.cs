@@ -76,7 +76,7 @@ public sealed class RollingPlanTests
     {
         using Written files = new();
         RunbookRequest order = OrderOf(files, 4, 30);
-        RunbookScenario planned = order.Playbook.Rehearsals(order)[0];
+        RunbookScenario planned = order.Strategy.Rehearsals(order)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
             ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
         files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
@@ -93,7 +93,7 @@ public sealed class RollingPlanTests
     {
         using Written files = new();
         double Longest(int window) => OutcomeOf(files, OrderOf(files, 2, window, others: "0.50.0"), "as-planned").Runs
-            .SelectMany(RunStalls.Of).Max(stall => stall.Length.Seconds.Value);
+            .SelectMany(RunStalls.FindAll).Max(stall => stall.Length.Seconds.Value);
         Assert.That(Longest(14 * 24 * 60), Is.GreaterThan(60).And.EqualTo(Longest(30)).Within(25).Percent);
     }
 
@@ -179,14 +179,14 @@ public sealed class RollingPlanTests
     }
 
     private static PlannedRun RunOf(Written files, RunbookRequest order, string scenario) => Plan.Of(files.With("s.yaml",
-            RunbookScenario.FileOf(order, "flowsim", "nodes.csv", order.Playbook.Rehearsals(order))).Load())
+            RunbookScenario.FileOf(order, "flowsim", "nodes.csv", order.Strategy.Rehearsals(order))).Load())
         .Single(run => run.Scenario.Name == scenario);
 
     private static RunbookResult OutcomeOf(Written files, RunbookRequest order, string scenario)
     {
         PlannedRun run = RunOf(files, order, scenario);
         RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        return new RunbookResult(order.Playbook.Rehearsals(order)[0],
+        return new RunbookResult(order.Strategy.Rehearsals(order)[0],
             [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
     }
 

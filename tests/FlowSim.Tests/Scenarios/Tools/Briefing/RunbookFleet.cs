@@ -34,7 +34,7 @@ internal sealed class RunbookFleet : IDisposable
         .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
 
     public RunbookScenario Scenario(string name = "as-planned") =>
-        Order.Playbook.Rehearsals(Order).Single(one => one.Name == name);
+        Order.Strategy.Rehearsals(Order).Single(one => one.Name == name);
 
     public PlannedRun Planned(RunbookScenario scenario) =>
         Plan.Of(files.With("s.yaml", RunbookScenario.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];

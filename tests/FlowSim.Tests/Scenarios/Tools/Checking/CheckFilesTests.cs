@@ -131,7 +131,7 @@ public sealed class CheckFilesTests
         BaselineRun run = new(many[0].Run, "", "", [], [],
             new Dictionary<string, CensoredValue>(StringComparer.Ordinal), []);
         string text = CheckMarkdown.Text(new Check("s.yaml", new DateOnly(2026, 12, 24), Baseline.None,
-            [new ComparedRun(null, run, [], IsAskedOtherwise: false)], [], many));
+            [new ComparedRun(null, run, [], HasOtherInputs: false)], [], many));
         Assert.That(System.Text.Encoding.UTF8.GetByteCount(text), Is.InRange(800_000, 900_100));
         Assert.That(text, Does.Contain("number 1 of \\<many\\>")
             .And.Match(@"\n\n\d+ more lines: see check\.json\.\n$"));

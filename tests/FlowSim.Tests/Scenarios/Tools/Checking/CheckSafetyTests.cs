@@ -106,7 +106,7 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(20, seed => [("finality-p50", 2), ("lost-views", 50 + seed)],
             seed => [("finality-p50", seed % 5 < 3 ? 2.5 : 1.5), ("lost-views", 1)], decides: "finality-p50");
-        Assert.That(check.Moved.Select(one => (one.Metric.Name, one.Claim)),
+        Assert.That(check.Moved.Select(one => (one.Metric.Name, one.VerdictKind)),
             Is.EqualTo(new[] { ("finality-p50", VerdictKind.Undecided), ("lost-views", VerdictKind.Better) }));
         Assert.That(CheckText.Answer(check), Does.Contain("; inconclusive: ").And.Not.Contain("better"));
         Assert.That(CheckText.Moved(check, most: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
@@ -118,13 +118,13 @@ public sealed class CheckSafetyTests
         Check check = Of(10, _ => [("finality-p50", 2)], seed => [("finality-p50", seed < 4 ? 9 : 2.3)],
             decides: "finality-p50");
         ChangedMetric moved = check.Moved.Single();
-        Assert.That((moved.Claim, moved.IsLikelyLoss), Is.EqualTo((VerdictKind.Undecided, true)));
+        Assert.That((moved.VerdictKind, moved.IsLikelyLoss), Is.EqualTo((VerdictKind.Undecided, true)));
         using MemoryStream xml = new();
         CheckXml.Write(xml, check);
         string[] texts =
         [
             CheckText.Answer(check), CheckText.Moved(check)!.Rows.Single()[^1],
-            System.Text.Encoding.UTF8.GetString(xml.ToArray()), CheckSummary.Of(check).Pictures.Single().Caption,
+            System.Text.Encoding.UTF8.GetString(xml.ToArray()), CheckSummary.ValuesOf(check).Pictures.Single().Caption,
         ];
         Assert.That(texts, Is.All.Contain("likely worse").And.All.Not.Contain("inconclusive"));
         Assert.That(CheckJson.Figure.Of(moved).Verdict, Is.EqualTo("undecided"));
@@ -137,10 +137,10 @@ public sealed class CheckSafetyTests
             decides: "finality-p50");
         ChangedMetric likely = check.Moved.Single();
         ChangedMetric censored =
-            likely with { Set = "b", Claim = VerdictKind.Incomplete, Difference = likely.Now with { Low = -1 } };
+            likely with { Set = "b", VerdictKind = VerdictKind.Incomplete, Difference = likely.Now with { Low = -1 } };
         Assert.That(Clauses(censored), Is.EqualTo((string[])["censored"]));
         Assert.That(Clauses(censored, likely), Is.EqualTo((string[])["likely worse"]));
-        Assert.That(Clauses(censored, likely, likely with { Set = "c", Claim = VerdictKind.Worse }),
+        Assert.That(Clauses(censored, likely, likely with { Set = "c", VerdictKind = VerdictKind.Worse }),
             Is.EqualTo((string[])["worse"]));
 
         IEnumerable<string> Clauses(params ChangedMetric[] moved) =>
@@ -151,14 +151,14 @@ public sealed class CheckSafetyTests
         params string[] decides)
     {
         ComparedRun[] runs = [.. Enumerable.Range(1, seeds).Select(seed =>
-            new ComparedRun(Line(seed, "a", before), Line(seed, "b", now), [], IsAskedOtherwise: false))];
+            new ComparedRun(Line(seed, "a", before), Line(seed, "b", now), [], HasOtherInputs: false))];
         ChangeTests tests = new(runs, new Dictionary<string, Criteria>()
         {
-            ["s"] = Criteria.Usual with { Decides = decides },
+            ["s"] = Criteria.Default with { Decides = decides },
         });
         return new Check("s.yaml", default, Baseline.None with { Runs = [.. runs.Select(run => run.Before!)] }, runs,
             tests.Moved, [])
-        { Safety = SafetyChange.Of(runs, tests, new HashSet<string>()) };
+        { Safety = SafetyChange.FindAll(runs, tests, new HashSet<string>()) };
 
         static BaselineRun Line(int seed, string digest, Func<int, (string, CensoredValue)[]> values) => new(
             new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],

@@ -56,7 +56,7 @@ internal sealed class CheckTests : AcceptedNight
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)[2];
         Edit(Baseline, other, "0123456789abcdef0123456789abcdef");
         Assert.That(Check().Code, Is.EqualTo(expected));
-        string finality = MetricToken.Of(run.Figures["finality-p50"]);
+        string finality = MetricToken.Format(run.Figures["finality-p50"]);
         Edit(Baseline, $" {finality} ", " 9.25 ");
         Assert.That(Check().Code, Is.EqualTo(ExitCode.ExpectationMissed));
     }

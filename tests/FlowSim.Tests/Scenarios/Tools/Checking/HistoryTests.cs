@@ -141,7 +141,7 @@ internal sealed class HistoryTests : AcceptedNight
         int before = Cached();
         using CancellationTokenSource interrupt = new();
         RunOptions run = new(Night.Scenario, new Selection(null, null, null), Night.Results, 1, IsFresh: false,
-            IsWatched: true);
+            ChecksInvariants: true);
         CheckCommand command = new(run, new CheckOptions(null, 900, null, new DateOnly(2026, 12, 28)), TextWriter.Null,
             TextWriter.Null, null);
         Task<int> check = Task.Run(() => command.Run(interrupt.Token));

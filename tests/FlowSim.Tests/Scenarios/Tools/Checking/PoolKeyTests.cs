@@ -54,7 +54,7 @@ public sealed class PoolKeyTests
     public void An_edit_that_changes_the_runs_of_few_seeds_changes_the_inputs()
     {
         PlannedRun edited = Edited("0.01%", "0.02%");
-        Assert.That(edited.Asked, Is.EqualTo(Unedited.Value.Asked));
+        Assert.That(edited.InputHash, Is.EqualTo(Unedited.Value.InputHash));
         Assert.That(Hashes(edited).Inputs, Is.Not.EqualTo(Hashes(Unedited.Value).Inputs));
     }
 

@@ -220,7 +220,7 @@ public sealed class RateMetricTests
     public void A_baseline_keeps_the_counts(string word, int events, int total, int censored)
     {
         RateCount count = new(events, total, censored);
-        Assert.That((CountToken.Of(count), CountToken.Parse(word)), Is.EqualTo((word, count)));
+        Assert.That((CountToken.Format(count), CountToken.Parse(word)), Is.EqualTo((word, count)));
     }
 
     [TestCase("6/5"), TestCase("2/5+4?"), TestCase("-1/5"), TestCase("0.4"), TestCase("1/99999999999")]

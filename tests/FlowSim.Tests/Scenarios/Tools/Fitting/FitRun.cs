@@ -55,6 +55,6 @@ internal static class FitRun
                 other => kept.Contains($"{NameOf(one)}={NameOf(other)}"))])))
             .Where(one => !one.Find("instead")!.SaysNothing)];
         return InputFile.Of("few.yaml",
-            Encoding.UTF8.GetBytes(BlockText.Of(all.With("assumed", new YamlList(all.At, assumed)))));
+            Encoding.UTF8.GetBytes(BlockText.Format(all.With("assumed", new YamlList(all.At, assumed)))));
     }
 }

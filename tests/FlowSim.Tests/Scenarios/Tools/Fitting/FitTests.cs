@@ -41,7 +41,7 @@ public sealed class FitTests
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
         Assert.That(output, Does.Contain(found).And.Contain("Flags and gains: as given.").And.Contain("Used:\n"));
         Scenario mine = WithFitted(files, Name);
-        Assert.That(mine.Processing.ValidateProposal.Least / 1e6, Is.EqualTo(validate).Within(25));
+        Assert.That(mine.Processing.ValidateProposal.Min / 1e6, Is.EqualTo(validate).Within(25));
         Assert.That(mine.Assumed, Is.Empty, "nothing is left open");
     }
 
@@ -66,7 +66,7 @@ public sealed class FitTests
 
         // With a longest view of 910 ms no network has views of a second.
         result = FitRun.Of(files, headers, ProfileOf(files), flags: "profile", gains: "profile");
-        Assert.That((result.Check!.MissesRate, result.Fit!.Findings.Single().Saying), Is.EqualTo((true, AssumptionVerdict.Open)));
+        Assert.That((result.Check!.MissesRate, result.Fit!.Findings.Single().Verdict), Is.EqualTo((true, AssumptionVerdict.Open)));
         AssertMarked(files);
     }
 

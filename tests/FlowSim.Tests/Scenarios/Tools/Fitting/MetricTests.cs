@@ -145,7 +145,7 @@ public sealed class MetricTests
         FitResult result = FitRun.Of(files, [export], FitTests.ProfileOf(files), flags: "profile", gains: "profile");
         Assert.That(result.Known.Speed?.PerView, Is.EqualTo(0.8).Within(0.005));
         Assert.That(result.Fit!.Figures, Has.Count.EqualTo(2));
-        Assert.That(result.Fit.Findings.Single().Saying, Is.Not.EqualTo(AssumptionVerdict.Contradicted));
+        Assert.That(result.Fit.Findings.Single().Verdict, Is.Not.EqualTo(AssumptionVerdict.Contradicted));
         Assert.That(result.Check!.IsReproduced, Is.True);
     }
 

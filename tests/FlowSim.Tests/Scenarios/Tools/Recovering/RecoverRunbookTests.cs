@@ -13,7 +13,7 @@ public sealed class RecoverRunbookTests
     {
         using StringWriter output = new(), error = new();
         RunOptions options = new("recover.yaml", new Selection(null, null, null), files.PathOf("results"), 1,
-            IsFresh: false, IsWatched: false);
+            IsFresh: false, ChecksInvariants: false);
         RecoverCommand command = new(order, options, output, error, null);
         Assert.That(command.Run("flowsim recover", default), Is.EqualTo(ExitCode.Ok), error.ToString());
         return (command.Forecast!.Deadlines, File.ReadAllText(files.PathOf("results/recover/recover.md")));
@@ -37,18 +37,18 @@ public sealed class RecoverRunbookTests
         using Written files = new Written().With("snapshot.json", saved.Json);
         RecoverInput input = new() { Snapshot = files.PathOf("snapshot.json") };
         RecoveryRequest later = (input with { At = saved.Now + 20 }).ToOrder();
-        Assert.That(later.Asked, Is.EqualTo(saved.Now));
+        Assert.That(later.RequestedAt, Is.EqualTo(saved.Now));
         Assert.That(later.Sources.Note, Does.Contain("20 s before --at"));
         RecoveryRequest estimated = (input with { View = saved.View + 1_200 }).ToOrder();
-        Assert.That(estimated.Asked, Is.EqualTo(saved.Now + estimated.Observed!.Lengths.SecondsOf(1_200)));
+        Assert.That(estimated.RequestedAt, Is.EqualTo(saved.Now + estimated.Observed!.Lengths.SecondsOf(1_200)));
         Assert.That(estimated.Sources.Note, Does.Contain("is estimated"));
         Assert.That(() => (input with { At = saved.Now - 60 }).ToOrder(),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("--at is before"));
         Assert.That(() => (input with { View = saved.View - 1 }).ToOrder(),
             Throws.TypeOf<ScenarioException>().With.Message.Contains("--view is before"));
-        Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToOrder().Asked,
+        Assert.That((input with { At = saved.Now + 600, View = saved.View + 1_200 }).ToOrder().RequestedAt,
             Is.EqualTo(saved.Now + 600));
-        Assert.That((input with { At = saved.Now }).ToOrder().Asked, Is.EqualTo(saved.Now));
+        Assert.That((input with { At = saved.Now }).ToOrder().RequestedAt, Is.EqualTo(saved.Now));
     }
 
     /// <summary>The extensions so far had 300 views; governance has since set 600.</summary>
@@ -127,7 +127,7 @@ public sealed class RecoverRunbookTests
             ViewTime = rate is { } views ? new SimDuration((long)(1e9 / views)) : null,
         }.ToOrder();
         Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
-        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.Asked, Is.InRange(least, most));
+        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.RequestedAt, Is.InRange(least, most));
     }
 
     [Test]
@@ -137,7 +137,7 @@ public sealed class RecoverRunbookTests
         RecoveryRequest order = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
         Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
         Assert.That(order.IsMissed);
-        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.Asked,
+        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.RequestedAt,
             Is.InRange(99_500 / 2 - 21_600 - 70, 99_500 / 2 - 21_600));
     }
 

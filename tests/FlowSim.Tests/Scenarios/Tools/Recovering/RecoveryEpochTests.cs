@@ -32,8 +32,8 @@ public sealed class RecoveryEpochTests
         FallbackState at = At();
         RecoveryEpoch recovery = RecoveryEpoch.Ending(at, at.TargetEnd + seconds, afterStaking)!;
         Assert.That((recovery.Views, recovery.StakingViews, recovery.Seconds), Is.EqualTo((views, staking, seconds)));
-        Assert.That(afterStaking, Is.GreaterThan(Testnet.LeastAfterStaking), "the rule for the staking phase");
-        Assert.That(Testnet.UsualAfterStaking, Is.GreaterThan(Testnet.LeastAfterStaking));
+        Assert.That(afterStaking, Is.GreaterThan(Testnet.MinAfterStaking), "the rule for the staking phase");
+        Assert.That(Testnet.DefaultAfterStaking, Is.GreaterThan(Testnet.MinAfterStaking));
         Assert.That((recovery.FirstView, recovery.StakingEndView, recovery.FinalView),
             Is.EqualTo((FinalView + 1, FinalView + staking, FinalView + views)));
     }

@@ -13,7 +13,7 @@ public sealed class DiffTests
 
     [Test]
     public void Two_texts_are_told_as_one() => Assert.That(
-        LineDifference.Of(["one", "two", "three", "five"], ["one", "2", "three", "four", "five"]),
+        LineDifference.Compare(["one", "two", "three", "five"], ["one", "2", "three", "four", "five"]),
         Is.EqualTo(["  one", "- two", "+ 2", "  three", "+ four", "  five"]));
 
     [Test]
@@ -21,7 +21,7 @@ public sealed class DiffTests
     {
         ViewStory after = Before with
         {
-            Deeds = [Before.Deeds[0], new("b", "2 s  x waits")],
+            DigestEntries = [Before.DigestEntries[0], new("b", "2 s  x waits")],
             Sentences = ["It went well.", "x leads it.", "Few vote."],
         };
         Assert.That(after.Since(Before), Is.EqualTo([
@@ -33,7 +33,7 @@ public sealed class DiffTests
     [Test]
     public void What_has_no_words_of_its_own_is_named_by_those_that_it_has()
     {
-        ViewStory after = Before with { Deeds = [Before.Deeds[0], new("c", "2 s  x votes")] };
+        ViewStory after = Before with { DigestEntries = [Before.DigestEntries[0], new("c", "2 s  x votes")] };
         Assert.That(after.Since(Before), Is.EqualTo([
             "same event, different content:  1 s  x starts", "",
             "Both builds explain the view the same way:", "  It went well.", "  x leads it.", "  All vote."]));
@@ -86,10 +86,10 @@ public sealed class DiffTests
         Assert.That(course.Select(mark => mark.Name), Is.EqualTo([
             .. Enumerable.Range(2, course.Count - 1).Select(view => $"{view}"), "end"]));
         Assert.That(record!.Digest, Is.EqualTo(course[^1].Digest));
-        Assert.That(story.Deeds[0].Digest, Is.EqualTo(course.Single(mark => mark.Name is "9").Digest));
-        Assert.That(story.Deeds[^1].Digest, Is.EqualTo(course.Single(mark => mark.Name is "10").Digest));
-        Assert.That(story.Deeds[0].Name, Does.EndWith("enters the view by the QC of view 8"));
-        Assert.That(story.Deeds[^1].Name, Does.EndWith("enters the view by the QC of view 9"));
+        Assert.That(story.DigestEntries[0].Digest, Is.EqualTo(course.Single(mark => mark.Name is "9").Digest));
+        Assert.That(story.DigestEntries[^1].Digest, Is.EqualTo(course.Single(mark => mark.Name is "10").Digest));
+        Assert.That(story.DigestEntries[0].Name, Does.EndWith("enters the view by the QC of view 8"));
+        Assert.That(story.DigestEntries[^1].Name, Does.EndWith("enters the view by the QC of view 9"));
         Assert.That(ViewStory.Of([.. story.Lines]).Lines, Is.EqualTo(story.Lines));
     }
 

@@ -14,7 +14,7 @@ public sealed class OutageMemoryTests
     {
         VerificationEngine stopped = VerifierWithUnsealedResults();
         var saved = (VerificationDisk)stopped.Saved!;
-        object repaired = saved.Mended(Remedy.VerifyAgain);
+        object repaired = saved.Repaired(Remedy.VerifyAgain);
         VerificationEngine restarted = Verifier(repaired);
 
         RetainedHeap heap = new(stopped, saved, repaired, restarted, restarted.Saved!);

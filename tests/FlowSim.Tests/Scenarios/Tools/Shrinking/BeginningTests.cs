@@ -19,7 +19,7 @@ public sealed class BeginningTests
         Assert.That(runs, Is.Not.Empty);
         foreach (PlannedRun run in runs)
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(ScenarioFile.Of("alone.yaml", alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }

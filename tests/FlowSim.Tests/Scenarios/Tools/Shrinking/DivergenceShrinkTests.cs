@@ -19,7 +19,7 @@ public sealed class DivergenceShrinkTests
         Assert.That(Plan.Of(file), Has.Count.EqualTo(3));
         foreach (PlannedRun run in Plan.Of(file))
         {
-            string alone = LoneScenario.TextOf(ShrinkInput.Of(file.Files.Root, run, "Why?"));
+            string alone = LoneScenario.TextOf(ShrinkInput.Build(file.Files.Root, run, "Why?"));
             Assert.That(Plan.Of(ScenarioFile.Of("alone.yaml", alone)).Single().Id, Is.EqualTo(run.Id), alone);
         }
     }
@@ -29,10 +29,10 @@ public sealed class DivergenceShrinkTests
     {
         var file = ScenarioFile.Of("s.yaml", RestoreStudy.Head + RestoreStudy.Scenario("study", "4m", "[1]"));
         TrialRunner laboratory = new(file.Files.Pack(), TestHooks.Default, CancellationToken.None);
-        Attempt first = laboratory.Make(ShrinkInput.Of(file.Files.Root, Plan.Of(file)[0], "Why?")
+        Attempt first = laboratory.Make(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
             .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))),
             long.MaxValue)!;
-        Assert.That((first.Symptom as FailureSignature.Missed)?.How, Is.EqualTo(FailureSignature.Miss.Above));
+        Assert.That((first.Signature as FailureSignature.Missed)?.How, Is.EqualTo(FailureSignature.Miss.Above));
         Attempt scripted = laboratory.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
         Assert.That(scripted.Run.Spec.Upgrade!.Operators.Restores, Is.Null);
         Assert.That(scripted.Run.Spec.Upgrade.Acts, Has.Count.EqualTo(1));

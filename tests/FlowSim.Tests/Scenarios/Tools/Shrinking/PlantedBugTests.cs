@@ -80,7 +80,7 @@ public sealed class PlantedBugTests
     {
         PlannedRun run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[1];
         using StringWriter output = new();
-        ShrinkCommand command = new(tiny.Scenario, run, tiny.PathOf("small.yaml"), output, false) { Seams = planted };
+        ShrinkCommand command = new(tiny.Scenario, run, tiny.PathOf("small.yaml"), output, false) { Hooks = planted };
         return (command.Run(cancel), output.ToString());
     }
 }

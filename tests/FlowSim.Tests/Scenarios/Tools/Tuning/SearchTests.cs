@@ -29,7 +29,7 @@ public sealed class SearchTests
             {
                 double[] Runs(ulong from, int count) =>
                     [.. Enumerable.Range(0, count).Select(i => problem.Run(taken, from + (ulong)i, aim))];
-                Estimate printed = Median.Of(Runs(Fresh, 40), "")!;
+                Estimate printed = Median.Compute(Runs(Fresh, 40), "")!;
                 double truth = Runs(2 * Fresh, 1_001).Order().ElementAt(500);
                 intervals++;
                 covered += printed.Low <= truth && truth <= printed.High ? 1 : 0;

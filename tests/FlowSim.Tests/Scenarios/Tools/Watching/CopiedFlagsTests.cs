@@ -36,6 +36,6 @@ public sealed class CopiedFlagsTests
                 duration: 30s
                 sets: [ { name: a, {{baseline}} }, { name: b, {{set}} } ]
             """).Scenarios[0];
-        return CopiedFlags.Of(scenario, scenario.Sets[1]);
+        return CopiedFlags.Format(scenario, scenario.Sets[1]);
     }
 }

@@ -39,7 +39,7 @@ public sealed class CruiseSessionTests
             Is.EqualTo(Value("overshoot", "outage")).Within(0.051));
 
         LiveState shown = session.State with { Screen = screen, ScreenGeneration = session.State.Generation };
-        Assert.That((string?)JsonNode.Parse(LiveJson.Of(shown, 0))!["panel"]!["flags"],
+        Assert.That((string?)JsonNode.Parse(LiveJson.Serialize(shown, 0))!["panel"]!["flags"],
             Does.Match("(?m)^# Warning: .*schedule.*tenth-offline"));
 
         double Value(string metric, string condition) =>
@@ -107,6 +107,6 @@ public sealed class CruiseSessionTests
         Assert.That(screen.Result.PrimaryMetrics[0], Is.EqualTo("wait-over-10s"));
         Assert.That(screen.Result.Decision!.Winners, Is.EqualTo((string[])["candidate"]));
         Assert.That((string?)KeyNumbers(screen)[0]!["label"],
-            Is.EqualTo($"{MetricCatalogue.Named(metric).Called}: candidate").IgnoreCase);
+            Is.EqualTo($"{MetricCatalogue.Named(metric).DisplayName}: candidate").IgnoreCase);
     }
 }

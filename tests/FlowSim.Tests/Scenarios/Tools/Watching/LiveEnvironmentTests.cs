@@ -30,7 +30,7 @@ public sealed class LiveEnvironmentTests
               - { name: busy, KD: 1, pipeline: { workload: { rate: 4 } }, faults.crash.share: 10% }
         """;
 
-    private static readonly InputPath Load = InputList.Called("pipeline.workload.rate")!;
+    private static readonly InputPath Load = InputList.FindByName("pipeline.workload.rate")!;
 
     [Test]
     public void Every_template_has_the_usual_controls([Values("compare", "cruise", "divergence")] string template)

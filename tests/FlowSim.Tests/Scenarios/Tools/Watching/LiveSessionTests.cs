@@ -60,7 +60,7 @@ public sealed class LiveSessionTests
         Assert.That(read.Scenarios[0].Question, Is.EqualTo("Does it run: yes # or no?"));
         Assert.That(read.Scenarios[0].Tune, Is.Null, "'run' would search instead");
         Assert.That(Plan.Of(read).Select(run => run.Id), Is.EqualTo(draft.Plan.Select(run => run.Id)));
-        Assert.That(draft.Plan.Where(run => !draft.Candidate!.IsCalled(run.Set.Name)).Select(run => run.Id),
+        Assert.That(draft.Plan.Where(run => !draft.Candidate!.HasName(run.Set.Name)).Select(run => run.Id),
             Is.EqualTo(before.Plan.Select(run => run.Id)));
         var first = before.Scenario.Sets[0].Parameters;
         Assert.That(draft.Now.Set.Parameters,
@@ -86,7 +86,7 @@ public sealed class LiveSessionTests
             LiveControl control = scenario.Controls.First(one => one.Id == id);
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, value));
             Assert.That(edited.IsChanged(control), scenario.Name);
-            Assert.That(() => LiveJson.Of(session.State with { Scenario = scenario, Draft = edited }, 0),
+            Assert.That(() => LiveJson.Serialize(session.State with { Scenario = scenario, Draft = edited }, 0),
                 Throws.Nothing);
             if (scenario.AddsSets) Assert.That(FirstSeed(original), Is.SubsetOf(FirstSeed(edited)), scenario.Name);
         }
@@ -211,7 +211,7 @@ public sealed class LiveSessionTests
         session.Set("hotstuff-min-timeout", "1500ms");
         var parameters = Valid(session).Now.Set.Parameters;
         session.Set("KI", "0.06");
-        string flags = CopiedFlags.Of(Valid(session).Scenario, Valid(session).Now.Set);
+        string flags = CopiedFlags.Format(Valid(session).Scenario, Valid(session).Now.Set);
         Assert.That(ScenarioFile.Of("s.yaml", With($"parameters: {{ flags: {Quote.Yaml(flags)} }}"))
             .Scenarios[0].Sets[0].Parameters, Is.EqualTo(parameters));
         Assert.That(flags.Split('\n')[^2], Does.StartWith("#").And.Contain("KI=0.06 (default 0.6)"));
@@ -327,7 +327,7 @@ public sealed class LiveSessionTests
                 string value = string.Concat(random.GetItems(parts, random.Next(1, 4)));
                 session.Set(control.Id, value);
                 Assert.That(session.State.IsValid || session.State.Error!.Control == control, value);
-                Assert.That(() => LiveJson.Of(session.State, 0), Throws.Nothing, value);
+                Assert.That(() => LiveJson.Serialize(session.State, 0), Throws.Nothing, value);
                 session.Reset();
             }
         }
@@ -369,7 +369,7 @@ public sealed class LiveSessionTests
         new(OptionsOf(tiny).Workers, RecordStore.In(tiny.Results, Assert.Fail));
 
     private static RunOptions OptionsOf(Tiny tiny) =>
-        new(tiny.Scenario, All, tiny.Results, 1, IsFresh: false, IsWatched: true);
+        new(tiny.Scenario, All, tiny.Results, 1, IsFresh: false, ChecksInvariants: true);
 
     internal static List<LiveScreen> Show(LiveSession session, MemoryRuns records, Tiny tiny)
     {

@@ -231,5 +231,5 @@ public sealed class SavedSessionTests
     private static string[] Runs(LiveSession session) => [.. Valid(session).Plan.Select(run => run.Id)];
 
     private static string Notices(LiveSession session) =>
-        string.Join('\n', JsonNode.Parse(LiveJson.Of(session.State, 0))!["notices"]!.AsArray());
+        string.Join('\n', JsonNode.Parse(LiveJson.Serialize(session.State, 0))!["notices"]!.AsArray());
 }

@@ -19,7 +19,7 @@ public sealed class WatchTests
         using CancellationTokenSource end = new(Patience);
         int port = FreePort();
         RunOptions options = new(tiny.Scenario, new Selection(null, null, null), tiny.Results, 1, IsFresh: false,
-            IsWatched: true);
+            ChecksInvariants: true);
         Task<int> watching = Task.Run(() =>
             new WatchCommand(options, port, TextWriter.Null, TextWriter.Null).Run(end.Token));
         using HttpClient browser = new() { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
