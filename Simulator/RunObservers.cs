@@ -5,7 +5,7 @@ using FlowSim.Upgrades;
 namespace FlowSim;
 
 /// <summary>A run's observers: its digest with checkpoints, its probes, and its stop condition.</summary>
-internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, DigestListener? deeds)
+internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, DigestListener? digestListener)
 {
     /// <summary>Views between two checkpoints of the digest.</summary>
     private const ulong CheckpointViews = 1000;
@@ -21,7 +21,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     public TraceDigest Digest { get; } = new();
 
     /// <summary>Receives every input to the digest; null if unused, to avoid the cost.</summary>
-    public DigestListener? DigestListener { get; } = deeds;
+    public DigestListener? DigestListener { get; } = digestListener;
 
     public IReadOnlyList<Checkpoint> Checkpoints => checkpoints;
 
@@ -33,7 +33,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         get
         {
             SimTime end = SimTime.Max(patience?.End ?? wait?.End ?? spec.Stop.Time, Runbook?.Until ?? SimTime.Zero);
-            foreach (ProcedureRun own in Procedures) end = SimTime.Max(end, own.Until);
+            foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.Until);
             return end;
         }
     }
@@ -92,9 +92,9 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         foreach (IProbe probe in probes) probe.End(at);
     }
 
-    private void Report(in DeliveryEvent passage)
+    private void Report(in DeliveryEvent delivery)
     {
-        foreach (INetworkProbe probe in networkProbes) probe.On(passage);
+        foreach (INetworkProbe probe in networkProbes) probe.On(delivery);
     }
 
     private void Advance(View view)

@@ -21,8 +21,8 @@ internal static class ActiveFaults
             Slows(fault) && IsRecent(fault.During, at) && nodes.Any(fault.Nodes.Contains));
         return areSlow ? found | FaultKinds.SlowNodes : found;
 
-        bool Joins(NodeSet own, NodeSet other) =>
-            nodes.Any(own.Contains) && other.Members.ToArray().Any(node => peers.Contains(spec.Nodes[node].Role));
+        bool Joins(NodeSet ownNodes, NodeSet other) =>
+            nodes.Any(ownNodes.Contains) && other.Members.ToArray().Any(node => peers.Contains(spec.Nodes[node].Role));
     }
 
     /// <summary>Whether a fault of a kind that a sample names was active then, and has ended since.</summary>

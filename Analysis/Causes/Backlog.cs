@@ -124,7 +124,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
             ? (peak.Offered.Rate, rate, unit)
             : (peak.Steps / peak.Offered.Seconds, peak.Steps / peak.Done.Seconds, WorkUnit.Blocks);
         Outage during = new(from, isOpen ? null : peak.Until);
-        return new Overload(stage, secondsByCause.MaxBy(one => one.Value).Key,
+        return new Overload(stage, secondsByCause.MaxBy(pair => pair.Value).Key,
             during, Queues * offered, Queues * capacity, counted)
         {
             BacklogSeconds = PeakSeconds,

@@ -145,25 +145,25 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         forwarding.Included(end, null);
         backlog?.End(end, null);
         epochs.End(end);
-        return kept = [.. found.GroupBy(one => one.Stage).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
-            .OrderBy(one => one.During.From).Select(WithExecution)];
+        return kept = [.. found.GroupBy(disruption => disruption.Stage).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
+            .OrderBy(disruption => disruption.During.From).Select(WithExecution)];
     }
 
     private Disruption WithExecution(Disruption stall)
     {
         if (!stall.IsStall) return stall;
         // What an executed block still lacks, such as its chunk data, cannot be why execution stopped.
-        Disruption[] others = [.. Longest(unexecuted.Where(one => one.During.Overlaps(stall.During)
-            && (stall.Obstacle.IsExecuted || one.Obstacle.Cause != stall.Obstacle.Cause)))];
+        Disruption[] others = [.. Longest(unexecuted.Where(disruption => disruption.During.Overlaps(stall.During)
+            && (stall.Obstacle.IsExecuted || disruption.Obstacle.Cause != stall.Obstacle.Cause)))];
         return others is [] ? stall : stall with { OfExecution = others };
     }
 
-    private static IEnumerable<Disruption> Longest(IEnumerable<Disruption> some)
+    private static IEnumerable<Disruption> Longest(IEnumerable<Disruption> disruptions)
     {
-        return some.OrderByDescending(Length).Take(MaxOutages)
-            .Where((one, rank) => rank < MaxKept || Length(one) >= StallSamples.Aftermath);
+        return disruptions.OrderByDescending(Length).Take(MaxOutages)
+            .Where((disruption, rank) => rank < MaxKept || Length(disruption) >= StallSamples.Aftermath);
 
-        static SimDuration Length(Disruption one) => (one.During.Until ?? SimTime.Never) - one.During.From;
+        static SimDuration Length(Disruption disruption) => (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
     }
 
     private Blocker FinalityObstacle(SimTime at) =>
@@ -174,8 +174,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         ? repairs.Attributed(seals.At(at, backlog!.Obstacle), sealing!.Since)
         : null;
 
-    private Blocker? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } own
-        ? repairs.Attributed(own, execution!.Since)
+    private Blocker? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } blocker
+        ? repairs.Attributed(blocker, execution!.Since)
         : finalization.Latest;
 
     private void Executed(Height height, SimTime at)

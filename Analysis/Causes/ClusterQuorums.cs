@@ -47,9 +47,9 @@ internal sealed class ClusterQuorums(NodeConditions nodes, FinalityBlockers chai
         var missing = nodes.Missing(members, at, node => nodes.Absence(node, at));
         bool hasQuorum = NodeConditions.HasQuorum(members, missing.Keys);
         lacks.TryAdd(cluster, []);
-        List<(ulong From, ulong Until)> own = lacks[cluster];
-        bool isOpen = own is [.., (_, Open)];
-        if (hasQuorum && isOpen) own[^1] = own[^1] with { Until = Height };
-        if (!hasQuorum && !isOpen) own.Add((Height, Open));
+        List<(ulong From, ulong Until)> entries = lacks[cluster];
+        bool isOpen = entries is [.., (_, Open)];
+        if (hasQuorum && isOpen) entries[^1] = entries[^1] with { Until = Height };
+        if (!hasQuorum && !isOpen) entries.Add((Height, Open));
     }
 }

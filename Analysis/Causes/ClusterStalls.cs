@@ -30,9 +30,9 @@ internal sealed class ClusterStalls
     /// <summary>Handles a notice of a member's replica, and says whether its cluster finalized a new block.</summary>
     public bool Advances(int node, Notice.OfCluster said, SimTime at)
     {
-        foreach ((ClusterId id, ClusterBlockers obstacles, StallTracker stalls) in clusters)
+        foreach ((ClusterId id, ClusterBlockers blockers, StallTracker stalls) in clusters)
         {
-            if (id != said.Cluster || !obstacles.Advances(node, said.Inner, at)) continue;
+            if (id != said.Cluster || !blockers.Advances(node, said.Inner, at)) continue;
             stalls.Advance(at, main.View);
             Schedule();
             return true;
@@ -44,7 +44,7 @@ internal sealed class ClusterStalls
     public void On(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Sporked) Dissolve(at);
-        foreach ((_, ClusterBlockers obstacles, _) in clusters) obstacles.On(node, notice, at);
+        foreach ((_, ClusterBlockers blockers, _) in clusters) blockers.On(node, notice, at);
     }
 
     /// <summary>Moves on to the clusters of the finalized block's epoch, which take the new transactions.</summary>
@@ -77,9 +77,9 @@ internal sealed class ClusterStalls
 
     private (ClusterId, ClusterBlockers, StallTracker) Watched(ClusterId id, int place)
     {
-        ClusterBlockers obstacles = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
-        return (id, obstacles,
-            new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : obstacles.At(at), Found));
+        ClusterBlockers blockers = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
+        return (id, blockers,
+            new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : blockers.At(at), Found));
     }
 
     private void Dissolve(SimTime at)

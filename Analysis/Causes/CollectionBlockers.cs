@@ -37,7 +37,7 @@ internal sealed class CollectionBlockers(
 
     /// <summary>The periods in which clients call.</summary>
     private Window[] Calling => field ??=
-        [.. spec.Pipeline!.Workload.Periods().Where(one => one.CallsPerThousandSeconds > 0).Select(one => one.During)];
+        [.. spec.Pipeline!.Workload.Periods().Where(step => step.CallsPerThousandSeconds > 0).Select(step => step.During)];
 
     /// <summary>Whether one of the epoch's clusters has too many absent members, or is cut off.</summary>
     public bool HoldsUp(int cluster) => open.ContainsKey(cluster);
@@ -133,17 +133,17 @@ internal sealed class CollectionBlockers(
     }
 
     private SortedDictionary<int, NodeStallState> Absent(
-        IEnumerable<NodeId> some, IReadOnlyList<NodeId> peers, SimTime at)
-        => NodeConditions.Involved(some.Select(node => node.Index), node => nodes.Absence(node, at, peers));
+        IEnumerable<NodeId> selectedNodes, IReadOnlyList<NodeId> peers, SimTime at)
+        => NodeConditions.Involved(selectedNodes.Select(node => node.Index), node => nodes.Absence(node, at, peers));
 
     private Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
 
-    private Disruption Begun(StalledStage of, SimTime at, Blocker obstacle) =>
-        new(of, new Outage(at, null), chain.View.Value, obstacle, default);
+    private Disruption Begun(StalledStage stage, SimTime at, Blocker obstacle) =>
+        new(stage, new Outage(at, null), chain.View.Value, obstacle, default);
 
     /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
-    private void Set(int key, StalledStage of, SimTime at, Blocker? obstacle)
+    private void Set(int key, StalledStage stage, SimTime at, Blocker? obstacle)
     {
         if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != obstacle?.Cause
             || (key is SomeClients && !obstacle.Nodes.Intersect(before.Obstacle.Nodes).Any())))
@@ -152,7 +152,7 @@ internal sealed class CollectionBlockers(
             Add(before, at, at);
         }
 
-        if (obstacle is not null) open.TryAdd(key, Begun(of, at, obstacle));
+        if (obstacle is not null) open.TryAdd(key, Begun(stage, at, obstacle));
     }
 
     /// <summary>One refusal before a long gap in the load shows no period of refusals.</summary>
@@ -163,10 +163,10 @@ internal sealed class CollectionBlockers(
     }
 
     /// <remarks>Under time compression, an access node's downtime of a few seconds can stand for a long one.</remarks>
-    private void Add(Disruption one, SimTime at, SimTime? until)
+    private void Add(Disruption disruption, SimTime at, SimTime? until)
     {
-        SimDuration held = at - one.During.From;
-        if (held > (one.Obstacle.Cause is StallCause.UnavailableAccessNodes ? StallTracker.Onset : StageProgress.Tolerance))
-            found.Add(one with { During = one.During with { Until = until }, Held = held });
+        SimDuration held = at - disruption.During.From;
+        if (held > (disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes ? StallTracker.Onset : StageProgress.Tolerance))
+            found.Add(disruption with { During = disruption.During with { Until = until }, Held = held });
     }
 }

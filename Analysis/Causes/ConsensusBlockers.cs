@@ -97,7 +97,7 @@ internal abstract class ConsensusBlockers(
         Blocker failing = nodes.Formats.Explain(CreateBlocker(cause, []), at, members, Members, Role.Consensus);
         if (failing.Cause == cause && Dissenters.Count == 0 && shortTimeouts.AreEvident(View, at))
             return CreateBlocker(StallCause.ShortTimeout, []);
-        if (spec.Liars.Any(liar => members.Any(liar.Nodes.Contains)))
+        if (spec.Liars.Any(behaviour => members.Any(behaviour.Nodes.Contains)))
             failing = failing with { Faults = failing.Faults | FaultKinds.ByzantineNodes };
         return OfLeaders(at, unready) ?? failing;
     }
@@ -106,7 +106,7 @@ internal abstract class ConsensusBlockers(
     /// proposals, as they do not know the reference blocks.</summary>
     private Blocker OfMembers(StallCause cause, SortedDictionary<int, NodeStallState> involved, SimTime at)
     {
-        int[] lagging = [.. involved.Where(one => LacksBlocks(one.Value)).Select(one => one.Key)];
+        int[] lagging = [.. involved.Where(pair => LacksBlocks(pair.Value)).Select(pair => pair.Key)];
         return nodes.Formats.Explain(CreateBlocker(cause, involved), at, lagging, Members, Role.Consensus);
 
         bool LacksBlocks(NodeStallState how) => how is NodeStallState.CatchingUp or NodeStallState.BehindCluster
@@ -119,7 +119,7 @@ internal abstract class ConsensusBlockers(
         LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
 
     private NodeStallState? Dissent(int node) => Dissenters.TryGetValue(node, out NodeStallState how) ? how
-        : spec.Liars.Any(liar => liar.WithholdsVotes && liar.Nodes.Contains(node)) ? NodeStallState.WithholdsVotes
+        : spec.Liars.Any(behaviour => behaviour.WithholdsVotes && behaviour.Nodes.Contains(node)) ? NodeStallState.WithholdsVotes
         : null;
 
     /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>

@@ -90,9 +90,9 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         IReadOnlyList<NodeId> callers = before.Active(Role.Consensus);
         (int Node, NodeStallState? Why)[] all =
             [.. before.Active(Role.Access).Select(node => (node.Index, nodes.Absence(node.Index, at, callers)))];
-        bool isAnyLeft = all.Any(one => one.Why is null);
-        return all.Where(one => !isAnyLeft || one.Why is NodeStallState.Paused)
-            .Select(one => nodes.Named(one.Node, one.Why!.Value));
+        bool isAnyLeft = all.Any(entry => entry.Why is null);
+        return all.Where(entry => !isAnyLeft || entry.Why is NodeStallState.Paused)
+            .Select(entry => nodes.Named(entry.Node, entry.Why!.Value));
     }
 
     /// <summary>The unavailable members of the next epoch's clusters that have no quorum for a root QC.</summary>

@@ -39,9 +39,9 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
         if (checks >= Checks && growing is { During.From: var from })
         {
             // The gaps between the seals of slow blocks are no stalls of their own.
-            found.RemoveAll(one => one is { Stage: StalledStage.Sealing, During.Until: { } end } && end > from
-                && (one.Obstacle.Cause is StallCause.SlowExecution || one.Obstacle.Cause.Has(CauseTrait.Residual))
-                && end - one.During.From < EndedOutages.Shortest);
+            found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end } && end > from
+                && (disruption.Obstacle.Cause is StallCause.SlowExecution || disruption.Obstacle.Cause.Has(CauseTrait.Residual))
+                && end - disruption.During.From < EndedOutages.Shortest);
             found.Add(growing with { During = new Outage(from, until), Held = at - from });
         }
 

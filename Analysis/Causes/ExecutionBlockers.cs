@@ -27,13 +27,13 @@ internal sealed class ExecutionBlockers(
         if (unable.Length + leaving.Count > spare)
             return new Blocker(StallCause.MissingCollection, block.Height.Value, nodes.Named(leaving));
         Blocker[] unserved = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: true)).OfType<Blocker>()];
-        if (unable.Length + unserved.Length > spare) return unserved.MaxBy(one => one.Height)!;
+        if (unable.Length + unserved.Length > spare) return unserved.MaxBy(blocker => blocker.Height)!;
         // Loading takes its time, whatever messages arrive.
         if (unable.Length + lacking.Values.Count(how => how is NodeStallState.LoadingState) > spare) return tooFew;
 
         Blocker[] delayed = [.. awaited.Select(node => MissingCollection(node, at, isOfAll: false)).OfType<Blocker>()];
         Blocker wait = lacking.Count > spare ? tooFew
-            : unable.Length + delayed.Length > spare ? delayed.MaxBy(one => one.Height)!
+            : unable.Length + delayed.Length > spare ? delayed.MaxBy(blocker => blocker.Height)!
             : new Blocker(StallCause.NotExecuted, block.Height.Value,
                 nodes.Named(NodeConditions.Involved(awaited, node => Hindrance(node, block, at) ?? Activity(node))));
         return nodes.Formats.Explain(wait, at, awaited, Role.Collection, Role.Consensus);
@@ -57,10 +57,10 @@ internal sealed class ExecutionBlockers(
         int[] done = Array.FindAll(all, node => workers.ResultOf(node, block.Id) is not null);
         int results = done.DistinctBy(node => workers.ResultOf(node, block.Id)!.Id).Count();
         if (done.Length < 2 || results < done.Length) return null;
-        InvolvedNode[] own = [.. work.Named(done, block.Id, NodeStallState.OwnResult)];
-        InvolvedNode[] others = [.. tooFew.Nodes.ExceptBy(own.Select(node => node.Name), node => node.Name)];
-        return own.Length > 2 || others is []
-            ? new Blocker(StallCause.NoMatchingResults, tooFew.Height, [.. own, .. others])
+        InvolvedNode[] ownNodes = [.. work.Named(done, block.Id, NodeStallState.OwnResult)];
+        InvolvedNode[] others = [.. tooFew.Nodes.ExceptBy(ownNodes.Select(node => node.Name), node => node.Name)];
+        return ownNodes.Length > 2 || others is []
+            ? new Blocker(StallCause.NoMatchingResults, tooFew.Height, [.. ownNodes, .. others])
             : null;
     }
 
@@ -70,7 +70,7 @@ internal sealed class ExecutionBlockers(
     /// </param>
     private Blocker? MissingCollection(int node, SimTime at, bool isOfAll) => (
         from guarantee in Unfetched(node)
-        let absent = NodeConditions.Involved(guarantee.Guarantors.Select(one => one.Index),
+        let absent = NodeConditions.Involved(guarantee.Guarantors.Select(guarantor => guarantor.Index),
             guarantor => GuarantorAbsence(guarantor, node, at))
         where absent.Count >= (isOfAll ? guarantee.Guarantors.Count : 1)
         let cause = isOfAll ? StallCause.MissingCollection : StallCause.UnavailableGuarantors

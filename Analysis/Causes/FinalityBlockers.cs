@@ -67,7 +67,7 @@ internal sealed class FinalityBlockers(
 
     protected override bool HasGrown(SimDuration length) => directory.Spec.ImageParameters
         .Concat(directory.Spec.AgreedParameters).Append(directory.Spec.Parameters)
-        .All(one => length > one.Pacemaker.MinTimeout);
+        .All(parameters => length > parameters.Pacemaker.MinTimeout);
 
     protected override Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, Final.Height.Next.Value, Nodes.Named(involved));
@@ -78,7 +78,7 @@ internal sealed class FinalityBlockers(
     {
         var missing = Nodes.Missing(committee, at, node => Absence(node, at));
         return missing.ContainsValue(NodeStallState.SawFork) && NodeConditions.HasQuorum(committee,
-            missing.Where(one => one.Value is not NodeStallState.SawFork).Select(one => one.Key));
+            missing.Where(pair => pair.Value is not NodeStallState.SawFork).Select(pair => pair.Key));
     }
 
     private Blocker? OfBeacon(Committee committee, SimTime at)

@@ -43,7 +43,7 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     {
         // No transaction arrives either while the clusters are down or refuse, whatever the links do.
         if (waitingSince is { } since && faults is not FaultKinds.None
-            && !found.Exists(one => one.Stage is StalledStage.Collection && one.During.Overlaps(new(since, until))))
+            && !found.Exists(disruption => disruption.Stage is StalledStage.Collection && disruption.During.Overlaps(new(since, until))))
             Add(NotForwarded with { Faults = faults }, since, at, until);
         (waitingSince, faults) = (null, FaultKinds.None);
     }
@@ -52,9 +52,9 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     public void Included(SimTime at, SimTime? until)
     {
         // Another stall accounts for the wait if it lasted about as long.
-        if (excludedSince is { } since && format is not null && !known().Any(one =>
-            one.Stage is StalledStage.Collection or StalledStage.Finalization && one.During.Overlaps(new(since, until))
-            && !(one.During.Until + StallSamples.Aftermath < at))) Add(format, since, at, until);
+        if (excludedSince is { } since && format is not null && !known().Any(disruption =>
+            disruption.Stage is StalledStage.Collection or StalledStage.Finalization && disruption.During.Overlaps(new(since, until))
+            && !(disruption.During.Until + StallSamples.Aftermath < at))) Add(format, since, at, until);
         (excludedSince, format) = (null, null);
     }
 

@@ -65,18 +65,18 @@ internal sealed class NodeConditions(RunSpec spec)
 
     /// <summary>The members outside a committee's heaviest connected group, with the reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
-    public SortedDictionary<int, NodeStallState> Missing(Committee of, SimTime at, Func<int, NodeStallState?> absence)
+    public SortedDictionary<int, NodeStallState> Missing(Committee committee, SimTime at, Func<int, NodeStallState?> absence)
     {
         SortedDictionary<int, NodeStallState> missing = [];
         List<int> present = [];
-        foreach (NodeId member in of.Members)
+        foreach (NodeId member in committee.Members)
         {
             if (absence(member.Index) is { } why) missing.Add(member.Index, why);
             else present.Add(member.Index);
         }
 
         if (present.Count == 0 || CutsAt(at) is not [_, ..] cuts) return missing;
-        int centre = present.MinBy(one => WeightOf(of, present.Where(other => AreCut(cuts, one, other))));
+        int centre = present.MinBy(number => WeightOf(committee, present.Where(other => AreCut(cuts, number, other))));
         foreach (int node in present.Where(other => AreCut(cuts, centre, other)))
             missing.Add(node, NodeStallState.CutOff);
         return missing;
@@ -98,12 +98,12 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>When a node's latest process started.</summary>
     public SimTime StartOf(int node) => starts[node];
 
-    public bool AreCut(int one, int other, SimTime at) => AreCut(CutsAt(at), one, other);
+    public bool AreCut(int number, int other, SimTime at) => AreCut(CutsAt(at), number, other);
 
     /// <summary>Whether a node that an earlier obstacle named as absent has returned.</summary>
     public bool IsBack(InvolvedNode named, SimTime at)
     {
-        int node = spec.Nodes.Index().First(one => one.Item.Name == named.Name).Index;
+        int node = spec.Nodes.Index().First(entry => entry.Item.Name == named.Name).Index;
         return named.How switch
         {
             NodeStallState.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
@@ -113,8 +113,8 @@ internal sealed class NodeConditions(RunSpec spec)
         };
     }
 
-    public static bool HasQuorum(Committee of, IEnumerable<int> without) =>
-        of.TotalWeight - WeightOf(of, without) >= of.WeightToCertify;
+    public static bool HasQuorum(Committee committee, IEnumerable<int> without) =>
+        committee.TotalWeight - WeightOf(committee, without) >= committee.WeightToCertify;
 
     public InvolvedNode Named(int node, NodeStallState how) => new(spec.Nodes[node].Name, how, images[node]);
 
@@ -124,8 +124,8 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>The pipeline settings of a node's latest process.</summary>
     public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, images[node]);
 
-    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> some) =>
-        [.. some.Select(one => Named(one.Key, one.Value))];
+    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> lookup) =>
+        [.. lookup.Select(pair => Named(pair.Key, pair.Value))];
 
     private static NodeStallState? ReasonIn(Notice notice) => notice switch
     {
@@ -143,15 +143,15 @@ internal sealed class NodeConditions(RunSpec spec)
         _ => null,
     };
 
-    private static ulong WeightOf(Committee of, IEnumerable<int> members) =>
-        members.Aggregate(0UL, (sum, node) => sum + of.WeightOf(of.IndexOf(new NodeId(node))));
+    private static ulong WeightOf(Committee committee, IEnumerable<int> members) =>
+        members.Aggregate(0UL, (sum, node) => sum + committee.WeightOf(committee.IndexOf(new NodeId(node))));
 
-    private static bool AreCut(LinkFault[] cuts, int one, int other)
+    private static bool AreCut(LinkFault[] cuts, int number, int other)
     {
         foreach (LinkFault cut in cuts)
         {
-            if ((cut.Senders.Contains(one) && cut.Receivers.Contains(other))
-                || (cut.Senders.Contains(other) && cut.Receivers.Contains(one))) return one != other;
+            if ((cut.Senders.Contains(number) && cut.Receivers.Contains(other))
+                || (cut.Senders.Contains(other) && cut.Receivers.Contains(number))) return number != other;
         }
 
         return false;

@@ -34,7 +34,7 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
     /// <summary>Every growth of a backlog in the finished run, however small, and also after a stall.</summary>
     public BacklogGrowth[] End() =>
     [
-        .. clusters.SelectMany(one => one.End()),
+        .. clusters.SelectMany(queue => queue.End()),
         .. inclusion.End(), .. execution.End(), .. receipts.End(), .. verification.End(),
     ];
 

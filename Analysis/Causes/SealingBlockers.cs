@@ -99,12 +99,12 @@ internal sealed class SealingBlockers(
     private Blocker AtFurthestStage(Block block, SimTime at)
     {
         (ExecutionResult Result, int[] By)[] results =
-            [.. Candidates(block, at).OrderByDescending(one => one.By.Length)];
-        Blocker[] executed = [.. results.Where(one => one.By.Length >= RequiredExecutors)
-            .Select(one => AfterExecution(one.Result, one.By, at))];
+            [.. Candidates(block, at).OrderByDescending(entry => entry.By.Length)];
+        Blocker[] executed = [.. results.Where(result => result.By.Length >= RequiredExecutors)
+            .Select(entry => AfterExecution(entry.Result, entry.By, at))];
         if (executed is []) return execution.At(at, block, results is [var best, ..] ? best.By : []);
         // One result suffices, so the block waits for one that nothing blocks.
-        return Array.Find(executed, one => one.Cause.Has(CauseTrait.Residual)) ?? executed[0];
+        return Array.Find(executed, blocker => blocker.Cause.Has(CauseTrait.Residual)) ?? executed[0];
     }
 
     /// <summary>The results that a node still has and that can be sealed, with the nodes whose receipts count.
@@ -112,11 +112,11 @@ internal sealed class SealingBlockers(
     /// <remarks>A receipt in a block counts for good. Any other needs a node that can send it again.</remarks>
     private IEnumerable<(ExecutionResult Result, int[] By)> Candidates(Block block, SimTime at) =>
         from node in workers.Roster.NodesOf(Role.Execution, block.State)
-        let own = workers.ResultOf(node.Index, block.Id)
-        where own is not null && work.ExtendsSealed(own)
-        group (Node: node.Index, Result: own!) by own!.Id into same
+        let ownResult = workers.ResultOf(node.Index, block.Id)
+        where ownResult is not null && work.ExtendsSealed(ownResult)
+        group (Node: node.Index, Result: ownResult!) by ownResult!.Id into same
         let result = same.First().Result
-        let available = same.Select(one => one.Node).Where(node => workers.Absence(node, at) is null)
+        let available = same.Select(entry => entry.Node).Where(node => workers.Absence(node, at) is null)
         let included = work.Executors(result).Where(node => work.Including(result, node) is not null)
         select (result, available.Union(included).ToArray());
 
@@ -161,8 +161,8 @@ internal sealed class SealingBlockers(
     private void AwaitVerifiers(Upgrades.UpgradeSpec upgrade, SimTime at)
     {
         windowEnd = at + upgrade.Drain!.Window;
-        string[] old = [.. upgrade.Images.Where(one => !one.Meets(upgrade.Drain.Boundary.Version))
-            .Select(one => one.Name)];
+        string[] old = [.. upgrade.Images.Where(image => !image.Meets(upgrade.Drain.Boundary.Version))
+            .Select(image => image.Name)];
         foreach (NodeId node in workers.Roster.NodesOf(Role.Verification))
         {
             if (old.Contains(nodes.ImageOf(node.Index)))
@@ -170,10 +170,10 @@ internal sealed class SealingBlockers(
         }
     }
 
-    private Blocker ForkBetween(ExecutionResult one, ExecutionResult other) =>
-        new(StallCause.ExecutionFork, one.Height.Value,
+    private Blocker ForkBetween(ExecutionResult result, ExecutionResult other) =>
+        new(StallCause.ExecutionFork, result.Height.Value,
         [
-            .. work.Named(work.Executors(one), one.BlockId, NodeStallState.Result, one),
+            .. work.Named(work.Executors(result), result.BlockId, NodeStallState.Result, result),
             .. work.Named(work.Executors(other), other.BlockId, NodeStallState.OtherResult, other),
         ]);
 

@@ -67,6 +67,6 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
 
     /// <summary>Whether a node is not Byzantine, and no Byzantine node can leave it without a block.</summary>
     private bool IsHonest(int node) =>
-        !spec.Liars.Any(liar => liar.WithholdsBlocks || liar.Nodes.Contains(node))
+        !spec.Liars.Any(behaviour => behaviour.WithholdsBlocks || behaviour.Nodes.Contains(node))
         && !spec.Nodes.Any(other => spec.Nodes[node].Name == other.TwinOf);
 }

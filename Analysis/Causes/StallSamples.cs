@@ -20,32 +20,32 @@ internal static class StallSamples
     /// <summary>How long the network may take to resume after an obstacle is gone.</summary>
     public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
-    public static SimDuration Total(this IEnumerable<StallSample> some) => new(some.Sum(one => one.For.Nanoseconds));
+    public static SimDuration Total(this IEnumerable<StallSample> samples) => new(samples.Sum(sample => sample.For.Nanoseconds));
 
     /// <summary>The longest cause. One that needed a repair counts even if that repair took longer.</summary>
     public static StallSample[] BehindEndedStall(List<StallSample> all)
     {
-        StallSample[] unrepaired = Longest(all.Where(one => one.Repairs == 0));
+        StallSample[] unrepaired = Longest(all.Where(sample => sample.Repairs == 0));
         return unrepaired is [var first, ..] && first.Cause.Has(CauseTrait.BlocksSeal) ? unrepaired : Longest(all);
     }
 
     /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
     public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
-        foreach (var sinceRepair in all.Where(one => !IsCausedByRepair(one)).GroupBy(one => one.Repairs).Reverse())
+        foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample)).GroupBy(sample => sample.Repairs).Reverse())
         {
-            StallSample[] lasting = Longest(sinceRepair.GroupBy(one => one.Cause)
+            StallSample[] lasting = Longest(sinceRepair.GroupBy(sample => sample.Cause)
                 .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
             StallCause cause = lasting[0].Cause;
             if (cause.Has(CauseTrait.Vague) && lasting.Total() <= Aftermath) continue;
             // A cause that a repair did not remove dates from before it.
-            return [.. all.Where(one => one.Cause == cause)];
+            return [.. all.Where(sample => sample.Cause == cause)];
         }
 
         return Longest(all);
 
         IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
-            IsOver(earlier.Last().Obstacle) ? [] : earlier.Where(one => !ActiveFaults.HaveEnded(nodes.Spec, one, end));
+            IsOver(earlier.Last().Obstacle) ? [] : earlier.Where(sample => !ActiveFaults.HaveEnded(nodes.Spec, sample, end));
 
         bool IsOver(Blocker earlier) =>
             !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));

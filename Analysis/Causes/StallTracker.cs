@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Samples the obstacle while a stage stalls, and attributes each stall to one.</summary>
 /// <param name="examine">Finds the obstacle at a time; null while another stall accounts for this one.</param>
-internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> examine, List<Disruption> found)
+internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> examine, List<Disruption> found)
 {
     /// <summary>The interval between samples is the stall's age divided by this, and at least a second.</summary>
     private const int Resolution = 20;
@@ -65,36 +65,36 @@ internal sealed class StallTracker(StalledStage of, Func<SimTime, Blocker?> exam
 
     /// <summary>Whether sealing waited longer for one stall of finalization than for all obstacles of its own.
     /// </summary>
-    private bool FollowsFinalization() => of is StalledStage.Sealing && found.Exists(one =>
-        one.Stage is StalledStage.Finalization && one.During.From >= Since
-        && one.During.Until - one.During.From > SimDuration.Max(StallSamples.Aftermath, samples.Total()));
+    private bool FollowsFinalization() => stage is StalledStage.Sealing && found.Exists(disruption =>
+        disruption.Stage is StalledStage.Finalization && disruption.During.From >= Since
+        && disruption.During.Until - disruption.During.From > SimDuration.Max(StallSamples.Aftermath, samples.Total()));
 
-    /// <param name="own">The samples of the stall's cause.</param>
-    private void Add(SimTime? until, StallSample[] own)
+    /// <param name="samples">The samples of the stall's cause.</param>
+    private void Add(SimTime? until, StallSample[] samples)
     {
-        StallCause cause = own[0].Cause;
+        StallCause cause = samples[0].Cause;
         // A run's first seal needs the whole pipeline to fill.
-        if (of is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
+        if (stage is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
-        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || own.All(StallSamples.IsCausedByRepair);
+        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || samples.All(StallSamples.IsCausedByRepair);
         if (isAftermath && FollowsFinalization()) return;
-        SimDuration held = own.Total();
+        SimDuration held = samples.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
-        var usual = own.GroupBy(one => string.Join(' ', NamesIn(one.Obstacle))).MaxBy(StallSamples.Total)!;
+        var usual = samples.GroupBy(sample => string.Join(' ', NamesIn(sample.Obstacle))).MaxBy(StallSamples.Total)!;
         if (!cause.Has(CauseTrait.Accumulates)
-            && NamesIn(own[0].Obstacle).Except(NamesIn(usual.First().Obstacle)).Any())
-            own = [.. usual];
+            && NamesIn(samples[0].Obstacle).Except(NamesIn(usual.First().Obstacle)).Any())
+            samples = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
-        Blocker obstacle = cause is StallCause.UnavailableLeaders ? own[^1].Obstacle
-            : own.MaxBy(one => one.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
+        Blocker obstacle = cause is StallCause.UnavailableLeaders ? samples[^1].Obstacle
+            : samples.MaxBy(sample => sample.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
         // A fault may have begun the stall, or have come later and sustained it.
-        FaultKinds faults = obstacle.Faults | own.GroupBy(one => one.Obstacle.Faults).MaxBy(StallSamples.Total)!.Key;
+        FaultKinds faults = obstacle.Faults | samples.GroupBy(sample => sample.Obstacle.Faults).MaxBy(StallSamples.Total)!.Key;
         if (obstacle.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;
         // Each disruption gets its own obstacle, by which a symptom's cause leads back to it.
         obstacle = obstacle with { Cause = cause, Faults = faults };
-        found.Add(new Disruption(of, new Outage(Since, until), view.Value, obstacle, held)
+        found.Add(new Disruption(stage, new Outage(Since, until), view.Value, obstacle, held)
         {
-            SeenAt = own[0].At,
+            SeenAt = samples[0].At,
             WasDiagnosed = WasDiagnosed,
         });
     }

@@ -78,9 +78,9 @@ internal sealed class TimelineRecorder
     /// <summary>Handles each node's finalization of a block.</summary>
     public void Reached(int node, Height height, SimTime at)
     {
-        ref Progress own = ref nodes[node];
-        bool mayChange = own.IsBehind || (long)height.Value < own.Finalized;
-        own.Finalized = (long)height.Value;
+        ref Progress progress = ref nodes[node];
+        bool mayChange = progress.IsBehind || (long)height.Value < progress.Finalized;
+        progress.Finalized = (long)height.Value;
         if (mayChange) Compare(node, at);
     }
 
@@ -91,9 +91,9 @@ internal sealed class TimelineRecorder
         if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != timeline.Sealed.Last)
         {
             timeline.Sealed.Add(at, (long)main.LastSeal.Height.Value);
-            hasEmergencySeal = hasEmergencySeal || AddFirst(main, one => one.IsEmergency, Kind.EmergencySeal, at);
+            hasEmergencySeal = hasEmergencySeal || AddFirst(main, seal => seal.IsEmergency, Kind.EmergencySeal, at);
             if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals)
-                hasUnapprovedSeal = AddFirst(main, one => one.NeedsNoApprovals, Kind.UnapprovedSeal, at);
+                hasUnapprovedSeal = AddFirst(main, seal => seal.NeedsNoApprovals, Kind.UnapprovedSeal, at);
             if (spec.Pipeline?.Deviations.Count > 0 && !hasIncorrectSeal)
                 hasIncorrectSeal = AddFirst(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);
         }
@@ -115,7 +115,7 @@ internal sealed class TimelineRecorder
         Compare(node, at);
         if (reached <= timeline.Executed.Last) return;
         long other = executors.Length == 1 ? reached : 0;
-        foreach (int one in executors) other = Math.Max(other, one == node ? 0 : nodes[one].MaxExecuted);
+        foreach (int executor in executors) other = Math.Max(other, executor == node ? 0 : nodes[executor].MaxExecuted);
         if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
     }
 
@@ -133,10 +133,10 @@ internal sealed class TimelineRecorder
             case Notice.ProcedureNote note:
                 AddText(at, Kind.ProcedureNote, note.Text, new Height((ulong)note.Rollout));
                 return;
-            case Notice.ServiceEventJudged { Event: ServiceEvent.Activation asked } judged
+            case Notice.ServiceEventJudged { Event: ServiceEvent.Activation requested } judged
                 when judged.Verdict == (byte)EventVerdict.InvalidActivationView:
                 string refusal = "the seal of governance's transaction comes too late for the safety threshold, so "
-                    + FormattableString.Invariant($"nodes ignore the activation at view {asked.ActiveView.Value}");
+                    + FormattableString.Invariant($"nodes ignore the activation at view {requested.ActiveView.Value}");
                 if (!timeline.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
                 return;
             case Notice.PausePlanned pause:
@@ -152,7 +152,7 @@ internal sealed class TimelineRecorder
                 break;
             case Notice.Sporked spork:
                 timeline.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
-                foreach (int one in executors) nodes[one].MaxExecuted = timeline.Executed.Last;
+                foreach (int executor in executors) nodes[executor].MaxExecuted = timeline.Executed.Last;
                 break;
         }
 
@@ -178,7 +178,7 @@ internal sealed class TimelineRecorder
         Notice.RefusedToStart => (Kind.RefusedToStart, 0, default),
         Notice.IncidentNoticed => (Kind.IncidentNoticed, 0, default),
         Notice.Diagnosed found => (Kind.Diagnosed, (long)found.Cause, default),
-        Notice.Mended mended => (Kind.Mended, (long)mended.What, default),
+        Notice.Mended repaired => (Kind.Mended, (long)repaired.What, default),
         Notice.OperatorReturned => (Kind.OperatorReturned, 0, default),
         Notice.CalledOff => (Kind.CalledOff, 0, default),
         Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
@@ -186,7 +186,7 @@ internal sealed class TimelineRecorder
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
         Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.ValueOf(set), new Height((ulong)set.Change)),
         Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
-        Notice.ProcedureReached one => (Kind.ProcedureReached, (long)one.Stage, new Height((ulong)one.Rollout)),
+        Notice.ProcedureReached reached => (Kind.ProcedureReached, (long)reached.Stage, new Height((ulong)reached.Rollout)),
         _ => null,
     };
 
@@ -211,16 +211,16 @@ internal sealed class TimelineRecorder
     /// <summary>Compares a node's height with the network's.</summary>
     private void Compare(int node, SimTime at)
     {
-        ref Progress own = ref nodes[node];
-        long height = own.Height;
+        ref Progress progress = ref nodes[node];
+        long height = progress.Height;
         long lag = timeline.Finalized.Last - height;
-        if (own.IsBehind ? lag <= Close : lag >= Far)
+        if (progress.IsBehind ? lag <= Close : lag >= Far)
         {
-            own.IsBehind = !own.IsBehind;
-            Add(at, own.IsBehind ? Kind.FellBehind : Kind.CaughtUp, node);
+            progress.IsBehind = !progress.IsBehind;
+            Add(at, progress.IsBehind ? Kind.FellBehind : Kind.CaughtUp, node);
         }
 
-        if (!own.IsBehind) nextScan = Math.Min(nextScan, height + Far);
+        if (!progress.IsBehind) nextScan = Math.Min(nextScan, height + Far);
     }
 
     private void PlannedEpoch(Block block, SimTime at)

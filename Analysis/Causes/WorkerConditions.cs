@@ -50,7 +50,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
                 break;
             case Notice.Installed:
                 if (interruptions[node] is not null) interruptions[node] = NodeStallState.CatchingUp;
-                crashes.RemoveWhere(one => one.Node == node);
+                crashes.RemoveWhere(entry => entry.Node == node);
                 break;
             case Notice.Draining { Step: DrainStep.Moved or DrainStep.Cancelled } change:
                 DrainsAt = change.Step is DrainStep.Moved ? change.Boundary : null;
@@ -91,7 +91,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     /// <summary>The result in a node's database; null for none. A stopped node is judged by its past work.</summary>
     public ExecutionResult? ResultOf(int node, BlockId block) => Executors[node] is { } running
         ? running.ResultOf(block)
-        : work.KeptOn(block).LastOrDefault(one => one.Node == node).Result;
+        : work.KeptOn(block).LastOrDefault(candidate => candidate.Node == node).Result;
 
     /// <summary>The height from which a verifier's flag makes it skip chunks; null without a flag.</summary>
     private Height? StopFlagOf(int node) =>

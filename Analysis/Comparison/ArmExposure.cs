@@ -81,7 +81,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
             Risk = hasRisk ? RiskOf(exposed) : null,
             Kinds = hasRisk ? KindsOf(exposed, counted, rule) : [],
             HasOtherExposure = rule.Source is ExposureSource.ColdBug && (hasOutdatedNodes
-                || counted.Any(run => run.Cases.Any(one => one.IsCounted && rule.RunsNewImageOnOldBlocks(one.Case)))),
+                || counted.Any(run => run.Cases.Any(windowed => windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case)))),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
             PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
                 && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,
@@ -98,7 +98,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     }
 
     private static KindRate? RiskOf(WindowedCase[] exposed) =>
-        exposed.Any(one => one.IsCounted) ? KindRate.Pooled(exposed[0].Case.Kind, exposed) : null;
+        exposed.Any(windowed => windowed.IsCounted) ? KindRate.Pooled(exposed[0].Case.Kind, exposed) : null;
 
     private static KindExposure[] KindsOf(WindowedCase[] exposed, CountedRun[] runs, ExposureRule rule)
     {
@@ -111,7 +111,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
                group start by start.Case.Kind into kind
                orderby kind.Key
                select new KindExposure(kind.Key, RiskOf([.. kind])!, kind.Count(firstDivergences.Contains),
-                   kind.Count(one => rule.Exposes(one.Case) && !one.IsPending)),
+                   kind.Count(windowed => rule.Exposes(windowed.Case) && !windowed.IsPending)),
         ];
     }
 
@@ -126,8 +126,8 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>Whether nodes have their first exposed start outside the window.</summary>
     private static bool MissesStarts(WindowedCase[] exposed)
     {
-        WindowedCase[] first = [.. exposed.DistinctBy(one => (one.Run, one.Case.Node))];
-        return first.Count(one => one.Outcome is CaseOutcome.OutsideWindow) > NegligibleTail * first.Length;
+        WindowedCase[] first = [.. exposed.DistinctBy(windowed => (windowed.Run, windowed.Case.Node))];
+        return first.Count(windowed => windowed.Outcome is CaseOutcome.OutsideWindow) > NegligibleTail * first.Length;
     }
 
     /// <summary>Whether the window closes while backups from before the typical run's activation are in use.</summary>

@@ -32,6 +32,6 @@ internal sealed record ArmRecovery(
     private static int Sum(IReadOnlyList<Measurement> runs, MetricDefinition metric) =>
         (int)runs.Sum(run => run[metric.Name] ?? 0);
 
-    private static CensoredValue Mean(IReadOnlyList<CensoredValue> values) => new(values.Average(one => one.Value),
-        values.Any(one => one.Censoring is not CensoringKind.None) ? CensoringKind.AtLeast : CensoringKind.None);
+    private static CensoredValue Mean(IReadOnlyList<CensoredValue> values) => new(values.Average(value => value.Value),
+        values.Any(value => value.Censoring is not CensoringKind.None) ? CensoringKind.AtLeast : CensoringKind.None);
 }

@@ -33,14 +33,14 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     /// <summary>Judges a set.</summary>
-    public SetCheck Judge(SetLimit bound, string set, VariantRuns there)
+    public SetCheck Judge(SetLimit bound, string set, VariantRuns variant)
     {
-        Measurement[] own = [.. there.Runs.Where(run => run.Key.Set == set)];
-        Measurement[] references = [.. there.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
+        Measurement[] runs = [.. variant.Runs.Where(run => run.Key.Set == set)];
+        Measurement[] references = [.. variant.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
         // A statistic needs the same period in all runs. Otherwise each run is judged by its own worst.
-        Period[] periods = AppliesToEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, own, references);
-        if (periods is []) return JudgeAsNamed(bound, set, there);
-        VariantRuns completed = there with { Runs = [.. own.Concat(references).Select(bound.Limit.AddStandIns)] };
+        Period[] periods = AppliesToEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, runs, references);
+        if (periods is []) return JudgeAsNamed(bound, set, variant);
+        VariantRuns completed = variant with { Runs = [.. runs.Concat(references).Select(bound.Limit.AddStandIns)] };
         return periods.Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
             .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))! with
         { Bound = bound };
@@ -63,18 +63,18 @@ internal sealed record BoundJudge(bool IsExpectation)
         return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
-    private SetCheck JudgeAsNamed(SetLimit bound, string set, VariantRuns there)
+    private SetCheck JudgeAsNamed(SetLimit bound, string set, VariantRuns variant)
     {
-        SetCheck check = new(bound, set, there.Condition, RunsOf(bound, set, there));
+        SetCheck check = new(bound, set, variant.Condition, RunsOf(bound, set, variant));
         if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
         if (check.Runs.Count == 0)
             return check with { Cause = bound.Than is null ? UnknownCause.NotMeasured : UnknownCause.NoReference };
 
-        BoundStatistic statistic = new(check, there, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
+        BoundStatistic statistic = new(check, variant, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
         if (statistic.IsCancelled) return check with { Cause = UnknownCause.Untested, IsCancelled = true };
         if (AppliesToEachRun(bound)) return With(check, OfEveryRun(check.Runs));
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
-        if (statistic.HasZeroReference) return AgainstZero(check, there);
+        if (statistic.HasZeroReference) return AgainstZero(check, variant);
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
 
         check = With(check, OfStatistic(check, statistic));
@@ -105,27 +105,27 @@ internal sealed record BoundJudge(bool IsExpectation)
     private static bool HasShortTail(SetCheck check, Estimate estimate)
     {
         if (check.Verdict is not BoundVerdict.Met && check.Cause is not UnknownCause.WideInterval) return false;
-        if (check.Bound is not { Than: null, Limit: { Max: { } most, Metric.Name: var metric } }) return false;
-        Measurement[] runs = [.. check.Runs.Select(one => one.Run).OfType<Measurement>()];
-        return ShortTail.Of(metric, runs)?.MayExceed(estimate.Value, most) is true;
+        if (check.Bound is not { Than: null, Limit: { Max: { } max, Metric.Name: var metric } }) return false;
+        Measurement[] runs = [.. check.Runs.Select(runCheck => runCheck.Run).OfType<Measurement>()];
+        return ShortTail.Of(metric, runs)?.MayExceed(estimate.Value, max) is true;
     }
 
     /// <summary>Any percentage of 0 is 0, so no rise is allowed. A rise has no size in percent.</summary>
-    private SetCheck AgainstZero(SetCheck check, VariantRuns there)
+    private SetCheck AgainstZero(SetCheck check, VariantRuns variant)
     {
         Limit limit = check.Bound.Limit;
         limit = limit with { Min = limit.Min > 0 ? double.Epsilon : null, Max = limit.Max > 0 ? 0 : limit.Max };
-        SetCheck absolute = Judge(check.Bound with { Limit = limit, IsRelative = false }, check.Set, there);
+        SetCheck absolute = Judge(check.Bound with { Limit = limit, IsRelative = false }, check.Set, variant);
         return check with { Verdict = absolute.Verdict, Cause = absolute.Cause };
     }
 
-    private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns there)
+    private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns variant)
     {
-        if (AppliesToEachRun(bound)) return [.. there.RunsOf(set).Select(one => Judge(bound, one.Key, one.Run))];
-        if (bound.Than is null) return [.. there.RunsOf(set).Select(one => JudgeAsNamed(bound, one.Key, one.Run, null))];
-        var references = there.RunsOf(bound.ReferenceOf(set)!).ToDictionary(one => one.Key.Seed, one => one.Run);
-        return [.. there.RunsOf(set).Where(one => references.ContainsKey(one.Key.Seed))
-            .Select(one => JudgeAsNamed(bound, one.Key, one.Run, references[one.Key.Seed]))];
+        if (AppliesToEachRun(bound)) return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
+        if (bound.Than is null) return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, null))];
+        var references = variant.RunsOf(bound.ReferenceOf(set)!).ToDictionary(entry => entry.Key.Seed, entry => entry.Run);
+        return [.. variant.RunsOf(set).Where(entry => references.ContainsKey(entry.Key.Seed))
+            .Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, references[entry.Key.Seed]))];
     }
 
     private static BoundVerdict OfEveryRun(IReadOnlyList<RunCheck> runs)

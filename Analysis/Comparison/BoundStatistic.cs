@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 /// pairs. Failure counts and the metrics of an upgrade's window use the mean, as a median would hide a rare harm.
 /// </summary>
 /// <param name="isAbsolute">Whether each run counts with its absolute value.</param>
-internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isAbsolute)
+internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool isAbsolute)
 {
     private readonly SetLimit bound = check.Bound;
     private readonly MetricDefinition metric = check.Bound.Limit.Metric;
@@ -60,7 +60,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
 
     /// <summary>Whether the set or its reference replaces a value of the condition or variant.</summary>
     public bool IsCancelled =>
-        there.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
+        variant.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
 
     public bool IsUntested => ((SetSample?[])[Own, Reference]).OfType<SetSample>()
         .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
@@ -78,33 +78,33 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         }
     }
 
-    private SetSample? Own => Array.Find(Sets, one => one.Name == check.Set);
+    private SetSample? Own => Array.Find(Sets, set => set.Name == check.Set);
 
-    private SetSample? Reference => Array.Find(Sets, one => one.Name == Than);
+    private SetSample? Reference => Array.Find(Sets, set => set.Name == Than);
 
     private string? Than => bound.ReferenceOf(check.Set);
 
     /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
-    private SetSample[] Sets => field ??= Grouped([.. there.Runs
+    private SetSample[] Sets => field ??= Grouped([.. variant.Runs
         .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == Than)
         .Select(bound.Limit.Judged)]);
 
     /// <summary>The change from the reference in one pair of runs.</summary>
     /// <param name="isSameRun">Whether both have one trace, so that censoring hides no difference.</param>
-    public static BoundValue Change(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
+    public static BoundValue Change(SetLimit bound, BoundValue value, BoundValue reference, bool isSameRun)
     {
-        BoundValue change = ObservedChange(bound, Observed(own), Observed(reference), isSameRun);
-        bool isEndless = own.Range == BoundValue.Endless && change.Value?.Censoring is CensoringKind.AtLeast;
+        BoundValue change = ObservedChange(bound, Observed(value), Observed(reference), isSameRun);
+        bool isEndless = value.Range == BoundValue.Endless && change.Value?.Censoring is CensoringKind.AtLeast;
         return isEndless ? change with { Range = BoundValue.Endless } : change;
 
-        static BoundValue Observed(BoundValue one) => one.Range == BoundValue.Endless ? new(one.Value, one.Cause) : one;
+        static BoundValue Observed(BoundValue boundValue) => boundValue.Range == BoundValue.Endless ? new(boundValue.Value, boundValue.Cause) : boundValue;
     }
 
-    private static BoundValue ObservedChange(SetLimit bound, BoundValue own, BoundValue reference, bool isSameRun)
+    private static BoundValue ObservedChange(SetLimit bound, BoundValue ownValue, BoundValue reference, bool isSameRun)
     {
-        UnknownCause? cause = ((UnknownCause?[])[own.Cause, reference.Cause]).Min();
-        if (own.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);
-        if (own.IsPartial || reference.IsPartial) return new BoundValue(null, cause);
+        UnknownCause? cause = ((UnknownCause?[])[ownValue.Cause, reference.Cause]).Min();
+        if (ownValue.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);
+        if (ownValue.IsPartial || reference.IsPartial) return new BoundValue(null, cause);
         if (isSameRun) (value, other, cause) = (value.Value, other.Value, null);
         if (!bound.IsRelative) return new BoundValue(value.Less(other), cause);
 
@@ -147,7 +147,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
             Value = change.Value / whole,
             Low = change.Low / whole,
             High = change.High / whole,
-            Span = change.Span is var (least, most) ? (least / whole, most / whole) : null,
+            Span = change.Span is var (min, max) ? (min / whole, max / whole) : null,
         };
     }
 
@@ -158,9 +158,9 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns there, bool isA
         if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];
         Estimate? usual = Differences.TypicalOf(metric, values);
         if (!metric.CountsCases || usual is not { HasInterval: true }) return usual;
-        double most = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
+        double max = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
         Estimate wide = CensoredMean.Compute([.. values.Select(run => run.Value)],
-            bound.Than is null || isAbsolute ? 0 : -most, most, usual.Unit)!;
+            bound.Than is null || isAbsolute ? 0 : -max, max, usual.Unit)!;
         return usual with
         {
             Low = double.IsFinite(usual.Low) ? wide.Low : usual.Low,

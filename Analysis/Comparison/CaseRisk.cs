@@ -13,7 +13,7 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
     /// </summary>
     public static CensoredValue? Mean(IEnumerable<WindowedCase> cases)
     {
-        CaseRisk?[] risks = [.. cases.Where(one => one.IsCounted).Select(one => one.Risk)];
+        CaseRisk?[] risks = [.. cases.Where(windowed => windowed.IsCounted).Select(windowed => windowed.Risk)];
         if (risks.All(risk => risk is null)) return null;
         double mean = risks.Average(risk => risk?.Chance ?? 0);
         return new CensoredValue(mean, risks.Any(risk => risk is null) ? CensoringKind.AtLeast : CensoringKind.None);
@@ -26,28 +26,28 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
 
     /// <summary>A case's risk; null if it is unknown, or the node inherited a diverged state.</summary>
-    public CaseRisk? Compute(WindowedCase one)
+    public CaseRisk? Compute(WindowedCase windowed)
     {
-        DivergenceCase start = one.Case;
+        DivergenceCase start = windowed.Case;
         if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;
         // Around the height, a verification node's chunks stand for no fixed number of real ones.
         if (start is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
             return null;
-        if (start.Exposure is null) return IsUnknown(one) ? null : new CaseRisk(0, 0);
+        if (start.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(0, 0);
 
-        ProcessStart[] own = [.. processes[start]];
-        if (own is []) return null;
-        long processed = own.Sum(process => process.ExposedBlocks);
-        double scale = (double)BlocksAtRisk(one, processed) / processed;
+        ProcessStart[] starts = [.. processes[start]];
+        if (starts is []) return null;
+        long processed = starts.Sum(process => process.ExposedBlocks);
+        double scale = (double)BlocksAtRisk(windowed, processed) / processed;
         if (scale == 0) return new CaseRisk(0, 0);
-        double chunks = own.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
-        double logOfNone = own.Sum(process => Sensitivity.LogOfNone(process.ManifestChance));
+        double chunks = starts.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
+        double logOfNone = starts.Sum(process => Sensitivity.LogOfNone(process.ManifestChance));
         return new CaseRisk(Math.Round(scale * chunks), Sensitivity.OfAny(scale * logOfNone));
     }
 
     private static ILookup<DivergenceCase?, ProcessStart> ByCase(Measurement run)
     {
-        var exposed = run.Divergence!.Cases.Where(one => one.Exposure is not null).ToLookup(one => one.Node);
+        var exposed = run.Divergence!.Cases.Where(nodeCase => nodeCase.Exposure is not null).ToLookup(nodeCase => nodeCase.Node);
         return run.Starts.Where(process => process.IsExposed && !InheritsDivergence(process))
             .ToLookup(process => CaseOf(process.StartedAtSeconds, exposed[process.Node]));
     }
@@ -57,21 +57,21 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
 
     /// <summary>The case whose exposure a process began or continued, or else the next one.</summary>
     private static DivergenceCase? CaseOf(double started, IEnumerable<DivergenceCase> exposed) =>
-        exposed.LastOrDefault(one =>
-            one.BeganAt.TotalSeconds <= started && !(one.Exposure!.Value.Until?.TotalSeconds <= started))
-        ?? exposed.FirstOrDefault(one => one.BeganAt.TotalSeconds > started);
+        exposed.LastOrDefault(nodeCase =>
+            nodeCase.BeganAt.TotalSeconds <= started && !(nodeCase.Exposure!.Value.Until?.TotalSeconds <= started))
+        ?? exposed.FirstOrDefault(nodeCase => nodeCase.BeganAt.TotalSeconds > started);
 
     /// <summary>Whether a case without an exposure had yet to show one, or got a diverged state from elsewhere.
     /// </summary>
-    private bool IsUnknown(WindowedCase one) => (rule.EndsByItself && one.Case.Divergence is not null)
-        || (one.Case is { ObservedAt: null, EndedAt: null } && one.Case.Group?.IsStateOld is not false);
+    private bool IsUnknown(WindowedCase windowed) => (rule.EndsByItself && windowed.Case.Divergence is not null)
+        || (windowed.Case is { ObservedAt: null, EndedAt: null } && windowed.Case.Group?.IsStateOld is not false);
 
     /// <summary>A node that diverges exits before the last old block. Those that it skips still count, or the risk
     /// would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
-    private long BlocksAtRisk(WindowedCase one, long processed)
+    private long BlocksAtRisk(WindowedCase windowed, long processed)
     {
-        if (!rule.Replays(one.Case) || RiskSample.BlocksBehind(one.Case, run) is not { } behind) return processed;
-        bool isCutShort = one.Case.Divergence is not null || one.Case.Exposure is { Until: null };
-        return (isCutShort ? behind : long.Min(behind, processed)) + (backups?.CountMissingBlocks(one.Case) ?? 0);
+        if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind) return processed;
+        bool isCutShort = windowed.Case.Divergence is not null || windowed.Case.Exposure is { Until: null };
+        return (isCutShort ? behind : long.Min(behind, processed)) + (backups?.CountMissingBlocks(windowed.Case) ?? 0);
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases, bool IsHalted, bool IsCutShort,
     bool IsInFallback, bool HasIncorrectSeal)
 {
-    public bool HasDiverged => Cases.Any(one => one.DivergedInWindow);
+    public bool HasDiverged => Cases.Any(windowed => windowed.DivergedInWindow);
 
     /// <summary>Null without time compression.</summary>
     public RunClock? Clock { get; private init; }
@@ -33,7 +33,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     public bool HasOutdatedNodes { get; private init; }
 
     /// <summary>The exposed starts of execution nodes, without those that are only possibly exposed.</summary>
-    public int ExposedStarts => Exposed.Count(one => one.IsCounted && Rule.Exposes(one.Case) && !one.IsPending);
+    public int ExposedStarts => Exposed.Count(windowed => windowed.IsCounted && Rule.Exposes(windowed.Case) && !windowed.IsPending);
 
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
@@ -48,23 +48,23 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         CaseRisks risks = new(run, plan, rule, backups);
         IEnumerable<WindowedCase> observed = WindowedCase.Classify(run, window, plan, unobserved);
         if (backups is not null) observed = observed.Select(OlderBackups.Censor);
-        WindowedCase[] cases = [.. observed.Select(one => one with
+        WindowedCase[] cases = [.. observed.Select(windowed => windowed with
         {
-            Risk = risks.Compute(one),
-            Cause = DivergenceReasons.Identify((one.Simulated ?? one).Case, run, plan?.Upgrade),
+            Risk = risks.Compute(windowed),
+            Cause = DivergenceReasons.Identify((windowed.Simulated ?? windowed).Case, run, plan?.Upgrade),
         })];
         return new CountedRun(run.Key, cases, halt is { IsInWindow: true }, isCutShort,
             run.Divergence!.FallbackAt <= window.Until, window.HasIncorrectSeal(run.Divergence))
         {
             Clock = RunClock.Of(run),
             Rule = rule,
-            Exposed = [.. cases.Where(IsExposed).Where(one => !rule.EndsByItself || !IsRepeat(one.Case))],
-            HasOutdatedNodes = cases.Any(one => rule.IsOutdated(one.Case)),
+            Exposed = [.. cases.Where(IsExposed).Where(windowed => !rule.EndsByItself || !IsRepeat(windowed.Case))],
+            HasOutdatedNodes = cases.Any(windowed => rule.IsOutdated(windowed.Case)),
             Unobserved = [.. unobserved.Select(node => node.Spec.Role)],
             Backups = backups,
         };
 
-        bool IsExposed(WindowedCase one) => rule.Exposes(one.Case) || (one.IsUnfinished && rule.MayExpose(one.Case));
+        bool IsExposed(WindowedCase windowed) => rule.Exposes(windowed.Case) || (windowed.IsUnfinished && rule.MayExpose(windowed.Case));
 
         bool IsRepeat(DivergenceCase start) => TriedAbove(start, run) <= start.StateHeight;
     }
@@ -78,15 +78,15 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>How many more nodes of a role might have diverged.</summary>
     public int UnobservedOf(Role role) => int.Max(
-        Unobserved.Count(one => one == role), Backups?.Nodes.Count(one => one == role) - DivergedNodes(role) ?? 0);
+        Unobserved.Count(candidate => candidate == role), Backups?.Nodes.Count(node => node == role) - DivergedNodes(role) ?? 0);
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
-        rate.CountsOnlyExposed ? Exposed : Cases.Where(one => rate.Counts(one.Case));
+        rate.CountsOnlyExposed ? Exposed : Cases.Where(windowed => rate.Counts(windowed.Case));
 
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
     {
-        int events = Cases.Where(one => one.Case.Role == role && isSo(one)).DistinctBy(one => one.Case.Node).Count();
+        int events = Cases.Where(windowed => windowed.Case.Role == role && isSo(windowed)).DistinctBy(windowed => windowed.Case.Node).Count();
         return new RateCount(events, nodes, int.Min(nodes - events, IsCutShort ? nodes : UnobservedOf(role)));
     }
 
@@ -95,9 +95,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     public RateCount Count(RatePerCase rate)
     {
-        CaseOutcome[] counted = [.. CasesOf(rate).Where(one => one.IsCounted).Select(one => one.Outcome)];
-        return new RateCount(counted.Count(one => one is CaseOutcome.Diverged), counted.Length,
-            counted.Count(one => one is CaseOutcome.Censored));
+        CaseOutcome[] counted = [.. CasesOf(rate).Where(windowed => windowed.IsCounted).Select(windowed => windowed.Outcome)];
+        return new RateCount(counted.Count(outcome => outcome is CaseOutcome.Diverged), counted.Length,
+            counted.Count(outcome => outcome is CaseOutcome.Censored));
     }
 
     /// <summary>The count behind one of the <see cref="RateMetrics"/>.</summary>
@@ -105,7 +105,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     {
         if (RateMetrics.Find(metric.Name) is { } rate) return Count(rate);
         if (RateMetrics.RoleOfShare(metric.Name) is { } role)
-            return OfNodes(role, plan.Nodes.Count(node => node.Role == role), one => one.DivergedInWindow);
+            return OfNodes(role, plan.Nodes.Count(node => node.Role == role), windowed => windowed.DivergedInWindow);
         return metric == RateMetrics.DivergedRun ? Divergence : OfRun(IsInFallback, IsCutShort);
     }
 
@@ -113,8 +113,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>For each node of a role that diverged in the window, the case in which it first did.</summary>
     public IEnumerable<WindowedCase> FirstDivergences(Role role) =>
-        Cases.Where(one => one.DivergedInWindow && one.Case.Role == role).OrderBy(one => one.Case.Divergence!.At)
-            .DistinctBy(one => one.Case.Node);
+        Cases.Where(windowed => windowed.DivergedInWindow && windowed.Case.Role == role).OrderBy(windowed => windowed.Case.Divergence!.At)
+            .DistinctBy(windowed => windowed.Case.Node);
 
     private static RateCount OfRun(bool isSo, bool isOpen) => new(isSo ? 1 : 0, 1, isOpen && !isSo ? 1 : 0);
 }

@@ -6,23 +6,23 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CrashLoops
 {
     /// <summary>The crashes of all nodes on the errors that came back at any node.</summary>
-    public static NodeCrashes[] FindAll(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(one => one.Cause)
-        .Where(cause => cause.Any(one => one.IsLoop)).SelectMany(cause => cause)];
+    public static NodeCrashes[] FindAll(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(crashes => crashes.Cause)
+        .Where(cause => cause.Any(crashes => crashes.IsLoop)).SelectMany(cause => cause)];
 
     /// <summary>The most frequent cause in a run that has a crash loop.</summary>
     public static CrashCause MainCause(Measurement run) =>
-        FindAll(run).GroupBy(one => one.Cause, one => one.Count).MaxBy(counts => counts.Sum())!.Key;
+        FindAll(run).GroupBy(crashes => crashes.Cause, crashes => crashes.Count).MaxBy(counts => counts.Sum())!.Key;
 
     /// <summary>A run's symptom; null without a crash loop.</summary>
     public static RunSymptom? SymptomOf(Measurement run)
     {
         NodeCrashes[] crashes = FindAll(run);
         if (crashes is []) return null;
-        return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(one => one.Count))
+        return new RunSymptom(SymptomKind.CrashLoop, run, crashes.Sum(nodeCrashes => nodeCrashes.Count))
         {
-            Nodes = [.. crashes.Select(one => one.Node).Distinct()],
-            IsConsequence = crashes.All(one => IsExplained(one.Cause)),
-            FollowsDivergence = crashes.All(one => one.Cause is CrashCause.DivergedState),
+            Nodes = [.. crashes.Select(nodeCrashes => nodeCrashes.Node).Distinct()],
+            IsConsequence = crashes.All(nodeCrashes => IsExplained(nodeCrashes.Cause)),
+            FollowsDivergence = crashes.All(nodeCrashes => nodeCrashes.Cause is CrashCause.DivergedState),
         };
 
         // In fallback mode, the epoch that a new node joins never begins.

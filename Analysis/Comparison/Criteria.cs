@@ -11,7 +11,7 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 {
     public static readonly Criteria Default = new([], new Dictionary<string, Margin>());
 
-    private static readonly ListIndex<CommitteeSize, string> BySet = new(one => one.Set);
+    private static readonly ListIndex<CommitteeSize, string> BySet = new(size => size.Set);
 
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
@@ -54,9 +54,9 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
     /// for its periods.</summary>
-    public Criterion Get(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin own)
-        || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out own))
-        ? metric.Criterion with { Margin = own, Why = "set by the scenario" }
+    public Criterion Get(MetricDefinition metric) => Margins.TryGetValue(metric.Name, out Margin margin)
+        || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out margin))
+        ? metric.Criterion with { Margin = margin, Why = "set by the scenario" }
         : metric.Criterion;
 
     /// <summary>A metric's equivalence margin in its unit; null for none.</summary>

@@ -27,7 +27,7 @@ internal static class CutRollouts
     public static bool EndsBeforeRollout(Measurement run, RunSpec plan)
     {
         if (plan.Upgrade is not { Rollouts.Count: > 0 } || !IsCut(run)) return false;
-        if (run.Periods!.Disturbances.Any(one => one.Kind is DisturbanceKind.Rollout && IsUnfinished(one))) return true;
+        if (run.Periods!.Disturbances.Any(disturbance => disturbance.Kind is DisturbanceKind.Rollout && IsUnfinished(disturbance))) return true;
         return !(run["refused-starts"] > 0)
             && run.Starts.GroupBy(start => start.Node).Any(node => WasStoppedByRollout(node.Last(), plan));
     }
@@ -44,10 +44,10 @@ internal static class CutRollouts
     }
 
     /// <summary>Withholds a verdict that the remaining restarts could reverse.</summary>
-    public static VerdictKind Reserved(VerdictKind claim, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
+    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
     {
-        bool favoursCut = (claim is VerdictKind.Better && isSetCut) || (claim is VerdictKind.Worse && isReferenceCut);
-        return favoursCut && !IsBefore(metric) ? VerdictKind.Incomplete : claim;
+        bool favoursCut = (verdict is VerdictKind.Better && isSetCut) || (verdict is VerdictKind.Worse && isReferenceCut);
+        return favoursCut && !IsBefore(metric) ? VerdictKind.Incomplete : verdict;
     }
 
     private static bool WasStoppedByRollout(ProcessStart process, RunSpec plan) => process.EndedBy is StopCause.Plan
@@ -69,6 +69,6 @@ internal static class CutRollouts
     private static bool IsCut(Measurement run) =>
         run.Periods is { } periods && periods.Disturbances.Any(IsUnfinished) && !CensoredValues.EndsHalted(run);
 
-    private static bool IsUnfinished(Disturbance one) =>
-        one.Kind is DisturbanceKind.Rollout or DisturbanceKind.Restart && one.Until == SimTime.Never;
+    private static bool IsUnfinished(Disturbance disturbance) =>
+        disturbance.Kind is DisturbanceKind.Rollout or DisturbanceKind.Restart && disturbance.Until == SimTime.Never;
 }

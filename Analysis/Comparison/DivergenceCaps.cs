@@ -24,7 +24,7 @@ internal static class DivergenceCaps
         DivergenceMetrics.HistoryUnseen, PipelineMetrics.DivergedExecutors, PipelineMetrics.ChunkFaults,
         PipelineMetrics.ExecutionForks, EpochMetrics.StateMismatches, WindowMetrics.Diverged, WindowMetrics.Verifiers,
         ExposureMetrics.Diverged, .. RateMetrics.All.Except([RateMetrics.FallbackRun]),
-        .. DivergenceMetrics.Classes.SelectMany(one => (MetricDefinition[])[one.Manifest, one.Undetected]),
+        .. DivergenceMetrics.Classes.SelectMany(metrics => (MetricDefinition[])[metrics.Manifest, metrics.Undetected]),
         .. Outcomes.Select(MetricCatalogue.Named),
     ];
 

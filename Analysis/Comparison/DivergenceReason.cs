@@ -32,12 +32,12 @@ internal static class DivergenceReasons
         upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
 
     /// <summary>Null without a divergence, and if the record fits several causes or none.</summary>
-    /// <param name="one">In simulated time.</param>
-    public static DivergenceReason? Identify(DivergenceCase one, Measurement run, UpgradeSpec? upgrade)
+    /// <param name="nodeCase">In simulated time.</param>
+    public static DivergenceReason? Identify(DivergenceCase nodeCase, Measurement run, UpgradeSpec? upgrade)
     {
-        if (one is not { Divergence: { } divergence, Role: Role.Execution or Role.Verification }) return null;
+        if (nodeCase is not { Divergence: { } divergence, Role: Role.Execution or Role.Verification }) return null;
         if (divergence.Trigger is not null) return DivergenceReason.Bug;
-        if (upgrade is null || ProcessAt(run, one.Node, divergence.At) is not { } process) return null;
+        if (upgrade is null || ProcessAt(run, nodeCase.Node, divergence.At) is not { } process) return null;
         if (process.Class is RejoinClass.ClonedDiverged) return DivergenceReason.CopiedState;
 
         bool hasBug = Named(upgrade, process.Image).Bugs.Any(bug => bug.Conditions is null);
@@ -59,8 +59,8 @@ internal static class DivergenceReasons
     }
 
     /// <summary>The cause for an image whose rules were never due; null if the versions do not order it.</summary>
-    private static DivergenceReason? ByVersion(Image own, Image due) =>
-        (due.Version is null ? null : own.Version?.CompareTo(due.Version)) switch
+    private static DivergenceReason? ByVersion(Image image, Image due) =>
+        (due.Version is null ? null : image.Version?.CompareTo(due.Version)) switch
         {
             < 0 => DivergenceReason.OutdatedImage,
             > 0 => DivergenceReason.NewImageOldRules,
@@ -70,5 +70,5 @@ internal static class DivergenceReasons
     private static ProcessStart? ProcessAt(Measurement run, string node, SimTime at) =>
         run.Starts.LastOrDefault(start => start.Node == node && start.StartedAtSeconds <= at.TotalSeconds);
 
-    private static Image Named(UpgradeSpec upgrade, string image) => upgrade.Images.First(one => one.Name == image);
+    private static Image Named(UpgradeSpec upgrade, string image) => upgrade.Images.First(candidate => candidate.Name == image);
 }

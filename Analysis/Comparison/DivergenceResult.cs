@@ -47,8 +47,8 @@ internal sealed record DivergenceResult(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
     {
         HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
-            .Where(one => one is { Kind: CaseKind.FirstStart } and ({ Divergence: not null } or { IsStuck: true }))
-            .Select(one => one.Role)];
+            .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart } and ({ Divergence: not null } or { IsStuck: true }))
+            .Select(nodeCase => nodeCase.Role)];
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
         return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
             [.. roles.Select(role => (role, (arm.Nodes ?? nodes).Count(node => node.Role == role)))],
@@ -87,7 +87,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// <summary>
     /// The divergence rate after one kind of event, such as restarts; null if the observation window had no such event.
     /// </summary>
-    public KindRate? Find(CaseKind kind) => Kinds.FirstOrDefault(one => one.Kind == kind);
+    public KindRate? Find(CaseKind kind) => Kinds.FirstOrDefault(rate => rate.Kind == kind);
 
     /// <summary>The rate of restarts, restores, copies and joins together; null if there were none.</summary>
     internal KindRate? Rejoins { get; private init; }
@@ -95,7 +95,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// <summary>This role's rate of the same kinds and group of cases; null if there were none.</summary>
     internal KindRate? Find(RatePerCase rate) => rate switch
     {
-        { Kinds: [var only], Group: { } group } => Find(only)?.Groups.FirstOrDefault(one => one.Group == group),
+        { Kinds: [var only], Group: { } group } => Find(only)?.Groups.FirstOrDefault(kindRate => kindRate.Group == group),
         { Kinds: [var only] } => Find(only),
         _ => Rejoins,
     };
@@ -103,31 +103,31 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     internal static RoleDivergence Of(
         Role role, int nodes, CountedRun[] runs, int? exposable, IReadOnlyList<RunSpec> plans)
     {
-        WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(one => one.Case.Role == role)];
+        WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(windowed => windowed.Case.Role == role)];
         StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, null, null), cases);
         Func<CountedRun, bool> mayRise = _ => reason is null;
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];
-        return new RoleDivergence(role, NodesWith(one => one.DivergedInWindow, mayRise, exposable),
-            NodesWith(one => one.ExposedInWindow, mayRise, exposable),
-            kinds, [.. cases.Where(one => one.DivergedInWindow).Select(one => one.TimeToDetection!.Value)])
+        return new RoleDivergence(role, NodesWith(windowed => windowed.DivergedInWindow, mayRise, exposable),
+            NodesWith(windowed => windowed.ExposedInWindow, mayRise, exposable),
+            kinds, [.. cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.TimeToDetection!.Value)])
         {
-            Stuck = cases.All(one => one.Case.Group is not null)
-                ? NodesWith(one => one.StuckInWindow, run => run.IsCutShort, most: null)
+            Stuck = cases.All(windowed => windowed.Case.Group is not null)
+                ? NodesWith(windowed => windowed.StuckInWindow, run => run.IsCutShort, max: null)
                 : null,
             Exposable = exposable,
             ByConstruction = reason,
             Rejoins = KindRate.Sum([.. kinds.Where(rate => rate.Kind.Traits().IsRejoin)],
-                cases.Where(one => one.Case.Kind.Traits().IsRejoin)),
+                cases.Where(windowed => windowed.Case.Kind.Traits().IsRejoin)),
         };
 
-        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored, int? most)
+        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored, int? max)
         {
             IEnumerable<RateCount> counts =
                 from run in runs
                 let count = run.OfNodes(role, nodes, isSo)
                 select isCensored(run) ? count : count with { Censored = 0 };
-            return Frequency.OfNodes([.. counts], most);
+            return Frequency.OfNodes([.. counts], max);
         }
     }
 }

@@ -74,8 +74,8 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// Whether a node's restart, upgrade or similar event came after this window. A late upgrade still counts as inside
     /// if the node had blocks of the window left to process.
     /// </summary>
-    internal bool Precedes(DivergenceCase one) => one.BeganAt > Until
-        && !(one.Kind is CaseKind.Upgrade or CaseKind.OldVersion && one.StateHeight < LastHeight);
+    internal bool Precedes(DivergenceCase nodeCase) => nodeCase.BeganAt > Until
+        && !(nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion && nodeCase.StateHeight < LastHeight);
 
     /// <summary>Whether a run sealed an incorrect result in the window.</summary>
     internal bool HasIncorrectSeal(DivergenceLog log) => LastHeight is { } last && log.Heights is { } heights

@@ -19,7 +19,7 @@ internal static class ExposableNodes
         HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
             .Select(node => plan.Nodes[node].Name));
         if (safe.Count == 0 || safe.Count == all.Length) return null;
-        bool isContradicted = run.Divergence!.Cases.Any(one => KindRate.WentWrong(one) && safe.Contains(one.Node));
+        bool isContradicted = run.Divergence!.Cases.Any(nodeCase => KindRate.WentWrong(nodeCase) && safe.Contains(nodeCase.Node));
         return isContradicted ? null : all.Length - safe.Count;
     }
 
@@ -28,7 +28,7 @@ internal static class ExposableNodes
 
     /// <summary>The worst case of a censored value, within the limit that the exposable nodes set, if any.</summary>
     public static double Limited(double observed, double worst, double? limit) =>
-        limit is { } most ? Math.Max(observed, Math.Min(worst, most)) : worst;
+        limit is { } max ? Math.Max(observed, Math.Min(worst, max)) : worst;
 
     /// <summary>Whether the plan takes a fixed number of nodes offline. If they may be of other roles, other seeds may
     /// expose more.</summary>

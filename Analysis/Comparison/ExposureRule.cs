@@ -46,34 +46,34 @@ internal sealed class ExposureRule
     /// <summary>Whether a case is an exposed start of an execution node, whatever its kind.</summary>
     /// <remarks>Under a cold bug, a start that also applies the wrong rules is left out. Its risk is another one, and
     /// would weigh more in a short window than in a long one.</remarks>
-    public bool Exposes(DivergenceCase one)
+    public bool Exposes(DivergenceCase nodeCase)
     {
-        if (one.Role != Role.Execution || !one.Kind.Traits().IsStart) return false;
+        if (nodeCase.Role != Role.Execution || !nodeCase.Kind.Traits().IsStart) return false;
         return Source switch
         {
-            ExposureSource.OldBlocks => RunsNewImageOnOldBlocks(one),
-            ExposureSource.ColdBug => !AppliesWrongRules(one) && StartsCold(one),
+            ExposureSource.OldBlocks => RunsNewImageOnOldBlocks(nodeCase),
+            ExposureSource.ColdBug => !AppliesWrongRules(nodeCase) && StartsCold(nodeCase),
             _ => false,
         };
     }
 
     /// <summary>Whether an execution node applied the new rules to blocks from before their activation.</summary>
-    public bool RunsNewImageOnOldBlocks(DivergenceCase one) => AppliesWrongRules(one) && !IsOutdated(one);
+    public bool RunsNewImageOnOldBlocks(DivergenceCase nodeCase) => AppliesWrongRules(nodeCase) && !IsOutdated(nodeCase);
 
     /// <summary>Whether a start runs the new image on old blocks, and may diverge by its rules or by a bug.</summary>
-    public bool Replays(DivergenceCase one) => Source is ExposureSource.Bug or ExposureSource.ColdBug
-        ? one is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
-            && one.Kind.Traits().IsStart
-        : Exposes(one);
+    public bool Replays(DivergenceCase nodeCase) => Source is ExposureSource.Bug or ExposureSource.ColdBug
+        ? nodeCase is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
+            && nodeCase.Kind.Traits().IsStart
+        : Exposes(nodeCase);
 
     /// <summary>Whether a start that has processed no block yet may turn out to be exposed.</summary>
-    public bool MayExpose(DivergenceCase one) =>
-        EndsByItself && one is { Role: Role.Execution, Group.IsStateOld: true } && one.Kind.Traits().IsStart;
+    public bool MayExpose(DivergenceCase nodeCase) =>
+        EndsByItself && nodeCase is { Role: Role.Execution, Group.IsStateOld: true } && nodeCase.Kind.Traits().IsStart;
 
     /// <summary>Whether an execution node applied rules that the network had left behind, which it does until somebody
     /// upgrades it.</summary>
-    public bool IsOutdated(DivergenceCase one) => AppliesWrongRules(one)
-        && (one.Kind is CaseKind.OldVersion || one.Group is not { IsImageNew: true } || MissedARelease(one));
+    public bool IsOutdated(DivergenceCase nodeCase) => AppliesWrongRules(nodeCase)
+        && (nodeCase.Kind is CaseKind.OldVersion || nodeCase.Group is not { IsImageNew: true } || MissedARelease(nodeCase));
 
     private static ExposureSource SourceOf(RunSpec plan)
     {
@@ -93,25 +93,25 @@ internal sealed class ExposureRule
     private static bool IsCold(Bug bug) =>
         bug is { Conditions.When: ProcessAge.Cold, ProtocolVersion: null } and not Bug.Crash;
 
-    private bool AppliesWrongRules(DivergenceCase one) =>
-        one is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
+    private bool AppliesWrongRules(DivergenceCase nodeCase) =>
+        nodeCase is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
 
     /// <summary>Whether a node began the run on a version below the network's. A downgrade installs one later.
     /// </summary>
-    private bool MissedARelease(DivergenceCase one) =>
-        (ImageOf(one).Version, plan!.Upgrade!.Images[0].Version) is ({ } own, { } usual) && own.CompareTo(usual) < 0
-        && one.Kind is CaseKind.FirstStart;
+    private bool MissedARelease(DivergenceCase nodeCase) =>
+        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } usual) && version.CompareTo(usual) < 0
+        && nodeCase.Kind is CaseKind.FirstStart;
 
-    private Image ImageOf(DivergenceCase one) => plan!.Upgrade!.Images.First(image => image.Name == one.Image);
+    private Image ImageOf(DivergenceCase nodeCase) => plan!.Upgrade!.Images.First(image => image.Name == nodeCase.Image);
 
     /// <summary>Whether a bug of the started image can strike in all the blocks for which the process is cold.
     /// </summary>
-    private bool StartsCold(DivergenceCase one)
+    private bool StartsCold(DivergenceCase nodeCase)
     {
         // The processes with which a run begins are warm.
-        if (one is { Kind: CaseKind.FirstStart } || one.StateHeight is not { } state) return false;
-        int node = Absences.IndexOf(plan!, one);
-        return BugsOf(ImageOf(one)).Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false
+        if (nodeCase is { Kind: CaseKind.FirstStart } || nodeCase.StateHeight is not { } state) return false;
+        int node = Absences.IndexOf(plan!, nodeCase);
+        return BugsOf(ImageOf(nodeCase)).Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false
             && state + 1 >= bug.From.Value && !(state + bug.Conditions.Memory >= bug.Below?.Value));
     }
 }

@@ -34,11 +34,11 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
         }.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
 
     /// <summary>The share of equally many nodes per run, of which only some can have the event.</summary>
-    /// <param name="most">How many can in a run; null for all.</param>
-    internal static Frequency OfNodes(RateCount[] runs, int? most)
+    /// <param name="max">How many can in a run; null for all.</param>
+    internal static Frequency OfNodes(RateCount[] runs, int? max)
     {
         Frequency all = Of(runs);
-        if (most is not { } limit) return all;
+        if (max is not { } limit) return all;
         Estimate observed = Interval(run => run.Events);
         return all with
         {

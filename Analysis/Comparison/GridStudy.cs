@@ -34,8 +34,8 @@ internal sealed record GridStudy(
     public static string LabelOf(double sensitivity) =>
         double.IsNaN(sensitivity) ? "as-written" : FormattableString.Invariant($"{sensitivity:0.#########}");
 
-    public GridCell Cell(string strategy, GridCase one, double sensitivity) =>
-        Cells.FirstOrDefault(cell => cell.Strategy == strategy && cell.Case == one
+    public GridCell Cell(string strategy, GridCase gridCase, double sensitivity) =>
+        Cells.FirstOrDefault(cell => cell.Strategy == strategy && cell.Case == gridCase
             && cell.Sensitivity.Equals(sensitivity)) ?? throw new ArgumentOutOfRangeException(nameof(strategy));
 }
 
@@ -64,14 +64,14 @@ internal sealed record GridScore(
         (int met, int idle, int known) = (0, 0, 0);
         foreach (ulong seed in seeds)
         {
-            (GridCondition Condition, Measurement? Run)[] asked =
+            (GridCondition Condition, Measurement? Run)[] requested =
                 [.. conditions.Select(condition => (condition, runOf(condition.Case, seed)))];
-            if (asked.Any(one => one.Run is null)) continue;
+            if (requested.Any(entry => entry.Run is null)) continue;
             known++;
-            if (!asked.All(one => one.Condition.Outcome.IsMet(one.Condition.Outcome.ValueOf(one.Run!)))) continue;
-            bool isIdle = asked.Where(one => one.Condition.Outcome.Metric.Among is not null)
-                .GroupBy(one => one.Condition.Case)
-                .Any(one => one.All(of => of.Run![of.Condition.Outcome.Metric.Among!.Name] == 0));
+            if (!requested.All(entry => entry.Condition.Outcome.IsMet(entry.Condition.Outcome.ValueOf(entry.Run!)))) continue;
+            bool isIdle = requested.Where(entry => entry.Condition.Outcome.Metric.Among is not null)
+                .GroupBy(entry => entry.Condition.Case)
+                .Any(group => group.All(entry => entry.Run![entry.Condition.Outcome.Metric.Among!.Name] == 0));
             if (isIdle) idle++;
             else met++;
         }

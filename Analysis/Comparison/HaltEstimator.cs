@@ -49,8 +49,8 @@ internal static class HaltEstimator
     /// <summary>A seed's basis over the conditions that have a chance; null unless each was counted, with a recovery
     /// and for the same release.</summary>
     public static RiskBasis.Weighted? WeightedOf(Measurement run) =>
-        run is { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted own } && run.WeightedRuns.All(term => term.Run is
-        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } one } && one.Share == own.Share)
+        run is { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted counted } && run.WeightedRuns.All(term => term.Run is
+        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } candidate } && candidate.Share == counted.Share)
             ? new([.. run.WeightedRuns.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
             : null;
 
@@ -84,7 +84,7 @@ internal static class HaltEstimator
             .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition)
             .Select(condition => condition.ToArray())];
         double?[] worst = [.. terms.Select(runs => Worst(runs.Select(term => term.Run), metric))];
-        return worst.All(one => one is null) ? null : terms.Zip(worst, (runs, capped) => runs[0].Chance * (capped
+        return worst.All(value => value is null) ? null : terms.Zip(worst, (runs, capped) => runs[0].Chance * (capped
             ?? OutageLength.Ceiling([.. runs.Select(term => term.Downtime()!.Value.Value)],
                 set.UnseenOutage ?? OutageLength.Unseen(set.Runs)))).Sum();
     }

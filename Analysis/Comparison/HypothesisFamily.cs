@@ -24,15 +24,15 @@ internal sealed class HypothesisFamily
     {
         Differences[] first = Distinct(differences.Take(decisive));
         Differences[] rest = [.. Distinct(differences.Skip(decisive))
-            .ExceptBy(first.Select(one => one.Course), one => one.Course)];
+            .ExceptBy(first.Select(candidate => candidate.Course), candidate => candidate.Course)];
         double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
         int parts = rest.Sum(Parts);
         weighted =
         [
-            .. first.Select(one => (one, share / first.Length)),
-            .. rest.Select(one => (one, (1 - share) * Parts(one) / parts)),
+            .. first.Select(candidate => (candidate, share / first.Length)),
+            .. rest.Select(candidate => (candidate, (1 - share) * Parts(candidate) / parts)),
         ];
-        double[] adjusted = Holm.Adjusted([.. weighted.Select(one => (one.Of.P, one.Weight))]);
+        double[] adjusted = Holm.Adjusted([.. weighted.Select(entry => (entry.Of.P, entry.Weight))]);
         for (int i = 0; i < weighted.Length; i++)
             claims.Add(weighted[i].Of.Course, (weighted[i].Weight, adjusted[i]));
     }
@@ -61,14 +61,14 @@ internal sealed class HypothesisFamily
     public (VerdictKind Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        VerdictKind claim = pairs.IsWindowMetric ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
+        VerdictKind verdict = pairs.IsWindowMetric ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
             : EquivalenceTest.Judge(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
-        if (claim is not VerdictKind.Undecided) return (claim, null);
+        if (verdict is not VerdictKind.Undecided) return (verdict, null);
         if (pairs.IsCensoredForGood) return (VerdictKind.Incomplete, null);
         if (pairs.Confirming is { } confirming)
-            return (claim, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
-        if (!pairs.IsWindowMetric) return (claim, SeedsNeeded.Estimate(pairs.Sample!, margin, evidence));
-        return (claim, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
+            return (verdict, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
+        if (!pairs.IsWindowMetric) return (verdict, SeedsNeeded.Estimate(pairs.Sample!, margin, evidence));
+        return (verdict, pairs.Typical!.Span is ( <= 0, >= 0) ? null : pairs.SeedsFor(
             CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs))));
     }
 
@@ -86,8 +86,8 @@ internal sealed class HypothesisFamily
     }
 
     /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
-    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(one => one.Of.Course)
-        .Zip(Holm.Adjusted([.. weighted.Select(one => (one.Of.DirectionP, one.Weight))])).ToDictionary();
+    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(entry => entry.Of.Course)
+        .Zip(Holm.Adjusted([.. weighted.Select(entry => (entry.Of.DirectionP, entry.Weight))])).ToDictionary();
 
     /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
@@ -113,7 +113,7 @@ internal sealed class HypothesisFamily
         && !(differences.IsWindowMetric && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
-        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(one => one.Course)];
+        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(candidate => candidate.Course)];
 }
 
 /// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>

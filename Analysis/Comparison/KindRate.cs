@@ -43,22 +43,22 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     /// <param name="plans">The inputs of the runs.</param>
     internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] ofRole, IReadOnlyList<RunSpec> plans)
     {
-        WindowedCase[] cases = [.. ofRole.Where(one => one.Case.Kind == kind)];
-        bool isSplit = kind.Traits().IsRejoin && cases.All(one => one.Case.Group is not null);
+        WindowedCase[] cases = [.. ofRole.Where(windowed => windowed.Case.Kind == kind)];
+        bool isSplit = kind.Traits().IsRejoin && cases.All(windowed => windowed.Case.Group is not null);
         return Rate(cases, null) with
         {
-            Groups = !isSplit ? [] : [.. cases.GroupBy(one => one.Case.Group!.Value).OrderBy(same => Rank(same.Key))
+            Groups = !isSplit ? [] : [.. cases.GroupBy(windowed => windowed.Case.Group!.Value).OrderBy(same => Rank(same.Key))
                 .Select(same => Rate([.. same], same.Key)).Where(rate => rate.HasCases)],
-            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(one => WentWrong(one.Case))
-                && ofRole.GroupBy(one => (one.Run, one.Case.Node)).Any(node =>
-                    node.SkipWhile(one => one.Case.Kind != kind).Any(one => one.Case.Kind == CaseKind.Upgrade
-                        && one.IsCounted)),
+            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(windowed => WentWrong(windowed.Case))
+                && ofRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(node =>
+                    node.SkipWhile(windowed => windowed.Case.Kind != kind).Any(windowed => windowed.Case.Kind == CaseKind.Upgrade
+                        && windowed.IsCounted)),
         };
 
-        KindRate Rate(WindowedCase[] some, CaseGroup? group) => Pooled(kind, some) with
+        KindRate Rate(WindowedCase[] items, CaseGroup? group) => Pooled(kind, items) with
         {
             Group = group,
-            ByConstruction = Confirmed(StructuralZeros.Find(plans, role, kind, group), some),
+            ByConstruction = Confirmed(StructuralZeros.Find(plans, role, kind, group), items),
         };
     }
 
@@ -76,20 +76,20 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
         Frequency.Of(ByRun(cases, CaseOutcome.Diverged))
             .AtWorst(ByRun(cases, CaseOutcome.Diverged, CaseOutcome.Censored)),
-        cases.Count(one => one.Outcome == CaseOutcome.Censored),
-        cases.Count(one => one.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
-    { Stuck = cases.Count(one => one.Outcome == CaseOutcome.Stuck) };
+        cases.Count(windowed => windowed.Outcome == CaseOutcome.Censored),
+        cases.Count(windowed => windowed.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
+    { Stuck = cases.Count(windowed => windowed.Outcome == CaseOutcome.Stuck) };
 
     private static (int, int)[] ByRun(IReadOnlyList<WindowedCase> cases, params CaseOutcome[] events) =>
-        [.. cases.Where(one => one.IsCounted).GroupBy(one => one.Run)
-            .Select(run => (run.Count(one => events.Contains(one.Outcome)), run.Count()))];
+        [.. cases.Where(windowed => windowed.IsCounted).GroupBy(windowed => windowed.Run)
+            .Select(run => (run.Count(windowed => events.Contains(windowed.Outcome)), run.Count()))];
 
     /// <summary>
     /// Returns <c>reason</c>, which says why a rate must be zero, or null if the runs contradict it. They can, because
     /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
-        cases.Any(one => reason == StructuralZero.SameRules ? one.Case.Divergence is not null : WentWrong(one.Case))
+        cases.Any(windowed => reason == StructuralZero.SameRules ? windowed.Case.Divergence is not null : WentWrong(windowed.Case))
             ? null
             : reason;
 
@@ -105,5 +105,5 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
         (true, _) => 3,
     };
 
-    internal static bool WentWrong(DivergenceCase one) => one is not { Divergence: null, Exposure: null };
+    internal static bool WentWrong(DivergenceCase nodeCase) => nodeCase is not { Divergence: null, Exposure: null };
 }

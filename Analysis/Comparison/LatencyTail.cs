@@ -48,9 +48,9 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
 
     private double? SecondsOf(Measurement run)
     {
-        if (Period is null || run.Periods is not { IsDisturbed: true } own) return run.Periods?.End.TotalSeconds;
-        if (Period is Measures.Period.After) return (own.End - own.AfterFrom)?.TotalSeconds;
-        return Period is Measures.Period.Before ? own.Disturbances[0].From.TotalSeconds : null;
+        if (Period is null || run.Periods is not { IsDisturbed: true } periods) return run.Periods?.End.TotalSeconds;
+        if (Period is Measures.Period.After) return (periods.End - periods.AfterFrom)?.TotalSeconds;
+        return Period is Measures.Period.Before ? periods.Disturbances[0].From.TotalSeconds : null;
     }
 
     private double Typical(Func<Measurement, double?> value) =>

@@ -15,7 +15,7 @@ internal static class MergedStalls
         Stall[] repaired = [.. health.Repairs.Select(during => Period(run, StalledStage.Sealing, during))];
         return [.. Merge(run).Select((stall, i) =>
                 Entry(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
-            .OrderBy(one => (one.Simulated.From, one.Stage))];
+            .OrderBy(stall => (stall.Simulated.From, stall.Stage))];
     }
 
     /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
@@ -43,12 +43,12 @@ internal static class MergedStalls
         return new RunStall(run, stall, EndingOf(stall, cause, repaired)) { Disruption = cause };
     }
 
-    private static bool MayExplain(Disruption one, Stall stall)
+    private static bool MayExplain(Disruption disruption, Stall stall)
     {
-        if (stall.From is null) return one.Stage == stall.Stage && (!one.IsStall || one.During.Until is null == stall.IsOpen);
+        if (stall.From is null) return disruption.Stage == stall.Stage && (!disruption.IsStall || disruption.During.Until is null == stall.IsOpen);
         // An obstacle to execution shows as one to sealing.
-        return stall.Overlaps(one.During)
-            && (one.Stage == stall.Stage || stall.Stage.Follows(one.Stage) || (stall.Stage is StalledStage.Execution && one.IsStall));
+        return stall.Overlaps(disruption.During)
+            && (disruption.Stage == stall.Stage || stall.Stage.Follows(disruption.Stage) || (stall.Stage is StalledStage.Execution && disruption.IsStall));
     }
 
     /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
@@ -57,7 +57,7 @@ internal static class MergedStalls
         if (stall.IsOpen) return StallEnding.Open;
         if (stall.Stage is StalledStage.Collection) return StallEnding.Resumed;
         bool wasDiagnosed = cause?.Stage == stall.Stage && cause.WasDiagnosed;
-        bool wasRepaired = repaired.Any(one => wasDiagnosed ? stall.Overlaps(one.During) : CoversMostOf(stall, one));
+        bool wasRepaired = repaired.Any(candidate => wasDiagnosed ? stall.Overlaps(candidate.During) : CoversMostOf(stall, candidate));
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
@@ -69,7 +69,7 @@ internal static class MergedStalls
         select Period(run, layer.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
 
     private static IEnumerable<Stall> Disrupted(Measurement run) =>
-        (run.Disruptions ?? []).Where(one => one.HasLength).Select(one => Period(run, one));
+        (run.Disruptions ?? []).Where(disruption => disruption.HasLength).Select(disruption => Period(run, disruption));
 
     private static IEnumerable<Stall> AtEnd(Measurement run)
     {
@@ -77,7 +77,7 @@ internal static class MergedStalls
         if (run.UnsealedSince is { } since) yield return Period(run, StalledStage.Sealing, new Outage(since, null));
     }
 
-    private static Stall Period(Measurement run, Disruption one) => Period(run, one.Stage, one.During, one.Held);
+    private static Stall Period(Measurement run, Disruption disruption) => Period(run, disruption.Stage, disruption.During, disruption.Held);
 
     /// <param name="known">The length of an open period, if the run's end is unknown.</param>
     private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)
@@ -92,18 +92,18 @@ internal static class MergedStalls
         known.AddRange(added);
     }
 
-    private static bool IsSame(Stall one, Stall other)
+    private static bool IsSame(Stall stall, Stall other)
     {
-        if (one.Stage != other.Stage) return false;
-        if (one.IsOpen && other.IsOpen) return one.From is not null && other.From is not null;
-        if (one.IsOpen != other.IsOpen && one.Stage is not StalledStage.Collection) return false;
-        return CoversMostOf(one, other) || CoversMostOf(other, one);
+        if (stall.Stage != other.Stage) return false;
+        if (stall.IsOpen && other.IsOpen) return stall.From is not null && other.From is not null;
+        if (stall.IsOpen != other.IsOpen && stall.Stage is not StalledStage.Collection) return false;
+        return CoversMostOf(stall, other) || CoversMostOf(other, stall);
     }
 
-    private static bool CoversMostOf(Stall one, Stall other)
+    private static bool CoversMostOf(Stall stall, Stall other)
     {
-        if (one.From is not { } from || other.From is not { } otherFrom) return false;
-        SimDuration shared = SimTime.Min(from + one.Length, otherFrom + other.Length) - SimTime.Max(from, otherFrom);
+        if (stall.From is not { } from || other.From is not { } otherFrom) return false;
+        SimDuration shared = SimTime.Min(from + stall.Length, otherFrom + other.Length) - SimTime.Max(from, otherFrom);
         return shared > other.Length.Times(1, 2);
     }
 }

@@ -53,10 +53,10 @@ internal sealed class OlderBackups
         && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
 
     /// <summary>A case that might have diverged with the whole age is censored.</summary>
-    public static WindowedCase Censor(WindowedCase one) =>
-        one is { Outcome: CaseOutcome.NotDiverged, Case: { Kind: CaseKind.Restore, Exposure: not null } }
-            ? one with { Outcome = CaseOutcome.Censored }
-            : one;
+    public static WindowedCase Censor(WindowedCase windowed) =>
+        windowed is { Outcome: CaseOutcome.NotDiverged, Case: { Kind: CaseKind.Restore, Exposure: not null } }
+            ? windowed with { Outcome = CaseOutcome.Censored }
+            : windowed;
 
     /// <summary>The blocks from before the run that an execution node would also have executed after a start.</summary>
     public long CountMissingBlocks(DivergenceCase start)

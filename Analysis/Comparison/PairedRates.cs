@@ -26,9 +26,9 @@ internal sealed record PairedRates(Pair[] Pairs, int Empty, RateTerms Set, RateT
         var first = RateTerms.Of(runs.Select(pair => pair.Own), metric);
         var second = RateTerms.Of(runs.Select(pair => pair.Theirs), metric);
         bool isSame = runs.All(pair => pair.Own.Digest?.Equals(pair.Theirs.Digest) is true);
-        Pair[] pairs = [.. first.Terms.Zip(second.Terms, (own, theirs) => isSame
-            ? new Pair(own.Value.Value, own.Value.Value, true) { AtWorst = (own.Value.Value, own.Value.Value) }
-            : new Pair(own.Value, theirs.Value, false) { AtWorst = (own.AtWorst, theirs.AtWorst) })];
+        Pair[] pairs = [.. first.Terms.Zip(second.Terms, (term, theirs) => isSame
+            ? new Pair(term.Value.Value, term.Value.Value, true) { AtWorst = (term.Value.Value, term.Value.Value) }
+            : new Pair(term.Value, theirs.Value, false) { AtWorst = (term.AtWorst, theirs.AtWorst) })];
         return new PairedRates(pairs, common.Length - runs.Length, first, second);
     }
 

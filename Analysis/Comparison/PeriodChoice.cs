@@ -19,7 +19,7 @@ internal sealed class PeriodChoice(StudyComparison whole)
     /// <summary>The primary latencies that are judged by period. One whose disturbance time compression hides is not,
     /// as the time after it alone could make different sets look equal.</summary>
     public string[] Divided => field ??= disturbed is [] ? []
-        : [.. whole.Deciding.Select(one => one.Metric.Name).Where(criteria.RanksByPeriod)
+        : [.. whole.Deciding.Select(compared => compared.Metric.Name).Where(criteria.RanksByPeriod)
             .Where(latency => !disturbed.Any(run => run.IsBiased(latency)))];
 
     /// <summary>The distinct answers to whether two sets have disturbances of different lengths.</summary>
@@ -36,7 +36,7 @@ internal sealed class PeriodChoice(StudyComparison whole)
         return
         [
             .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
-                .Concat(Divided.Where(_ => isShared).Select(one => PeriodMetrics.In(one, Period.During)).Where(Occurs))
+                .Concat(Divided.Where(_ => isShared).Select(text => PeriodMetrics.In(text, Period.During)).Where(Occurs))
                 .Concat(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named))
                 .SelectMany(Undiluted).Distinct(),
         ];
@@ -63,8 +63,8 @@ internal sealed class PeriodChoice(StudyComparison whole)
         string[] named = [.. criteria.Decides, .. criteria.Named];
         HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain));
         latencies.UnionWith(whole.IsUpgrade ? OfUpgrade
-            : PeriodMetrics.Latencies.Where(one => one.IsHeadline).Select(one => one.Name));
-        return PeriodMetrics.Quantiles.Where(one => latencies.Contains(one.Latency.Name)).Select(one => one.Metric)
+            : PeriodMetrics.Latencies.Where(metric => metric.IsHeadline).Select(metric => metric.Name));
+        return PeriodMetrics.Quantiles.Where(metric => latencies.Contains(metric.Latency.Name)).Select(periodMetric => periodMetric.Metric)
             .Append(PeriodMetrics.RecoveryLength).Where(Occurs)
             .Union(named.Where(RunPeriods.Has).Select(MetricCatalogue.Named));
     }

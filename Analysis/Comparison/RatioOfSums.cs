@@ -15,10 +15,10 @@ internal static class RatioOfSums
     public static Estimate? Compute(IReadOnlyList<Measurement> runs, string metric)
     {
         (Measurement Run, RateCount Count)[] all = [.. Counted(runs, metric).Select(run => (run, run.Counts![metric]))];
-        Frequency rate = Frequency.Of([.. all.Select(one => (one.Count.Events, one.Count.Total))])
-            .AtWorst([.. all.Select(one => (one.Count.AtWorst.Events, one.Count.Total))]);
-        return Compute(rate, all.Sum(one => one.Count.Censored), all.All(one => IsZero(one.Run, metric))) is { } estimate
-            ? estimate with { Unfinished = all.Count(one => estimate.Span is not null && one.Count.Censored > 0) }
+        Frequency rate = Frequency.Of([.. all.Select(entry => (entry.Count.Events, entry.Count.Total))])
+            .AtWorst([.. all.Select(entry => (entry.Count.AtWorst.Events, entry.Count.Total))]);
+        return Compute(rate, all.Sum(entry => entry.Count.Censored), all.All(entry => IsZero(entry.Run, metric))) is { } estimate
+            ? estimate with { Unfinished = all.Count(entry => estimate.Span is not null && entry.Count.Censored > 0) }
             : null;
     }
 

@@ -17,16 +17,16 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         if (metrics.Count == 0) return run;
         var counts = metrics.ToDictionary(metric => metric.Name, _ => default(RateCount));
         if (run is { Divergence: null } or { ForkedSince: not null }) return run with { Counts = counts };
-        RequestedValues own = new(run, plan, window);
+        RequestedValues values = new(run, plan, window);
         foreach (MetricDefinition metric in metrics.Where(metric => RateMetrics.Has(metric.Name)))
-            counts[metric.Name] = own.counted.Count(metric, plan);
+            counts[metric.Name] = values.counted.Count(metric, plan);
         return run with
         {
-            Values = [.. run.Values, .. metrics.SelectMany(metric => own.ValueOf(metric, counts[metric.Name]))],
+            Values = [.. run.Values, .. metrics.SelectMany(metric => values.ValueOf(metric, counts[metric.Name]))],
             Counts = counts,
             HasMistimedRejoins = TimedRejoins.AreMistimed(plan),
             ZeroByConstruction =
-                [.. run.ZeroByConstruction!, .. metrics.Select(metric => metric.Name).Where(own.IsRuledOut)],
+                [.. run.ZeroByConstruction!, .. metrics.Select(metric => metric.Name).Where(values.IsRuledOut)],
         };
     }
 
@@ -38,22 +38,22 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         if (!ExposureMetrics.IsCount(metric.Name))
             return [new MetricValue(metric.Name, (double)count.Events / Math.Max(1, count.Total))];
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
-        if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } own) return [];
+        if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } entry) return [];
         // An unobserved node fails no expectation, so only CensoredValues marks that bound.
-        return [new MetricValue(metric.Name, own.Value.Value, counted.IsCutShort ? own.Value.Censoring : CensoringKind.None)];
+        return [new MetricValue(metric.Name, entry.Value.Value, counted.IsCutShort ? entry.Value.Censoring : CensoringKind.None)];
     }
 
     private bool IsRuledOut(string metric)
     {
         if (RateMetrics.Find(metric) is { } rate)
         {
-            return counted.CasesOf(rate).GroupBy(one => one.Case.Kind)
-                .Where(kind => kind.Any(one => one.Outcome is not CaseOutcome.OutsideWindow))
+            return counted.CasesOf(rate).GroupBy(windowed => windowed.Case.Kind)
+                .Where(kind => kind.Any(windowed => windowed.Outcome is not CaseOutcome.OutsideWindow))
                 .All(kind => HasReason(rate.Role, kind.Key, rate.Group, kind));
         }
 
         Role? ofNodes = ExposureMetrics.IsCount(metric) ? Role.Execution : RateMetrics.RoleOfShare(metric);
-        return ofNodes is { } role && HasReason(role, null, null, counted.Cases.Where(one => one.Case.Role == role));
+        return ofNodes is { } role && HasReason(role, null, null, counted.Cases.Where(windowed => windowed.Case.Role == role));
     }
 
     private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>

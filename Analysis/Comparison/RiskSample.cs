@@ -36,10 +36,10 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         ExposedStart[] starts = [.. runs.Zip(counted).SelectMany(run => StartsOf(run.First, run.Second, arm))];
         // A process that inherits a diverged state records its blocks, but not their chunks.
         ProcessStart[] processes = [.. runs.SelectMany(run => run.Starts)
-            .Where(one => one is { Role: Role.Execution, IsExposed: true } && one.ExposedChunks >= one.ExposedBlocks)];
+            .Where(start => start is { Role: Role.Execution, IsExposed: true } && start.ExposedChunks >= start.ExposedBlocks)];
         if (starts.Length == 0 || processes.Length == 0) return null;
         return new RiskSample(
-            change, starts, processes.Sum(one => one.ExposedBlocks), processes.Sum(one => one.ExposedChunks));
+            change, starts, processes.Sum(start => start.ExposedBlocks), processes.Sum(start => start.ExposedChunks));
     }
 
     /// <summary>The simulated blocks up to the activation that a node had not yet executed with the image that it

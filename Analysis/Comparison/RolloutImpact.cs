@@ -119,10 +119,10 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         {
             HaltedRuns = whole.Length - live.Length,
             ShortRuns = all.Length - whole.Length,
-            DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(one => one.Divergence?.At < periods.AfterUntil)),
+            DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(nodeCase => nodeCase.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
             Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
-            GrowingRuns = trends.Count(one => one >= MinTrend),
+            GrowingRuns = trends.Count(value => value >= MinTrend),
         };
 
         MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> bound)
@@ -135,7 +135,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         }
     }
 
-    public MeasureImpact? Find(string name) => Measures.FirstOrDefault(one => one.Name == name);
+    public MeasureImpact? Find(string name) => Measures.FirstOrDefault(impact => impact.Name == name);
 
     internal RolloutImpact WithoutPeaks() =>
         this with { Measures = [.. Measures.Select(measure => measure with { Peak = null })] };
@@ -155,12 +155,12 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
 
     /// <summary>The mean latency of the transactions that reached a status in each period; empty without any.</summary>
     private static (double Before, double After, CensoringKind Bound)[] Latencies(
-        Measurement run, ImpactPeriods periods, ChangeMeasure measure, CensoringKind bound)
+        Measurement run, ImpactPeriods periods, ChangeMeasure measure, CensoringKind censoring)
     {
         if (Sums(run, periods.BeforeFrom, periods.BeforeUntil).Mean(measure) is not { } before) return [];
         if (Sums(run, periods.AfterFrom, periods.AfterUntil).TransactionTime(measure, before) is not { } after)
             return [];
-        return [(before, after.Value, after.Censoring is CensoringKind.None ? bound : after.Censoring)];
+        return [(before, after.Value, after.Censoring is CensoringKind.None ? censoring : after.Censoring)];
     }
 
     /// <summary>A run's <see cref="MeasureImpact.Peak"/>; null if no transaction reached the status then.</summary>

@@ -24,15 +24,15 @@ internal sealed class RunClock
     public RunClock(int factor, IReadOnlyList<(Outage During, double Real)> periods, SimTime? activation = null)
     {
         Factor = factor;
-        foreach (Outage joined in Outage.Union(periods.Select(one => one.During)))
+        foreach (Outage joined in Outage.Union(periods.Select(period => period.During)))
         {
             (double from, double until) = (joined.From.TotalSeconds, joined.Until!.Value.TotalSeconds);
-            Knot[] inner = Stretched([.. periods.Where(one => one.During.From >= joined.From
-                && one.During.Until <= joined.Until)]);
+            Knot[] inner = Stretched([.. periods.Where(period => period.During.From >= joined.From
+                && period.During.Until <= joined.Until)]);
             double anchor = activation?.TotalSeconds is { } at && from <= at && at <= until ? at : from;
             Resume(from);
             double shift = Math.Max(anchor * factor - Between(inner, anchor), knots[^1].Real - inner[0].Real);
-            knots.AddRange(inner.Select(one => one with { Real = one.Real + shift }));
+            knots.AddRange(inner.Select(knot => knot with { Real = knot.Real + shift }));
             Resume(until);
         }
 
@@ -77,14 +77,14 @@ internal sealed class RunClock
     private static RunClock OfCompressed(Measurement run)
     {
         List<(Outage, double)> periods = [];
-        foreach (Disruption one in run.Disruptions ?? [])
+        foreach (Disruption disruption in run.Disruptions ?? [])
         {
-            if (!one.HasLength || one.During.Until is not { } until) continue;
-            periods.Add((one.During, RealLengths.Compute(run, one).Seconds.Value));
+            if (!disruption.HasLength || disruption.During.Until is not { } until) continue;
+            periods.Add((disruption.During, RealLengths.Compute(run, disruption).Seconds.Value));
             // The time that compression took out of the stall belongs to the operators' waits.
             periods.AddRange(from wait in run.Health?.Waits ?? []
-                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(one.Stage, one.During)
-                             let stall = new Stall(one.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
+                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(disruption.Stage, disruption.During)
+                             let stall = new Stall(disruption.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
             // What the end of a stall sets off follows it at once.
             periods.Add(InRealTime(until, until + StageProgress.Tolerance));
@@ -100,7 +100,7 @@ internal sealed class RunClock
 
     private static double Between(IReadOnlyList<Knot> points, double at)
     {
-        int next = Math.Clamp(points.Count(one => one.Simulated <= at), 1, Math.Max(1, points.Count - 1));
+        int next = Math.Clamp(points.Count(knot => knot.Simulated <= at), 1, Math.Max(1, points.Count - 1));
         (Knot from, Knot to) = (points[next - 1], points[Math.Min(next, points.Count - 1)]);
         return to.Simulated == from.Simulated ? to.Real
             : from.Real + (to.Real - from.Real) * (at - from.Simulated) / (to.Simulated - from.Simulated);
@@ -111,16 +111,16 @@ internal sealed class RunClock
     private static Knot[] Stretched((Outage During, double Real)[] periods)
     {
         (double From, double Until, double Real)[] spans =
-            [.. periods.Select(one => (one.During.From.TotalSeconds, one.During.Until!.Value.TotalSeconds, one.Real))];
-        Knot[] points = [.. spans.SelectMany(one => (double[])[one.From, one.Until]).Distinct().Order()
+            [.. periods.Select(period => (period.During.From.TotalSeconds, period.During.Until!.Value.TotalSeconds, period.Real))];
+        Knot[] points = [.. spans.SelectMany(span => (double[])[span.From, span.Until]).Distinct().Order()
             .Select(at => new Knot(at, at))];
-        foreach ((double from, double until, double real) in spans.OrderBy(one => one.Until - one.From))
+        foreach ((double from, double until, double real) in spans.OrderBy(span => span.Until - span.From))
         {
             (double start, double end) = (Between(points, from), Between(points, until));
             if (end == start || real <= end - start) continue;
-            points = [.. points.Select(one => one with
+            points = [.. points.Select(knot => knot with
             {
-                Real = one.Real + (real - (end - start)) * Math.Clamp((one.Real - start) / (end - start), 0, 1),
+                Real = knot.Real + (real - (end - start)) * Math.Clamp((knot.Real - start) / (end - start), 0, 1),
             })];
         }
 

@@ -74,7 +74,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
         // A repaired halt counts although it ended, whether the runbook or a script repaired it.
         bool hasRepair = run[RecoveryMetrics.Outages.Name] > 0
-            || RunStalls.FindAll(run).Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+            || RunStalls.FindAll(run).Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
         if (halt is not null && hasRepair)
             return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
@@ -89,8 +89,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// The start of the finalization or execution halt that is ongoing at a given time; null without one. Such a halt
     /// hides whether nodes would have diverged.
     /// </summary>
-    internal static SimTime? CutSince(UpgradeTimeline course, SimTime at) =>
-        Standstills(course, "finality", at).Concat(Standstills(course, "execution", at)).Min(one => (SimTime?)one.From);
+    internal static SimTime? CutSince(UpgradeTimeline timeline, SimTime at) =>
+        Standstills(timeline, "finality", at).Concat(Standstills(timeline, "execution", at)).Min(outage => (SimTime?)outage.From);
 
     /// <summary>What a halt stopped, and whether that may resume.</summary>
     internal static HaltKind KindOf(RunStall halt)
@@ -119,9 +119,9 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return halt.Run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow : KindOf(halt);
     }
 
-    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.FindAll(run).Any(one =>
-        one is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
-        && one.Simulated.From <= window.ObservedUntil);
+    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.FindAll(run).Any(stall =>
+        stall is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
+        && stall.Simulated.From <= window.ObservedUntil);
 
     /// <summary>The stall that was ongoing when the window closed, or that left its last block unsealed.</summary>
     private static RunStall? AtClose(Measurement run, DivergenceWindow window, RunStall? atEnd)
@@ -138,16 +138,16 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
         // The enum has finalization before sealing, which cannot go on without it.
-        RunStall[] ongoing = [.. RunStalls.FindAll(run).Where(one => one.CanHalt && Lasts(one.Simulated.During, at, default))
-            .OrderBy(one => one.Stage)];
-        if (Array.Find(ongoing, one => Lasts(one.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
+        RunStall[] ongoing = [.. RunStalls.FindAll(run).Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, default))
+            .OrderBy(stall => stall.Stage)];
+        if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
         if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
         return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }
 
-    private static Outage[] Standstills(UpgradeTimeline course, string layer, SimTime at) =>
-        [.. course.Layers.Where(one => one.Name == layer)
-            .SelectMany(one => one.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
+    private static Outage[] Standstills(UpgradeTimeline timeline, string layer, SimTime at) =>
+        [.. timeline.Layers.Where(candidate => candidate.Name == layer)
+            .SelectMany(candidate => candidate.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
 
     /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>
     private static bool Lasts(Outage? stall, SimTime at, SimDuration age) =>

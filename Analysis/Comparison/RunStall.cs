@@ -48,7 +48,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     /// <summary>Execution may stop for a reason of its own while sealing waits for an earlier block.</summary>
     private Disruption? OfExecution => Stage is StalledStage.Execution
-        ? Disruption?.OfExecution?.FirstOrDefault(one => one.During.From <= Middle && !(one.During.Until < Middle))
+        ? Disruption?.OfExecution?.FirstOrDefault(disruption => disruption.During.From <= Middle && !(disruption.During.Until < Middle))
         : null;
 
     private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);

@@ -20,23 +20,23 @@ internal static class RunStalls
     public static IReadOnlyList<RunStall> FindAll(Measurement run) => Lists.GetValue(run, Judged);
 
     /// <summary>The stalls that are the symptom of their stage.</summary>
-    public static IEnumerable<RunStall> Outages(Measurement run) => FindAll(run).Where(one => one.IsSymptom);
+    public static IEnumerable<RunStall> Outages(Measurement run) => FindAll(run).Where(stall => stall.IsSymptom);
 
     public static IEnumerable<RunStall> CollectionOutages(Measurement run) =>
-        Outages(run).Where(one => one.Stage is StalledStage.Collection);
+        Outages(run).Where(stall => stall.Stage is StalledStage.Collection);
 
     /// <summary>The halt that reports tell: the one that ended the run, or else the longest. Null for none.</summary>
-    public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(one => one.IsHalt).MaxBy(one =>
-        (CensorsMetrics(one), EndsRun(one), one.OwnDisruption?.WasDiagnosed is true, one.OwnDisruption?.Held,
-            one.Simulated.Length));
+    public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(stall => stall.IsHalt).MaxBy(stall =>
+        (CensorsMetrics(stall), EndsRun(stall), stall.OwnDisruption?.WasDiagnosed is true, stall.OwnDisruption?.Held,
+            stall.Simulated.Length));
 
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
     public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) => FindAll(run)
-        .Where(one => one.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds && one.IsPlanned == isPlanned)
+        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds && stall.IsPlanned == isPlanned)
         .Where(IsIndependent);
 
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
-        SelectReported(run, isPlanned).MaxBy(one => one.Length.Seconds.Value);
+        SelectReported(run, isPlanned).MaxBy(stall => stall.Length.Seconds.Value);
 
     /// <summary>Each stage's longest stall, and its longest planned pause. Clients notice a stall of execution as one
     /// of sealing, so that counts too.</summary>
@@ -49,8 +49,8 @@ internal static class RunStalls
     /// <summary>Whether a run halted. A run of which only the metrics are known has no stalls to ask.</summary>
     public static bool HasHalt(Measurement run)
     {
-        bool hasStalls = FindAll(run).Any(one => one is { CanHalt: true, Simulated.From: not null });
-        return hasStalls ? FindAll(run).Any(one => one.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
+        bool hasStalls = FindAll(run).Any(stall => stall is { CanHalt: true, Simulated.From: not null });
+        return hasStalls ? FindAll(run).Any(stall => stall.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
     }
 
     /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
@@ -86,12 +86,12 @@ internal static class RunStalls
     private static RunStall[] Judged(Measurement run)
     {
         RunStall[] recorded = MergedStalls.FindAll(run);
-        RunStall[] all = Array.ConvertAll(recorded, one => one with { IsHalt = IsHalt(one, recorded) });
-        RunStall[] grave = Array.FindAll(all, one => one.IsHalt || one.IsOutage);
-        return Array.ConvertAll(all, one => one with
+        RunStall[] all = Array.ConvertAll(recorded, stall => stall with { IsHalt = IsHalt(stall, recorded) });
+        RunStall[] severe = Array.FindAll(all, stall => stall.IsHalt || stall.IsOutage);
+        return Array.ConvertAll(all, stall => stall with
         {
-            Follows = Explanation(one, grave),
-            IsPermanent = IsPermanent(one, all),
+            Follows = Explanation(stall, severe),
+            IsPermanent = IsPermanent(stall, all),
         });
     }
 
@@ -114,7 +114,7 @@ internal static class RunStalls
     /// <summary>Whether the run ended during the only repair that its operators made.</summary>
     private static bool IsUnderRepair(RunStall open, RunStall[] all) =>
         CountsRepairs(open.Run)
-            && !all.Any(one => one is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+            && !all.Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
 
     private static bool CountsRepairs(Measurement run) =>
         run[RecoveryMetrics.Outages.Name] > 0 || run[ScriptedRecoveries.Count.Name] > 0;
@@ -123,25 +123,25 @@ internal static class RunStalls
     private static bool IsUnsealedAfterHalt(Measurement run) =>
         run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Censoring is not CensoringKind.None;
 
-    private static SymptomKind? Explanation(RunStall stall, RunStall[] grave)
+    private static SymptomKind? Explanation(RunStall stall, RunStall[] severe)
     {
         if (stall.IsHalt || stall.Stage is StalledStage.Collection) return null;
-        grave = Array.FindAll(grave, other => !Precedes(stall, other));
+        severe = Array.FindAll(severe, other => !Precedes(stall, other));
 
         // A halt explains a stall that lasts as long, or that lies within a halt that ended.
-        if (grave.Any(one => one.IsHalt && one.Overlaps(stall) && (stall.IsOpen || !one.IsOpen)))
+        if (severe.Any(runStall => runStall.IsHalt && runStall.Overlaps(stall) && (stall.IsOpen || !runStall.IsOpen)))
             return SymptomKind.Halt;
-        return Upstream(stall, grave);
+        return Upstream(stall, severe);
     }
 
     /// <summary>Whether a stall had begun for a reason of its own before an earlier stage stalled too.</summary>
     private static bool Precedes(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
         && stall.Simulated.From + Stall.ShortestReported < other.Simulated.From
-        && stall.Cause is { } own && own.Cause != other.Cause?.Cause;
+        && stall.Cause is { } ownBlocker && ownBlocker.Cause != other.Cause?.Cause;
 
     /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>
-    private static SymptomKind? Upstream(RunStall stall, RunStall[] grave) => (
-        from other in grave
+    private static SymptomKind? Upstream(RunStall stall, RunStall[] severe) => (
+        from other in severe
         where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)
         group other.Length.Seconds.Value by other.Kind into stage
         where stall.Length.Seconds.Value - stage.Sum() < RunStall.Minute

@@ -38,18 +38,18 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
 /// <param name="OfRuns">The size of the sample.</param>
 internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom> Each, int OfRuns)
 {
-    public IEnumerable<Measurement> Runs => Each.Select(one => one.Run);
+    public IEnumerable<Measurement> Runs => Each.Select(symptom => symptom.Run);
 
     /// <summary>The largest.</summary>
-    public RunSymptom Worst => Each.MaxBy(one => Math.Abs(one.Size?.Value ?? 0))!;
+    public RunSymptom Worst => Each.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 
     /// <summary>Whether graver symptoms explain it in every affected run.</summary>
-    public bool IsConsequence => Each.All(one => one.IsConsequence);
+    public bool IsConsequence => Each.All(symptom => symptom.IsConsequence);
 
-    public bool FollowsDivergence => Each.All(one => one.FollowsDivergence);
+    public bool FollowsDivergence => Each.All(symptom => symptom.FollowsDivergence);
 
     /// <summary>Whether a table can leave it out. A stall that ends says little about the transactions that it cost.
     /// </summary>
     public bool IsImplied => IsConsequence
-        && (Kind is not SymptomKind.UnsealedTransactions || Each.All(one => Harm.Halt.IsIn(one.Run)));
+        && (Kind is not SymptomKind.UnsealedTransactions || Each.All(symptom => Harm.Halt.IsIn(symptom.Run)));
 }

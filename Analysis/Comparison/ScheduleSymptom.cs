@@ -8,9 +8,9 @@ namespace FlowSim.Analysis.Comparison;
 /// against true time. An error from wrong clocks always counts, as no drift shows it.</summary>
 internal static class ScheduleSymptom
 {
-    /// <param name="graver">The run's other symptoms.</param>
+    /// <param name="moreSevere">The run's other symptoms.</param>
     /// <param name="setDrifts">False if the set's other runs make up the time that this one lost.</param>
-    public static RunSymptom? Detect(Measurement run, Health health, List<RunSymptom> graver, bool setDrifts)
+    public static RunSymptom? Detect(Measurement run, Health health, List<RunSymptom> moreSevere, bool setDrifts)
     {
         bool isHalted = run.Halted is not null;
         if (setDrifts && health.Drift is { } drift)
@@ -19,8 +19,8 @@ internal static class ScheduleSymptom
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
             ErrorSeconds = health.ScheduleErrorSeconds,
-            IsConsequence = graver.Exists(one => one.Halted is StalledStage.Finalization || one.Kind is SymptomKind.Fork
-                || (error > 0 && one.Kind is SymptomKind.FinalizationStall)),
+            IsConsequence = moreSevere.Exists(symptom => symptom.Halted is StalledStage.Finalization || symptom.Kind is SymptomKind.Fork
+                || (error > 0 && symptom.Kind is SymptomKind.FinalizationStall)),
         };
     }
 

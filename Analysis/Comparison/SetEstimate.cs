@@ -44,7 +44,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
         Estimate? estimate = metric.IsWindowMetric ? InWindow(set, metric)
             : metric.CountsCases ? Cases(runs, metric.Unit) : Median.Compute(runs, metric.Unit);
         var mean = PairedSample.Of(!RateMetrics.Has(metric.Name) ? runs
-            : [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(one => one.Value)]);
+            : [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(term => term.Value)]);
         bool hasNoMean = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
         return new SetEstimate(set.Name, set.Runs.Count, EndlessQuantiles.Marked(estimate, set.Runs, metric.Name))
         {
@@ -89,8 +89,8 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
                 [.. runs.Zip(set.AtWorst(metric.Name))], metric, set.Exposable ?? nodes, isZero: ceiling == 0);
         }
 
-        double most = set.PlannedLimit(metric.Name) ?? 1;
-        Estimate? observed = Compute([.. runs.Select(one => one.Value)]);
+        double max = set.PlannedLimit(metric.Name) ?? 1;
+        Estimate? observed = Compute([.. runs.Select(run => run.Value)]);
         int censored = runs.Count(run => run.Censoring is not CensoringKind.None);
         if (censored == 0) return observed;
         double[] worst = set.AtWorst(metric.Name);
@@ -102,7 +102,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
         };
 
         Estimate? Compute(double[] values) => metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk
-            ? ClusteredRate.OfShares(values, most) is { } rate ? rate with { IsRange = true } : null
+            ? ClusteredRate.OfShares(values, max) is { } rate ? rate with { IsRange = true } : null
             : values.Any(double.IsInfinity) ? new Estimate(0, 0, double.PositiveInfinity, metric.Unit, values.Length)
             : CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
     }
@@ -125,13 +125,13 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
             : Estimate.OfMean(runs, unit);
     }
 
-    private static CensoredValue? WorstOf(IReadOnlyList<CensoredValue> runs, PreferredDirection good) => runs.Count == 0 ? null : good switch
+    private static CensoredValue? WorstOf(IReadOnlyList<CensoredValue> runs, PreferredDirection direction) => runs.Count == 0 ? null : direction switch
     {
         PreferredDirection.Neither => null,
         PreferredDirection.Lower => runs.MaxBy(run => run.Value),
         PreferredDirection.Higher => runs.MinBy(run => run.Value),
         PreferredDirection.Zero => runs.MaxBy(run => Math.Abs(run.Value)),
-        _ => throw new InvalidOperationException($"{good} has no worst"),
+        _ => throw new InvalidOperationException($"{direction} has no worst"),
     };
 
     private static List<RunQuantile> MagnitudesOf(IReadOnlyList<CensoredValue> runs)
@@ -185,9 +185,9 @@ internal static class StallGuard
     /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer. Recovery is
     /// exempt, because a longer stall cannot improve it.
     /// </summary>
-    public static VerdictKind Reserved(VerdictKind claim, MetricDefinition metric, int longer) =>
-        (claim, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)
+    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, int longer) =>
+        (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)
         && metric != Recovery.Time && metric != Recovery.Overshoot
             ? VerdictKind.Differs
-            : claim;
+            : verdict;
 }

@@ -34,7 +34,7 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
     /// <remarks>Expectations follow the same rule. Another value of an input does not change it.</remarks>
     public bool HoldsIn(string condition) => !NotIn.Contains(condition)
-        && (In.Count == 0 || condition.Split(',').Any(one => In.Contains(one)));
+        && (In.Count == 0 || condition.Split(',').Any(text => In.Contains(text)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text => TextOf(inPercent: false);
@@ -69,27 +69,27 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
-    public Breach? FindBreach(string set, VariantRuns there) => Check(set, there) is { Verdict: not BoundVerdict.Met } check
-        ? new Breach(this, there.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
+    public Breach? FindBreach(string set, VariantRuns variant) => Check(set, variant) is { Verdict: not BoundVerdict.Met } check
+        ? new Breach(this, variant.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
         : null;
 
     /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
-    internal Estimate? EstimateOf(string set, VariantRuns there) => Check(set, there)?.Estimate;
+    internal Estimate? EstimateOf(string set, VariantRuns variant) => Check(set, variant)?.Estimate;
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
-    public RareBreach? RareOf(string set, VariantRuns there)
+    public RareBreach? RareOf(string set, VariantRuns variant)
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
-        if (Limit.Metric.IsWindowMetric || Check(set, there) is not { } check) return null;
+        if (Limit.Metric.IsWindowMetric || Check(set, variant) is not { } check) return null;
         if (Than is not null && check.Cause is UnknownCause.Untested) return null;
         CensoredValue[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()];
-        CensoredValue[] beyond = [.. all.Where(one => !Limit.IsMet(one)).OrderByDescending(one => Limit.Excess(one.Value))];
-        return beyond.Length == 0 ? null : new RareBreach(this, there.Condition, beyond.Length, all.Length, beyond[0])
+        CensoredValue[] beyond = [.. all.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
+        return beyond.Length == 0 ? null : new RareBreach(this, variant.Condition, beyond.Length, all.Length, beyond[0])
         {
             Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
         };
     }
 
-    private SetCheck? Check(string set, VariantRuns there) =>
-        AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, there) : null;
+    private SetCheck? Check(string set, VariantRuns variant) =>
+        AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, variant) : null;
 }

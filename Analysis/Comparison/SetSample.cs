@@ -15,7 +15,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
 
     private readonly ILookup<string, (Measurement Run, CensoredValue Value)> measured = Runs
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
-        .ToLookup(one => one.Value.Name, one => (one.Run, one.Value.Number));
+        .ToLookup(entry => entry.Value.Name, entry => (entry.Run, entry.Value.Number));
 
     /// <summary>Null without temporary disturbances.</summary>
     public DisturbedTime? Disturbed { get; } = DisturbedTime.Of(Runs);
@@ -48,7 +48,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         }
 
         double outage = OutageLength.Unseen(runs);
-        return [.. names.Zip(groups, (name, own) => new SetSample(name, own) { UnseenOutage = outage })];
+        return [.. names.Zip(groups, (name, ownRuns) => new SetSample(name, ownRuns) { UnseenOutage = outage })];
     }
 
     /// <summary>
@@ -57,7 +57,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     internal double? UnseenOutage { get; private init; }
 
     /// <summary>A metric's value in each run that measured it.</summary>
-    public IReadOnlyList<CensoredValue> Values(string metric) => [.. Measured(metric).Select(one => one.Value)];
+    public IReadOnlyList<CensoredValue> Values(string metric) => [.. Measured(metric).Select(entry => entry.Value)];
 
     /// <summary>
     /// The largest per-run value that confidence intervals assume for a metric of the observation window. Times and
@@ -68,8 +68,8 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         RulesOut(metric) ? 0
         : HaltEstimator.Ceiling(this, metric) is { } capped ? capped
         : metric == WindowMetrics.Downtime ? OutageLength.Ceiling(
-            [.. Values(metric.Name).Select(one => one.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
-        : Values(metric.Name).Select(one => one.Value).Append(MinCeiling(metric)).Max();
+            [.. Values(metric.Name).Select(value => value.Value)], UnseenOutage ?? OutageLength.Unseen(Runs))
+        : Values(metric.Name).Select(value => value.Value).Append(MinCeiling(metric)).Max();
 
     /// <summary>Whether a metric is zero by construction in every run.</summary>
     internal bool RulesOut(MetricDefinition metric) =>
@@ -106,7 +106,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
-        [.. Measured(metric).Select(one => AtWorst(one.Run, metric, one.Value))];
+        [.. Measured(metric).Select(entry => AtWorst(entry.Run, metric, entry.Value))];
 
     public int CommonSeeds(SetSample other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -115,7 +115,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     public IReadOnlyList<Pair> Pairs(SetSample other, string metric)
     {
         if (RateMetrics.Has(metric)) return PairedRates.Of(this, other, metric).Pairs;
-        var bySeed = other.Measured(metric).ToDictionary(one => one.Run.Key.Seed);
+        var bySeed = other.Measured(metric).ToDictionary(entry => entry.Run.Key.Seed);
         var pairs = new List<Pair>();
         foreach ((Measurement run, CensoredValue value) in Measured(metric))
         {
@@ -123,14 +123,14 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
             bool isSame = run.Digest is { } digest
                 && digest == paired.Run.Digest
                 && (metric != WindowMetrics.Downtime.Name || run.WeightedRuns
-                    .Select(one => one.Run.Digest)
-                    .SequenceEqual(paired.Run.WeightedRuns.Select(one => one.Run.Digest)));
-            (CensoredValue own, CensoredValue theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
-            own = EndlessQuantiles.Against(theirs, own, run, metric);
-            theirs = EndlessQuantiles.Against(own, theirs, paired.Run, metric);
-            pairs.Add(new Pair(own, theirs, isSame)
+                    .Select(weightedRun => weightedRun.Run.Digest)
+                    .SequenceEqual(paired.Run.WeightedRuns.Select(weightedRun => weightedRun.Run.Digest)));
+            (CensoredValue ownValue, CensoredValue theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            ownValue = EndlessQuantiles.Against(theirs, ownValue, run, metric);
+            theirs = EndlessQuantiles.Against(ownValue, theirs, paired.Run, metric);
+            pairs.Add(new Pair(ownValue, theirs, isSame)
             {
-                AtWorst = (AtWorst(run, metric, own), other.AtWorst(paired.Run, metric, theirs)),
+                AtWorst = (AtWorst(run, metric, ownValue), other.AtWorst(paired.Run, metric, theirs)),
             });
         }
 

@@ -27,7 +27,7 @@ internal static class ShortPeriods
     /// </summary>
     private static double Allowance(PeriodMetric tail, SetSample leader, SetSample rival)
     {
-        LatencyTail own = new(tail, tail.Period, leader.Runs), theirs = new(tail, tail.Period, rival.Runs);
-        return theirs.Scale * (1 / theirs.WaitsIn(own.Seconds) - 1 / theirs.WaitsIn(theirs.Seconds));
+        LatencyTail ownTail = new(tail, tail.Period, leader.Runs), theirs = new(tail, tail.Period, rival.Runs);
+        return theirs.Scale * (1 / theirs.WaitsIn(ownTail.Seconds) - 1 / theirs.WaitsIn(theirs.Seconds));
     }
 }

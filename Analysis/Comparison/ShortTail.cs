@@ -48,15 +48,15 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     {
         if (run.Halted is not null || run.Periods is not { } periods) return false;
         if (run[FinalizedChain.LostViews.Name] is not > 1000 * ScheduleSettling.LostShare) return false;
-        Disturbance[] disturbances = [.. periods.Disturbances.Where(one => one.AffectsConsensus)];
+        Disturbance[] disturbances = [.. periods.Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
         if (disturbances is [] || periods.Settling is Settling.Unsteady) return true;
-        return periods.Settling is Settling.TooShort && !disturbances.Any(one => one.IsTemporary);
+        return periods.Settling is Settling.TooShort && !disturbances.Any(disturbance => disturbance.IsTemporary);
     }
 
     private static bool Stalls(Measurement run, bool includesCollection)
     {
         if (run.Halted is not null) return true;
-        return Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.FinalizationStall
-            || (includesCollection && one.Kind is SymptomKind.CollectionStall));
+        return Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.FinalizationStall
+            || (includesCollection && symptom.Kind is SymptomKind.CollectionStall));
     }
 }

@@ -53,8 +53,8 @@ internal sealed class StructuralZeros
     /// <param name="group">The image and state combination; null for all cases of the kind.</param>
     public static StructuralZero? Find(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
         role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
-        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group)).Distinct().Take(2).ToArray() is [var one]
-            ? one
+        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group)).Distinct().Take(2).ToArray() is [var zero]
+            ? zero
             : null;
 
     /// <summary>Whether a plan rules out that one execution node diverges.</summary>
@@ -110,7 +110,7 @@ internal sealed class StructuralZeros
 
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
             && Has(act.Nodes))
-        || upgrade.Rollouts.Any(one => (!one.Restarts || one.Lead > SimDuration.Zero) && Has(one.Nodes))
+        || upgrade.Rollouts.Any(rollout => (!rollout.Restarts || rollout.Lead > SimDuration.Zero) && Has(rollout.Nodes))
         || IsUpgradedOffline;
 
     /// <summary>Whether a node can get an image during an outage, and return with it.</summary>
@@ -118,7 +118,7 @@ internal sealed class StructuralZeros
         && (outages.Image is not null || IsSwappedByPlan);
 
     /// <summary>Whether operators swap a node's image on a schedule, without waiting for it to stop.</summary>
-    private bool IsSwappedByPlan => upgrade.Rollouts.Any(one => one.Restarts && Has(one.Nodes))
+    private bool IsSwappedByPlan => upgrade.Rollouts.Any(rollout => rollout.Restarts && Has(rollout.Nodes))
         || upgrade.Acts.Any(act => act is OperatorAct.Swap && Has(act.Nodes));
 
     /// <summary>Whether operators may do what the plan does not show, such as a rollback.</summary>
@@ -128,19 +128,19 @@ internal sealed class StructuralZeros
     private bool IsRewound => (upgrade.Operators.Restores is { } restores && Has(restores.Nodes))
         || upgrade.Acts.Any(act => act.ReplacesDisk && Has(act.Nodes));
 
-    private bool LosesDisk => run.NodeFaults.Any(one => one.Effect.Loses == DiskLoss.Everything && Has(one.Nodes));
+    private bool LosesDisk => run.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && Has(fault.Nodes));
 
-    private bool Joins => run.Nodes.Index().Any(one => one.Item.FirstEpoch > 0 && IsInQuestion(one.Index));
+    private bool Joins => run.Nodes.Index().Any(entry => entry.Item.FirstEpoch > 0 && IsInQuestion(entry.Index));
 
-    private bool StartsOnNewImage => upgrade.Initial.Index().Any(one => one.Item > 0 && IsInQuestion(one.Index));
+    private bool StartsOnNewImage => upgrade.Initial.Index().Any(entry => entry.Item > 0 && IsInQuestion(entry.Index));
 
     /// <summary>
     /// Whether a maximum version can force a node back to the old image, other than at the version boundary.
     /// </summary>
     private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (IsRewound || StartsOnNewImage);
 
-    private bool IsDowngraded => upgrade.Releases.Any(one => one.Image == 0)
-        || upgrade.Rollouts.Any(one => one.Image == 0 || one is { WrongPerMillion: > 0, WrongImage: 0 })
+    private bool IsDowngraded => upgrade.Releases.Any(release => release.Image == 0)
+        || upgrade.Rollouts.Any(rollout => rollout.Image == 0 || rollout is { WrongPerMillion: > 0, WrongImage: 0 })
         || upgrade.Acts.Any(act => act is OperatorAct.Swap { Image: 0 } or OperatorAct.Stage { Image: 0 }
             or OperatorAct.ForgetMigration);
 

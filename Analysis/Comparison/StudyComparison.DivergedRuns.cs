@@ -15,7 +15,7 @@ internal sealed partial record StudyComparison
     internal ComparedMetric DivergedRuns(IReadOnlyDictionary<RunKey, RateCount> counts, string[] strategies)
     {
         MetricDefinition share = RateMetrics.DivergedRun;
-        if (Deciding.FirstOrDefault(one => one.Metric == share) is { } primary) return primary;
+        if (Deciding.FirstOrDefault(compared => compared.Metric == share) is { } primary) return primary;
 
         SetSample[] sets = [.. Groups.Select(set => new SetSample(set.Name, [.. set.Runs.Select(Counted)]))];
         MetricComparison metric = new(share, [.. sets.Select(set => SetEstimate.Of(set, share))]);

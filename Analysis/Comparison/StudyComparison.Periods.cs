@@ -19,11 +19,11 @@ internal sealed partial record StudyComparison
     /// disturbed, a latency's periods stand for it in all.</summary>
     internal static MetricDefinition[] DecidingIn(IReadOnlyList<StudyComparison> studies)
     {
-        StudyComparison[] alike = [.. studies.Where(one => one.Criteria.Decides.SequenceEqual(
+        StudyComparison[] alike = [.. studies.Where(comparison => comparison.Criteria.Decides.SequenceEqual(
             studies[0].Criteria.Decides))];
         MetricDefinition[] pooled =
-            [.. alike.SelectMany(one => one.Metrics).Where(one => one.IsPooled).Select(one => one.Metric)];
-        return [.. alike.SelectMany(one => one.Deciding, (_, one) => one.Metric)
+            [.. alike.SelectMany(comparison => comparison.Metrics).Where(metric => metric.IsPooled).Select(compared => compared.Metric)];
+        return [.. alike.SelectMany(comparison => comparison.Deciding, (_, compared) => compared.Metric)
             .Select(metric => pooled.Contains(metric) ? PeriodMetrics.In(metric.Name, Period.After) : metric)
             .Distinct()];
     }
@@ -32,7 +32,7 @@ internal sealed partial record StudyComparison
     /// </summary>
     internal ComparedMetric? Find(MetricDefinition metric)
     {
-        if (Metrics.FirstOrDefault(one => one.Metric == metric) is { } own) return own;
+        if (Metrics.FirstOrDefault(entry => entry.Metric == metric) is { } compared) return compared;
         if (PeriodMetrics.Find(metric.Name) is not { } part || Runs.Any(run => run.IsDisturbed)) return null;
         return Find(part.Latency) is { } whole ? whole with { Metric = metric } : null;
     }
@@ -41,7 +41,7 @@ internal sealed partial record StudyComparison
     internal bool LacksPeriod(string set) => Deciding.Any(metric =>
         PeriodMetrics.Find(metric.Metric.Name) is { } part
         && (part.Period is Period.After || metric.IsPrimary)
-        && FigureOf(metric, set) is { } figure && 2 * (figure.Estimate?.N ?? 0) <= figure.Runs);
+        && FigureOf(metric, set) is { } estimate && 2 * (estimate.Estimate?.N ?? 0) <= estimate.Runs);
 
     /// <summary>Adds the verdicts by period.</summary>
     /// <remarks>They change no p-value of a whole run. Commands choose which periods they judge, and would otherwise
@@ -55,7 +55,7 @@ internal sealed partial record StudyComparison
             .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetEstimate.Of(set, metric))]))];
         if (added is []) return this;
 
-        ComparedMetric[] metrics = [.. Metrics.Select(one => one with { IsPooled = IsPooled(one.Metric.Name) })];
+        ComparedMetric[] metrics = [.. Metrics.Select(compared => compared with { IsPooled = IsPooled(compared.Metric.Name) })];
         Criteria criteria = choice.ExtendCriteria();
         Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
         Differences[][][] differences = [.. added.Select((metric, i) =>
@@ -68,10 +68,10 @@ internal sealed partial record StudyComparison
         judged = Reserved(judged, Study, Groups, criteria);
 
         ComparedMetric[] deciding =
-            [.. metrics[..Decisive].Select(one => one.IsPooled ? After(one) : one).Union(judged[..ranking.Length])];
+            [.. metrics[..Decisive].Select(metric => metric.IsPooled ? After(metric) : metric).Union(judged[..ranking.Length])];
         return this with
         {
-            Metrics = [.. deciding, .. metrics.Where((one, i) => i >= Decisive || one.IsPooled),
+            Metrics = [.. deciding, .. metrics.Where((metric, i) => i >= Decisive || metric.IsPooled),
                 .. judged[ranking.Length..]],
             Decisive = decisive,
             PrimaryMetrics = [.. PrimaryMetrics, .. ranking.Where(metric => criteria.IsPrimary(metric.Name))],
@@ -81,6 +81,6 @@ internal sealed partial record StudyComparison
         bool IsPooled(string metric) => choice.Divided.Contains(metric) && !Criteria.AsksForWholeRun(metric);
 
         ComparedMetric After(ComparedMetric latency) =>
-            judged.First(one => one.Metric == PeriodMetrics.In(latency.Metric.Name, Period.After));
+            judged.First(compared => compared.Metric == PeriodMetrics.In(latency.Metric.Name, Period.After));
     }
 }

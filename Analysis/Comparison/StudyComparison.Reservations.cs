@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed partial record StudyComparison
 {
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
-    private static ComparedMetric[] Reserved(ComparedMetric[] judged, Study study, SetSample[] sets, Criteria criteria)
+    private static ComparedMetric[] Reserved(ComparedMetric[] metrics, Study study, SetSample[] sets, Criteria criteria)
     {
         MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Metric);
-        int[][] longer = [.. Between(sets, waits, criteria, judged.Max(metric => metric.Against.Count))
+        int[][] longer = [.. Between(sets, waits, criteria, metrics.Max(metric => metric.Against.Count))
             .Select(against => against.Select(StallGuard.Longer).ToArray())];
         bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
         bool[] isStuck = [.. sets.Select(set => CutRollouts.AreStuckIn(set, criteria))];
-        return Array.ConvertAll(judged, metric => metric with
+        return Array.ConvertAll(metrics, metric => metric with
         {
             Against = [.. metric.Against.Select((others, first) =>
                 others.Select((pair, k) => ReserveBoth(pair, metric, first, first + 1 + k)).ToArray())],
@@ -43,12 +43,12 @@ internal sealed partial record StudyComparison
             };
             return SlowerNetworks.Reserved(pair, metric.Metric, set, reference, criteria);
 
-            VerdictKind WithoutHiddenHarm(VerdictKind claim)
+            VerdictKind WithoutHiddenHarm(VerdictKind verdict)
             {
                 MetricDefinition withStalls = PeriodChoice.WithStalls(metric.Metric, reference, set);
-                claim = StallGuard.Reserved(claim, withStalls, longer[first][later - first - 1]);
+                verdict = StallGuard.Reserved(verdict, withStalls, longer[first][later - first - 1]);
                 return CutRollouts.Reserved(
-                    claim, metric.Metric, LacksRestarts(later, first), LacksRestarts(first, later));
+                    verdict, metric.Metric, LacksRestarts(later, first), LacksRestarts(first, later));
             }
         }
     }

@@ -112,7 +112,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
             VerdictKind.Better => -1,
             VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided or VerdictKind.Identical or VerdictKind.Equivalent
                 or VerdictKind.Differs => 0,
-            var claim => throw new InvalidOperationException($"{claim} has no order"),
+            var verdict => throw new InvalidOperationException($"{verdict} has no order"),
         };
 
     /// <summary>Whether a set has a lower value than another, and is the slower network.</summary>
@@ -195,7 +195,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees =>
         Study.Sets.All(set => Criteria.ArePaired(set, Study.Sets[0])) ? [] :
-        [.. Study.Sets.Join(Criteria.Committees, set => set, one => one.Set, (_, one) => one)];
+        [.. Study.Sets.Join(Criteria.Committees, set => set, size => size.Set, (_, size) => size)];
 
     /// <summary>The condition under which this study's own runs were simulated.</summary>
     public string Condition { get; init; } = VariantComparison.BaseCase;
@@ -299,15 +299,15 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
 
     /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
     /// </summary>
-    /// <param name="most">The maximum number of seeds.</param>
-    public int? NextSeeds(int most)
+    /// <param name="max">The maximum number of seeds.</param>
+    public int? NextSeeds(int max)
     {
         IReadOnlyList<PairedVerdict> open = Open;
-        if (open.Count == 0 || Study.Seeds >= most) return null;
+        if (open.Count == 0 || Study.Seeds >= max) return null;
         // Early estimates are rough, so each round at most doubles the seeds.
         int likely = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical ? SequentialTest.MinForMean
             : set.SeedsNeeded ?? SeedsNeeded.Max);
-        return Math.Clamp(likely, Study.Seeds + 1, Math.Min(most, Math.Max(MinSeeds, 2 * Study.Seeds)));
+        return Math.Clamp(likely, Study.Seeds + 1, Math.Min(max, Math.Max(MinSeeds, 2 * Study.Seeds)));
     }
 
     /// <summary>Pairs each of the first <paramref name="first"/> sets with all later sets.</summary>
@@ -345,16 +345,16 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             HypothesisFamily family = familyOf(earlier, later);
             bool isMeasured = (set.Estimate ?? against.Estimate) is not null;
             double p = family.AdjustedP(pairs);
-            (VerdictKind claim, int? needed) = pairs.Unpaired > 0 && isMeasured ? (VerdictKind.Incomplete, null)
+            (VerdictKind verdict, int? needed) = pairs.Unpaired > 0 && isMeasured ? (VerdictKind.Incomplete, null)
                 : pairs.Sample is null ? (VerdictKind.NotMeasured, null)
                 : family.Verdict(pairs, criterion);
-            return new PairedVerdict(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, claim, needed)
+            return new PairedVerdict(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, verdict, needed)
             {
                 MeanBeside = pairs.Typical is { } typical ? SetEstimate.Beside(typical, pairs.Sample!, margin) : null,
                 IsWindowMetric = pairs.IsWindowMetric,
                 AtWorst = family.LeadAtWorst(pairs),
-                Direction = claim is VerdictKind.Undecided or VerdictKind.Equivalent ? family.DirectionOf(pairs, criterion)
-                    : claim.AsDirection(),
+                Direction = verdict is VerdictKind.Undecided or VerdictKind.Equivalent ? family.DirectionOf(pairs, criterion)
+                    : verdict.AsDirection(),
                 IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };
         }

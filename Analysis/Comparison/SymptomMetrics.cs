@@ -34,7 +34,7 @@ internal static class SymptomMetrics
         string name = limit.Metric.Name;
         if (OfWindow.ContainsKey(name) || Counts.Contains(limit.Metric)) return true;
         return SymptomKinds.All.Any(row => row.Sizes.Contains(name)
-            && Symptoms.InSet(run).Any(one => one.Kind == row.Kind || one.Kind is SymptomKind.Halt));
+            && Symptoms.InSet(run).Any(symptom => symptom.Kind == row.Kind || symptom.Kind is SymptomKind.Halt));
     }
 
     /// <summary>Whether a limit caps a window metric that counts a symptom, and so also counts that after the window.
@@ -64,7 +64,7 @@ internal static class SymptomMetrics
     /// <summary>Whether a limit caps <c>off-schedule</c>, and a run has that symptom, even without a drift.</summary>
     public static bool IsMissedBySchedule(this Limit limit, Measurement run) =>
         limit.Metric == ScheduleDrift.OffSchedule && limit.IsCap()
-        && Symptoms.InSet(run).Any(one => one.Kind is SymptomKind.OffSchedule);
+        && Symptoms.InSet(run).Any(symptom => symptom.Kind is SymptomKind.OffSchedule);
 
     private static bool IsCap(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
 
@@ -74,7 +74,7 @@ internal static class SymptomMetrics
         if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
         if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
-        return Symptoms.Detect(run).FirstOrDefault(one => OfWindow[metric.Name].Contains(one.Kind)) is { } symptom
+        return Symptoms.Detect(run).FirstOrDefault(runSymptom => OfWindow[metric.Name].Contains(runSymptom.Kind)) is { } symptom
             ? Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1)
             : null;
     }

@@ -81,7 +81,7 @@ public sealed record TimeCompression(int Factor)
         ILookup<ulong, RunClock?> clocks = arm.Counted.ToLookup(run => run.Key.Seed, run => run.Clock);
         return arm with
         {
-            Cases = [.. arm.Cases.Select(one => one.InRealTime(ClockOf(one.Run.Seed)))],
+            Cases = [.. arm.Cases.Select(windowed => windowed.InRealTime(ClockOf(windowed.Run.Seed)))],
             Halts = [.. arm.Halts.Select(halt => halt with { Since = ClockOf(halt.Seed).Real(halt.Since) })],
             LastEnd = RealTime(arm.LastEnd),
             EndedEarlyAt = RealTime(arm.EndedEarlyAt),

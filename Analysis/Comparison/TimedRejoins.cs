@@ -38,7 +38,7 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
     {
         if (run.Upgrade?.Changes is not [{ Height: { } activation }]) return null;
         DivergenceCase? back = run.Divergence!.Cases
-            .FirstOrDefault(one => one.Kind is CaseKind.Restart && one.Node == node);
+            .FirstOrDefault(nodeCase => nodeCase.Kind is CaseKind.Restart && nodeCase.Node == node);
         if (back?.StateHeight is not { } state) return null;
         return long.Max(0, (long)activation - (long)state - 1) * (run.Clock?.Factor ?? 1);
     }

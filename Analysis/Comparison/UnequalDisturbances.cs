@@ -26,10 +26,10 @@ internal static class UnequalDisturbances
     /// <summary>Whether both sets have temporary disturbances, and those of one last longer.</summary>
     public static bool Differ(DisturbedTime? time, DisturbedTime? otherTime)
     {
-        if (time is not { } own || otherTime is not { } other) return false;
+        if (time is not { } ownTime || otherTime is not { } other) return false;
         // A further fault may be harmless, so even a brief one would make its set look better.
-        double tolerance = own.Faults == other.Faults ? Tolerance : 0;
-        return Math.Max(own.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(own.Seconds, other.Seconds);
+        double tolerance = ownTime.Faults == other.Faults ? Tolerance : 0;
+        return Math.Max(ownTime.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(ownTime.Seconds, other.Seconds);
     }
 }
 

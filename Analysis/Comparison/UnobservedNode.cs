@@ -23,7 +23,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         IEnumerable<AwaitedNode> absences = [.. HeldByFaults(plan, end), .. run.Health?.Awaited ?? []];
         return
         [
-            .. from absence in absences.Concat(Replaying(run, plan)).DistinctBy(one => one.Node)
+            .. from absence in absences.Concat(Replaying(run, plan)).DistinctBy(awaitedNode => awaitedNode.Node)
                let node = plan.Nodes[absence.Node]
                let start = ReturnOf(run, node, absence, end)
                let isInWindow = window is not null
@@ -42,8 +42,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (next is null) return false;
         bool isBehind = window.LastHeight is { } last ? next.StateHeight < last : next.Group?.IsStateOld is true;
-        return isBehind && run.Divergence!.Cases.Any(one => Matches(one.Node, next.Node) && one.BeganAt > window.LastEntry
-            && Absences.IsAwaited(run, plan, window, one, one.ObservedAt ?? one.BeganAt));
+        return isBehind && run.Divergence!.Cases.Any(nodeCase => Matches(nodeCase.Node, next.Node) && nodeCase.BeganAt > window.LastEntry
+            && Absences.IsAwaited(run, plan, window, nodeCase, nodeCase.ObservedAt ?? nodeCase.BeganAt));
     }
 
     /// <summary>The nodes that a crash or pause with an end keeps offline, unless another one has no end.</summary>
@@ -61,10 +61,10 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (run.Divergence is not { } log) yield break;
         var rule = ExposureRule.Of(plan);
-        foreach (DivergenceCase start in log.Cases.Where(one =>
-            one is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Replays(one)))
+        foreach (DivergenceCase start in log.Cases.Where(nodeCase =>
+            nodeCase is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Replays(nodeCase)))
         {
-            bool isRunning = run.Starts.Any(one => Matches(one.Node, start.Node) && one.EndedBy is null);
+            bool isRunning = run.Starts.Any(candidate => Matches(candidate.Node, start.Node) && candidate.EndedBy is null);
             if (isRunning && Absences.Before(run, start) is var (since, cause))
                 yield return new AwaitedNode(Absences.IndexOf(plan, start), since, cause, start.BeganAt);
         }
@@ -74,8 +74,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (run.Divergence is not { } log) return null;
         if (absence.Start < end)
-            return log.Cases.LastOrDefault(one => Matches(one.Node, node.Name) && one.BeganAt == absence.Start);
-        return log.NextStarts.FirstOrDefault(one => Matches(one.Node, node.Name)) is { } next
+            return log.Cases.LastOrDefault(nodeCase => Matches(nodeCase.Node, node.Name) && nodeCase.BeganAt == absence.Start);
+        return log.NextStarts.FirstOrDefault(nodeCase => Matches(nodeCase.Node, node.Name)) is { } next
             ? next with { BeganAt = absence.Start }
             : null;
     }
@@ -84,9 +84,9 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         Measurement run, RunSpec plan, DivergenceWindow window, int node, DivergenceCase? start)
     {
         if (run.Divergence is not { } log || !CanDiverge(plan, plan.Nodes[node].Role)) return false;
-        if (log.Cases.Any(one => one.Divergence is not null && Matches(one.Node, plan.Nodes[node].Name))) return false;
+        if (log.Cases.Any(nodeCase => nodeCase.Divergence is not null && Matches(nodeCase.Node, plan.Nodes[node].Name))) return false;
         bool losesDisk =
-            plan.NodeFaults.Any(one => one.Effect.Loses is DiskLoss.Everything && one.Nodes.Contains(node));
+            plan.NodeFaults.Any(fault => fault.Effect.Loses is DiskLoss.Everything && fault.Nodes.Contains(node));
         if (start is null || losesDisk) return true;
         bool hasOnlyNewBlocks = start.Group is { IsImageNew: true, IsStateOld: false };
         return !(start.StateHeight >= window.LastHeight) && !(hasOnlyNewBlocks && ExposureRule.Of(plan).EndsByItself);
@@ -109,12 +109,12 @@ internal static class Absences
     /// <summary>When and why a case's node last went offline before it; null if the node was never offline.</summary>
     public static (SimTime Since, StopCause Cause)? Before(Measurement run, DivergenceCase start)
     {
-        ProcessStart[] own = [.. run.Starts.Where(one => one.Node == start.Node)];
+        ProcessStart[] starts = [.. run.Starts.Where(candidate => candidate.Node == start.Node)];
         double began = start.BeganAt.TotalSeconds;
-        if (own.LastOrDefault(one => one.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
+        if (starts.LastOrDefault(candidate => candidate.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
             return (new SimTime((long)Math.Round(previous.EndedAtSeconds * SimDuration.NanosecondsPerSecond)), cause);
         // Only a fault delays a node's first start.
-        return own is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;
+        return starts is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;
     }
 
     /// <summary>Whether a start counts in a window however late it comes, as the node went offline before that closed.
@@ -134,6 +134,6 @@ internal static class Absences
             && outages.Nodes.Contains(IndexOf(plan, start)) && start.BeganAt - since >= outages.Lasting);
     }
 
-    public static int IndexOf(RunSpec plan, DivergenceCase one) =>
-        plan.Nodes.Index().First(node => node.Item.Name == one.Node).Index;
+    public static int IndexOf(RunSpec plan, DivergenceCase nodeCase) =>
+        plan.Nodes.Index().First(node => node.Item.Name == nodeCase.Node).Index;
 }

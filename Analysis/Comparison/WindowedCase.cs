@@ -107,66 +107,66 @@ internal sealed record WindowedCase(
     internal static IEnumerable<WindowedCase> Classify(
         Measurement run, DivergenceWindow window, RunSpec? plan = null, UnobservedNode[]? unobserved = null)
     {
-        UpgradeTimeline course = run.Upgrade!;
-        SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, course.End) : course.End;
+        UpgradeTimeline timeline = run.Upgrade!;
+        SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, timeline.End) : timeline.End;
         bool endedEarly = window.Outlasts(run);
         SimTime? cut = window.LastHeight is not null && !endedEarly ? null
-            : RunHalt.CutSince(course, close) ?? (endedEarly ? close : null);
+            : RunHalt.CutSince(timeline, close) ?? (endedEarly ? close : null);
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         HashSet<string> stuck = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
-        foreach (DivergenceCase one in run.Divergence!.Cases.Concat(unfinished.Where(one => one.BeganAt >= course.End)))
+        foreach (DivergenceCase nodeCase in run.Divergence!.Cases.Concat(unfinished.Where(candidate => candidate.BeganAt >= timeline.End)))
         {
-            bool isUnfinished = unfinished.Contains(one);
-            bool isAwaited = one.BeganAt > window.LastEntry && plan is not null && Absences.IsAwaited(run, plan, window,
-                one, one.ObservedAt ?? (isUnfinished ? SimTime.Max(one.BeganAt, course.End) : one.BeganAt));
-            bool hasDiverged = HasDiverged(one, isAwaited);
-            CaseOutcome outcome = IsOutside(one, isAwaited) ? CaseOutcome.OutsideWindow
+            bool isUnfinished = unfinished.Contains(nodeCase);
+            bool isAwaited = nodeCase.BeganAt > window.LastEntry && plan is not null && Absences.IsAwaited(run, plan, window,
+                nodeCase, nodeCase.ObservedAt ?? (isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt));
+            bool hasDiverged = HasDiverged(nodeCase, isAwaited);
+            CaseOutcome outcome = IsOutside(nodeCase, isAwaited) ? CaseOutcome.OutsideWindow
                 : isUnfinished ? CaseOutcome.Censored
-                : OutcomeOf(one, hasDiverged, isAwaited);
-            if (one.BeganAt >= course.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
-            yield return new WindowedCase(run.Key, one, outcome, hasDiverged, course.End)
+                : OutcomeOf(nodeCase, hasDiverged, isAwaited);
+            if (nodeCase.BeganAt >= timeline.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
+            yield return new WindowedCase(run.Key, nodeCase, outcome, hasDiverged, timeline.End)
             {
-                StuckInWindow = IsStuck(one),
+                StuckInWindow = IsStuck(nodeCase),
                 IsUnfinished = isUnfinished,
-                ExposedInWindow = IsExposed(one, hasDiverged),
+                ExposedInWindow = IsExposed(nodeCase, hasDiverged),
             };
         }
 
-        bool IsExposed(DivergenceCase one, bool hasDiverged) => one.Exposure is { } time
-            && (hasDiverged || (time.From <= followedUntil(one.Node) && !(time.Until < window.From)));
+        bool IsExposed(DivergenceCase nodeCase, bool hasDiverged) => nodeCase.Exposure is { } time
+            && (hasDiverged || (time.From <= followedUntil(nodeCase.Node) && !(time.Until < window.From)));
 
-        bool IsStuck(DivergenceCase one) => one.IsStuck
-            && (one.Idle?.From <= followedUntil(one.Node) || (one.ObservedAt is null && !window.Precedes(one)));
+        bool IsStuck(DivergenceCase nodeCase) => nodeCase.IsStuck
+            && (nodeCase.Idle?.From <= followedUntil(nodeCase.Node) || (nodeCase.ObservedAt is null && !window.Precedes(nodeCase)));
 
-        bool HasDiverged(DivergenceCase one, bool isAwaited)
+        bool HasDiverged(DivergenceCase nodeCase, bool isAwaited)
         {
-            if (one.Divergence is not { At: var at, Height: var height } || at < window.From) return false;
+            if (nodeCase.Divergence is not { At: var at, Height: var height } || at < window.From) return false;
             return window.LastHeight is { } last
-                ? height <= last && (isAwaited || !window.Precedes(one))
+                ? height <= last && (isAwaited || !window.Precedes(nodeCase))
                 : isAwaited || at <= close;
         }
 
-        bool IsLate(DivergenceCase one) => window.LastHeight is null && one.BeganAt > window.LastEntry;
+        bool IsLate(DivergenceCase nodeCase) => window.LastHeight is null && nodeCase.BeganAt > window.LastEntry;
 
         // Restarts, restores and copies count only if enough of the window remains to observe them. Other late cases,
         // such as upgrades, are censored instead.
-        bool IsOutside(DivergenceCase one, bool isAwaited) => !isAwaited
-            && (one.BeganAt < window.From || window.Precedes(one) || (IsLate(one) && one.Kind.Traits().Recurs));
+        bool IsOutside(DivergenceCase nodeCase, bool isAwaited) => !isAwaited
+            && (nodeCase.BeganAt < window.From || window.Precedes(nodeCase) || (IsLate(nodeCase) && nodeCase.Kind.Traits().Recurs));
 
-        CaseOutcome OutcomeOf(DivergenceCase one, bool hasDiverged, bool isAwaited)
+        CaseOutcome OutcomeOf(DivergenceCase nodeCase, bool hasDiverged, bool isAwaited)
         {
-            if (one.WasDiverged) return CaseOutcome.AlreadyDiverged;
+            if (nodeCase.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
-            if (IsStuck(one)) return stuck.Add(one.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
-            SimTime last = isAwaited ? course.End : close;
-            SimTime until = isAwaited ? last : SimTime.Min(followedUntil(one.Node), close);
-            bool isOpen = !(one.EndedAt <= (cut ?? last));
-            if (isOpen && !(one.ObservedAt <= last))
+            if (IsStuck(nodeCase)) return stuck.Add(nodeCase.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
+            SimTime last = isAwaited ? timeline.End : close;
+            SimTime until = isAwaited ? last : SimTime.Min(followedUntil(nodeCase.Node), close);
+            bool isOpen = !(nodeCase.EndedAt <= (cut ?? last));
+            if (isOpen && !(nodeCase.ObservedAt <= last))
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
-            bool isExposed = one.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
-            bool isIdle = one.Idle is { } idle && idle.From <= until && !(idle.Until <= last);
-            return isExposed || (isOpen && (cut is not null || (IsLate(one) && !isAwaited) || isIdle))
+            bool isExposed = nodeCase.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
+            bool isIdle = nodeCase.Idle is { } idle && idle.From <= until && !(idle.Until <= last);
+            return isExposed || (isOpen && (cut is not null || (IsLate(nodeCase) && !isAwaited) || isIdle))
                 ? CaseOutcome.Censored
                 : CaseOutcome.NotDiverged;
         }

@@ -57,7 +57,7 @@ internal sealed class GrantedVersions
     public bool HasLapsed(SpecifiedChange change) => finalBlock is { State: KeyValueSnapshot state } block
         && !change.Applies(block.Height, state, null)
         && activations.Any(change.IsAnnouncedBy)
-        && activations.Where(change.IsAnnouncedBy).All(asked => asked.ActiveView <= block.View);
+        && activations.Where(change.IsAnnouncedBy).All(requested => requested.ActiveView <= block.View);
 
     private bool Learn(VersionTable table, Height height)
     {

@@ -19,7 +19,7 @@ internal sealed class IdleRecorder
     /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
     private const ulong Slowest = ulong.MaxValue - ulong.MaxValue / 10_000;
 
-    private readonly ObservedState scene;
+    private readonly ObservedState state;
     private readonly IReadOnlyList<NodeCases> cases;
     private readonly Watch[] watches;
     private readonly SimDuration loading;
@@ -31,11 +31,11 @@ internal sealed class IdleRecorder
     private Height highestFinal;
     private Height highestExecuted;
 
-    public IdleRecorder(ObservedState scene, IReadOnlyList<NodeCases> cases)
+    public IdleRecorder(ObservedState state, IReadOnlyList<NodeCases> cases)
     {
-        (this.scene, this.cases) = (scene, cases);
+        (this.state, this.cases) = (state, cases);
         watches = [.. cases.Select(_ => new Watch())];
-        loading = scene.Run.LongestLoad(Slowest);
+        loading = state.Run.LongestLoad(Slowest);
     }
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed class IdleRecorder
                 break;
             case Notice.Finalized { Block.Height: var height }:
                 Reach(ref highestFinal, height, finalized, at);
-                if (scene.RoleOf(node) == Role.Execution && !scene.Run.Nodes[node].HasLeft(scene.FinalState))
+                if (state.RoleOf(node) == Role.Execution && !state.Run.Nodes[node].HasLeft(state.FinalState))
                     Hears(node, at);
                 else Works(node, at);
                 break;
@@ -62,7 +62,7 @@ internal sealed class IdleRecorder
                 break;
             case Notice.Ending { Cause: StopCause.Failure or StopCause.Outdated } ending:
                 bool isForGood = ending.Cause == StopCause.Failure
-                    && !scene.Run.Upgrade!.Operators.RestartsAfterFailure;
+                    && !state.Run.Upgrade!.Operators.RestartsAfterFailure;
                 Open(node, at);
                 if (watch.HasExited || isForGood) watch.Open!.StuckAt ??= at;
                 watch.HasExited = true;
@@ -76,11 +76,11 @@ internal sealed class IdleRecorder
                 watch.Open?.StuckAt = null;
                 break;
             case Notice.Started { Reload: StateReload.NewDisk }:
-                watch.ReloadedAt = at + scene.Run.LongestLoad(Slowest, StateReload.NewDisk);
+                watch.ReloadedAt = at + state.Run.LongestLoad(Slowest, StateReload.NewDisk);
                 break;
             case Notice.Runs { Image: var image }:
                 (watch.ReadyAt, watch.HearsSince, watch.IsHeld) = (ReadyAt(node, at), null, false);
-                if (image == scene.ImageOf(node)) break;
+                if (image == state.ImageOf(node)) break;
                 // The new image may succeed where the previous one failed, so the node no longer counts as stuck.
                 (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
                 watch.Open?.StuckAt = null;
@@ -96,20 +96,20 @@ internal sealed class IdleRecorder
     {
         foreach (Period period in periods)
         {
-            NodeCases own = cases[period.Node];
-            bool isStuck = period is { Until: null, StuckAt: { } since } && !own.IsDiverged
-                && HasGoneOn(scene.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
+            NodeCases nodeCases = cases[period.Node];
+            bool isStuck = period is { Until: null, StuckAt: { } since } && !nodeCases.IsDiverged
+                && HasGoneOn(state.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
             int first = period.FirstCase;
             // An outdated node can stop just before the new rules activate. Attribute its idle period to being on the
             // old version, not to its preceding start.
-            if (period.HasWorkedInFirst && first + 1 < own.Indexes.Count
-                && all[own.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
-            for (int i = first; i < own.Indexes.Count && !(all[own.Indexes[i]].BeganAt > period.Until); i++)
+            if (period.HasWorkedInFirst && first + 1 < nodeCases.Indexes.Count
+                && all[nodeCases.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
+            for (int i = first; i < nodeCases.Indexes.Count && !(all[nodeCases.Indexes[i]].BeganAt > period.Until); i++)
             {
-                DivergenceCase one = all[own.Indexes[i]];
-                all[own.Indexes[i]] = one with
+                DivergenceCase nodeCase = all[nodeCases.Indexes[i]];
+                all[nodeCases.Indexes[i]] = nodeCase with
                 {
-                    Idle = new Outage(SimTime.Max(period.From, one.BeganAt), period.Until),
+                    Idle = new Outage(SimTime.Max(period.From, nodeCase.BeganAt), period.Until),
                     IsStuck = isStuck && i >= watches[period.Node].FirstWithImage,
                 };
             }
@@ -126,7 +126,7 @@ internal sealed class IdleRecorder
     private static bool HasGoneOn(List<SimTime> progress, SimTime since) =>
         progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Threshold;
 
-    private SimTime ReadyAt(int node, SimTime start) => scene.RoleOf(node) == Role.Execution && start > SimTime.Zero
+    private SimTime ReadyAt(int node, SimTime start) => state.RoleOf(node) == Role.Execution && start > SimTime.Zero
         ? SimTime.Max(start + loading, watches[node].ReloadedAt)
         : start;
 
@@ -141,7 +141,7 @@ internal sealed class IdleRecorder
     private void Hears(int node, SimTime at)
     {
         Watch watch = watches[node];
-        if (at < watch.ReadyAt || (scene.Run.Pipeline is null && scene.RoleOf(node) == Role.Execution)) return;
+        if (at < watch.ReadyAt || (state.Run.Pipeline is null && state.RoleOf(node) == Role.Execution)) return;
         if (watch.HearsSince is not { } since)
         {
             (watch.HearsSince, watch.HeardIn) = (at, cases[node].Indexes.Count);

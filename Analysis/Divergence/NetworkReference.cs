@@ -142,8 +142,8 @@ internal sealed class NetworkReference
         finalized.Remove(Decided);
     }
 
-    private bool Differ(int one, int other, ExecutionResult result) => one != other && result.Chunks.Any(chunk =>
-        !OutcomeOf(one, result, chunk).Matches(OutcomeOf(other, result, chunk)));
+    private bool Differ(int number, int other, ExecutionResult result) => number != other && result.Chunks.Any(chunk =>
+        !OutcomeOf(number, result, chunk).Matches(OutcomeOf(other, result, chunk)));
 
     private bool HasBug(Group group) =>
         group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
@@ -163,13 +163,13 @@ internal sealed class NetworkReference
         {
             get
             {
-                (int most, int chosen) = (0, 0);
+                (int max, int chosen) = (0, 0);
                 for (int i = 0; i < Members.Count; i++)
                 {
                     (int rules, int count) = (Members.GetValueAtIndex(i), 0);
                     for (int k = i; k < Members.Count; k++) count += Members.GetValueAtIndex(k) == rules ? 1 : 0;
-                    if (count > most || (count == most && rules < chosen)) (most, chosen) = (count, rules);
-                    if (2 * most > Members.Count) break;
+                    if (count > max || (count == max && rules < chosen)) (max, chosen) = (count, rules);
+                    if (2 * max > Members.Count) break;
                 }
 
                 return chosen;
@@ -198,5 +198,5 @@ internal sealed class UnplannedRuleChange : IOutcome
 
     public long Count { get; private set; }
 
-    public void End(ObservedState scene, SimTime at) => Count = scene.Specification.Network?.FirstSealedChange is null ? 0 : 1;
+    public void End(ObservedState state, SimTime at) => Count = state.Specification.Network?.FirstSealedChange is null ? 0 : 1;
 }

@@ -157,8 +157,8 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
     private void EndExposure(SimTime at)
     {
-        if (exposure is not { Case: var of }) return;
-        all[of] = all[of] with { Exposure = new Outage(all[of].Exposure!.Value.From, at) };
+        if (exposure is not { Case: var sourceCase }) return;
+        all[sourceCase] = all[sourceCase] with { Exposure = new Outage(all[sourceCase].Exposure!.Value.From, at) };
         exposure = null;
     }
 

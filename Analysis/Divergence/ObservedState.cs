@@ -62,7 +62,7 @@ internal sealed class ObservedState
 
     /// <summary>How many of the <see cref="Changes"/> have activated.</summary>
     internal int Activations =>
-        specification.Changes.Count(one => ProgressOf(one).Passed is not null && specification.IsActivation(one));
+        specification.Changes.Count(change => ProgressOf(change).Passed is not null && specification.IsActivation(change));
 
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];
@@ -119,9 +119,9 @@ internal sealed class ObservedState
     internal void HasExecuted(ExecutionResult result, SimTime at)
     {
         if (result.Height > Executed) Executed = result.Height;
-        foreach (ServiceEvent one in result.ServiceEvents)
+        foreach (ServiceEvent serviceEvent in result.ServiceEvents)
         {
-            foreach (Progress announced in AnnouncedBy(one)) announced.Emitted ??= at;
+            foreach (Progress announced in AnnouncedBy(serviceEvent)) announced.Emitted ??= at;
         }
     }
 
@@ -166,11 +166,11 @@ internal sealed class ObservedState
     {
         Sealed = seal.Height;
         Availability.Sealing.Reach(seal.Height, at);
-        foreach (ServiceEvent one in seal.Result.ServiceEvents)
+        foreach (ServiceEvent serviceEvent in seal.Result.ServiceEvents)
         {
-            if (one is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;
-            if (IsRejected(one, within)) continue;
-            foreach (Progress announced in AnnouncedBy(one))
+            if (serviceEvent is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;
+            if (IsRejected(serviceEvent, within)) continue;
+            foreach (Progress announced in AnnouncedBy(serviceEvent))
             {
                 announced.Announced ??= within.Height;
                 announced.Sealed ??= at;
@@ -181,13 +181,13 @@ internal sealed class ObservedState
     /// <summary>
     /// Whether an event requests a version upgrade that the sealing block's protocol state did not schedule.
     /// </summary>
-    private static bool IsRejected(ServiceEvent one, Block within) =>
-        one is ServiceEvent.Activation asked && within.State is KeyValueSnapshot state
-        && (asked is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
-            != asked.NewVersion;
+    private static bool IsRejected(ServiceEvent serviceEvent, Block within) =>
+        serviceEvent is ServiceEvent.Activation requested && within.State is KeyValueSnapshot state
+        && (requested is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade)?.Version
+            != requested.NewVersion;
 
-    private IEnumerable<Progress> AnnouncedBy(ServiceEvent one) =>
-        specification.Possible.Where(change => change.IsAnnouncedBy(one)).Select(ProgressOf);
+    private IEnumerable<Progress> AnnouncedBy(ServiceEvent serviceEvent) =>
+        specification.Possible.Where(change => change.IsAnnouncedBy(serviceEvent)).Select(ProgressOf);
 
     private Progress ProgressOf(SpecifiedChange change) =>
         progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();

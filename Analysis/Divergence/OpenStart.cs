@@ -44,10 +44,10 @@ internal sealed class OpenStart(ProcessStart start)
 
     /// <summary>Marks the process as diverged from its start, because it inherits a diverged state.</summary>
     /// <param name="head">The node's finalized height.</param>
-    /// <param name="of">The process that left the state; null if that was another node's.</param>
-    public void BeginsWrong(Height head, SimTime at, OpenStart? of)
+    /// <param name="start">The process that left the state; null if that was another node's.</param>
+    public void BeginsWrong(Height head, SimTime at, OpenStart? start)
     {
-        (hasWrongHistory, before, manifest) = (true, of, (head.Value, at));
+        (hasWrongHistory, before, manifest) = (true, start, (head.Value, at));
         logOfNone = double.NegativeInfinity;
     }
 

@@ -25,8 +25,8 @@ internal sealed class RejectedLeaders
     {
         (finalized[(block.View, block.Proposer)], highest) = (block.Height, block.View);
         int[] rejecting =
-            [.. open.Where(one => (one.View, one.Proposer) == (block.View, block.Proposer)).Select(one => one.Node)];
-        open.RemoveAll(one => one.View <= block.View);
+            [.. open.Where(entry => (entry.View, entry.Proposer) == (block.View, block.Proposer)).Select(entry => entry.Node)];
+        open.RemoveAll(entry => entry.View <= block.View);
         return rejecting;
     }
 }

@@ -134,10 +134,10 @@ internal sealed class Availability
         if (height <= executed[node]) return;
         executed[node] = height;
         (Height first, Height second) = (default, default);
-        foreach (Height one in executed)
+        foreach (Height candidate in executed)
         {
-            if (one > first) (first, second) = (one, first);
-            else if (one > second) second = one;
+            if (candidate > first) (first, second) = (candidate, first);
+            else if (candidate > second) second = candidate;
         }
 
         Execution.Reach(second, at);

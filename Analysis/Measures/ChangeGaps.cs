@@ -17,7 +17,7 @@ internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
         return gaps is (0, 0, 0) ? null : gaps;
 
         int Nodes(ConfigOutcome outcome) => timeline.Events
-            .Where(one => one.Kind is TimelineEventKind.ConfigSet && RecordedTimeline.ConfigOf(one).Outcome == outcome)
-            .DistinctBy(one => one.Node).Count();
+            .Where(entry => entry.Kind is TimelineEventKind.ConfigSet && RecordedTimeline.ConfigOf(entry).Outcome == outcome)
+            .DistinctBy(entry => entry.Node).Count();
     }
 }

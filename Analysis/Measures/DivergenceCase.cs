@@ -111,7 +111,7 @@ internal sealed record DivergenceLog(
     internal IReadOnlyList<DivergenceCase> NextStarts { get; init; } = [];
 
     /// <summary>Distinct nodes that diverged at any time.</summary>
-    public int DivergedNodes => Cases.Where(one => one.Divergence is not null).Select(one => one.Node)
+    public int DivergedNodes => Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node)
         .Distinct().Count();
 }
 

@@ -128,7 +128,7 @@ internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Leng
 
     public Outage? During => From is { } from ? new Outage(from, IsOpen ? null : from + Length) : null;
 
-    public bool Overlaps(Outage? other) => During is { } own && other is { } period && own.Overlaps(period);
+    public bool Overlaps(Outage? other) => During is { } ownOutage && other is { } period && ownOutage.Overlaps(period);
 }
 
 /// <summary>The planned length of a pause.</summary>

@@ -108,10 +108,10 @@ internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, st
     public static readonly Criterion HowOften = Relative(PreferredDirection.Neither, 0.05, MarginReasons.Chosen);
 
     /// <summary>A criterion whose margin is relative to the baseline.</summary>
-    public static Criterion Relative(PreferredDirection good, double share, string why) => new(good, new Margin(share, true), why);
+    public static Criterion Relative(PreferredDirection direction, double share, string why) => new(direction, new Margin(share, true), why);
 
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
-    public static Criterion Absolute(PreferredDirection good, double width, string why) => new(good, new Margin(width, false), why);
+    public static Criterion Absolute(PreferredDirection direction, double width, string why) => new(direction, new Margin(width, false), why);
 
     public string Direction => Preferred switch
     {

@@ -12,7 +12,7 @@ internal readonly record struct NetworkSize(int Collection, int Consensus, int E
 
     /// <summary>The roles whose count is not the same in all networks.</summary>
     public static Role[] VariedIn(IReadOnlyList<NetworkSize> all) =>
-        [.. Enum.GetValues<Role>().Where(role => all.Any(one => one.Get(role) != all[0].Get(role)))];
+        [.. Enum.GetValues<Role>().Where(role => all.Any(size => size.Get(role) != all[0].Get(role)))];
 
     public int Get(Role role) => role switch
     {

@@ -14,7 +14,7 @@ internal sealed record RealTimeBlocks(SimTime From, SimTime Activation, SimTime 
         if (RecordedTimeline.Of(run.Course) is not { } timeline) return null;
         return new(Reached(height - Math.Min(height, around.Before)), Reached(height), Reached(height + around.After));
 
-        SimTime Reached(ulong block) => timeline.Finalized.Steps.Where(one => one.Value >= (long)block)
-            .Select(one => StepSeries.Time(one.At)).FirstOrDefault(timeline.EndedAt);
+        SimTime Reached(ulong block) => timeline.Finalized.Steps.Where(step => step.Value >= (long)block)
+            .Select(step => StepSeries.Time(step.At)).FirstOrDefault(timeline.EndedAt);
     }
 }

@@ -89,14 +89,14 @@ internal sealed class RecordedTimeline
         bytes.Write7BitEncodedInt64(EndedAt.Nanoseconds);
         bytes.Write7BitEncodedInt(Events.Count);
         SimTime last = SimTime.Zero;
-        foreach (TimelineEvent one in Events)
+        foreach (TimelineEvent entry in Events)
         {
-            bytes.Write7BitEncodedInt64((one.At - last).Nanoseconds);
-            bytes.Write((byte)one.Kind);
-            bytes.Write7BitEncodedInt(one.Node);
-            bytes.Write7BitEncodedInt64(one.Value);
-            bytes.Write7BitEncodedInt64(unchecked((long)one.Block));
-            last = one.At;
+            bytes.Write7BitEncodedInt64((entry.At - last).Nanoseconds);
+            bytes.Write((byte)entry.Kind);
+            bytes.Write7BitEncodedInt(entry.Node);
+            bytes.Write7BitEncodedInt64(entry.Value);
+            bytes.Write7BitEncodedInt64(unchecked((long)entry.Block));
+            last = entry.At;
         }
 
         foreach (StepSeries series in Series) series.Write(bytes);

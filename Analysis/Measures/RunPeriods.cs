@@ -69,7 +69,7 @@ internal sealed record RunPeriods(
 
     public bool IsDisturbed => Disturbances.Count > 0;
 
-    public bool HasDuring => Disturbances.Any(one => one.IsTemporary);
+    public bool HasDuring => Disturbances.Any(disturbance => disturbance.IsTemporary);
 
     /// <summary>For how long a temporary disturbance is active.</summary>
     public double DuringSeconds => Outage.Total(Outage.Union(Disturbances.Select(disturbance =>

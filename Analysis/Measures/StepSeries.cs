@@ -30,18 +30,18 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         if (steps.Count <= capacity) return;
         Step[] all = [.. steps];
         // Stalls are never merged, so each needs room for both of its ends.
-        capacity = Math.Max(capacity, 8 * all.Count(one => one.EndsStall));
+        capacity = Math.Max(capacity, 8 * all.Count(step => step.EndsStall));
         while (Resolution * capacity < 2 * now) Resolution *= 2;
         steps.Clear();
         foreach (Step step in all) Append(step);
     }
 
-    public long At(SimTime at) => steps.FindLast(one => one.At <= Milliseconds(at)).Value;
+    public long At(SimTime at) => steps.FindLast(step => step.At <= Milliseconds(at)).Value;
 
     /// <summary>The next value after a time, interpolated if the series is downsampled.</summary>
     public long After(SimTime at)
     {
-        int next = steps.FindIndex(one => one.At > Milliseconds(at));
+        int next = steps.FindIndex(step => step.At > Milliseconds(at));
         if (next <= 0) return At(at) + 1;
         (Step from, Step to) = (steps[next - 1], steps[next]);
         return from.Value + 1 + (to.Value - from.Value) * (Milliseconds(at) - from.At) / (to.At - from.At);

@@ -53,9 +53,9 @@ internal readonly record struct EndlessLatency(LatencyKind Kind, Period? Period,
 /// <param name="Losses">The commonest reason first.</param>
 internal sealed record TransactionFates(long Sealed, long UnderWay, IReadOnlyList<Loss> Losses)
 {
-    public long Refused { get; } = Losses.Where(one => one.Fate is Fate.Refused).Sum(one => one.Count);
+    public long Refused { get; } = Losses.Where(loss => loss.Fate is Fate.Refused).Sum(loss => loss.Count);
 
-    public long Lost { get; } = Losses.Where(one => one.Fate is Fate.Lost).Sum(one => one.Count);
+    public long Lost { get; } = Losses.Where(loss => loss.Fate is Fate.Lost).Sum(loss => loss.Count);
 
     public long Failed => Refused + Lost;
 
@@ -73,5 +73,5 @@ internal sealed record TransactionFates(long Sealed, long UnderWay, IReadOnlyLis
         return drops.Count > 0 ? drops : null;
     }
 
-    private long Count(LossReason reason) => Losses.FirstOrDefault(one => one.Reason == reason).Count;
+    private long Count(LossReason reason) => Losses.FirstOrDefault(loss => loss.Reason == reason).Count;
 }

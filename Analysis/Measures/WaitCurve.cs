@@ -26,7 +26,7 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     {
         using MemoryStream bytes = new();
         using BinaryWriter writer = new(bytes);
-        foreach (WaitCurve curve in curves.SelectMany(one => (WaitCurve[])[one, one.Shares()]))
+        foreach (WaitCurve curve in curves.SelectMany(waitCurve => (WaitCurve[])[waitCurve, waitCurve.Shares()]))
         {
             writer.Write((byte)curve.Kind);
             writer.Write(curve.Seconds);
@@ -43,7 +43,7 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
 
     /// <summary>Reads one of the packed curves; null if there is none of that kind.</summary>
     public static WaitCurve? Of(byte[]? packed, LatencyKind kind) => Find(packed, kind) is not { } curve ? null
-        : curve with { Unfinished = Find(packed, kind | OfShares)?.Points.Select(one => one.Mean).ToArray() };
+        : curve with { Unfinished = Find(packed, kind | OfShares)?.Points.Select(point => point.Mean).ToArray() };
 
     private WaitCurve Shares() => new(Kind | OfShares, Seconds,
         [.. Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse().Select(share => (share, 0.0))]);

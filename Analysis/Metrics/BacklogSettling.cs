@@ -63,6 +63,6 @@ internal static class BacklogSettling
         bool IsNearEnd(WaitSlice slice) =>
             slice.From - start > SimDuration.Max(TransactionTimes.Horizon, (slices[^1].From - start).Times(3, 4));
 
-        double? Mean(IEnumerable<WaitSlice> some) => WaitingTimes.Mean(some.Select(slice => slice[kind]));
+        double? Mean(IEnumerable<WaitSlice> waitSlices) => WaitingTimes.Mean(waitSlices.Select(slice => slice[kind]));
     }
 }

@@ -61,11 +61,11 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     {
         chunks ??= new Assignment?[collections + 1];
         ChunkWork? work = null;
-        for (Assignment? one = chunks[chunk]; one is not null; one = one.Earlier)
+        for (Assignment? assignment = chunks[chunk]; assignment is not null; assignment = assignment.Earlier)
         {
-            if (!one.Work.BelongsTo(verifier, result)) continue;
-            if (one.Within == within) return;
-            work = one.Work;
+            if (!assignment.Work.BelongsTo(verifier, result)) continue;
+            if (assignment.Within == within) return;
+            work = assignment.Work;
         }
 
         chunks[chunk] = new Assignment(within, at, work ?? new ChunkWork(verifier, result), chunks[chunk]);
@@ -146,9 +146,9 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     private Execution NthExecution(ResultId result, int rank)
     {
-        foreach (Execution one in executions.Items())
+        foreach (Execution execution in executions.Items())
         {
-            if (one.Result == result && --rank <= 0) return one;
+            if (execution.Result == result && --rank <= 0) return execution;
         }
 
         return default;
@@ -166,9 +166,9 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     private ChunkWork? Unapproved(NodeId verifier, ResultId result, int chunk)
     {
-        Assignment? one = chunks?[chunk];
-        while (one is not null && !one.Work.BelongsTo(verifier, result)) one = one.Earlier;
-        return one?.Work.Approved == SimTime.Never ? one.Work : null;
+        Assignment? assignment = chunks?[chunk];
+        while (assignment is not null && !assignment.Work.BelongsTo(verifier, result)) assignment = assignment.Earlier;
+        return assignment?.Work.Approved == SimTime.Never ? assignment.Work : null;
     }
 
     /// <summary>The assignment whose approval completed a result; null if it needed none, or some chunk has none.
@@ -190,16 +190,16 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     private static Assignment? Deciding(Assignment? newest, ResultId result, BlockId within, int required)
     {
         Assignment? first = null;
-        for (Assignment? one = newest; one is not null; one = one.Earlier)
+        for (Assignment? assignment = newest; assignment is not null; assignment = assignment.Earlier)
         {
-            if (!one.CountsFor(result, within) || first?.Work.Approved <= one.Work.Approved) continue;
+            if (!assignment.CountsFor(result, within) || first?.Work.Approved <= assignment.Work.Approved) continue;
             int approvals = 0;
             for (Assignment? other = newest; other is not null; other = other.Earlier)
             {
-                if (other.CountsFor(result, within) && other.Work.Approved <= one.Work.Approved) approvals++;
+                if (other.CountsFor(result, within) && other.Work.Approved <= assignment.Work.Approved) approvals++;
             }
 
-            if (approvals >= required) first = one;
+            if (approvals >= required) first = assignment;
         }
 
         return first;

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Metrics;
 /// only significant shortfalls count. A user's leader rule may ignore the lottery, and is also tested against the
 /// weights themselves.
 /// </remarks>
-internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee)
+internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee committee)
 {
     public static readonly MetricDefinition Min = new("block-share-min", "share",
         "The smallest ratio of a node's share of finalized blocks to its share of weight, among honest consensus nodes "
@@ -24,8 +24,8 @@ internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee
     private const double Alpha = 0.01;
     private const int MinViews = 5;
 
-    private readonly Tally[] nodes = new Tally[cast.Nodes];
-    private readonly bool hasUserRule = cast.Spec.AllRules.Any(rules => rules.Leaders is not null);
+    private readonly Tally[] nodes = new Tally[checkedNodes.Nodes];
+    private readonly bool hasUserRule = checkedNodes.Spec.AllRules.Any(rules => rules.Leaders is not null);
 
     public void Heard(int node, Notice notice)
     {
@@ -41,12 +41,12 @@ internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee
         View first = View.Max(block.Qc.View.Next, new View(committee.FirstCounted));
         for (View view = first; view <= block.View; view = view.Next)
         {
-            if (cast.Epochs.Leader(view) is not { } drawn) continue;
+            if (checkedNodes.Epochs.Leader(view) is not { } drawn) continue;
             nodes[drawn.Index].Drawn++;
             if (view == block.View && drawn == block.Proposer) nodes[drawn.Index].Kept++;
         }
 
-        if (!hasUserRule || cast.CommitteeAt(block.View) is not { } members) return;
+        if (!hasUserRule || checkedNodes.CommitteeAt(block.View) is not { } members) return;
         for (int member = 0; member < members.Size; member++)
             nodes[members.Members[member].Index].Weight += members.WeightOf(member) / (double)members.TotalWeight;
     }
@@ -54,15 +54,15 @@ internal sealed class BlockShares(CheckedNodes cast, ObservedCommittee committee
     public void Report(MetricSheet sheet)
     {
         Tally[] online =
-            [.. nodes.Where((one, node) => one.HasStarted && !one.WasOffline && cast.IsHonest(new NodeId(node)))];
-        (int blocks, double drawn) = (online.Sum(one => one.Blocks), online.Sum(one => one.Drawn));
+            [.. nodes.Where((tally, node) => tally.HasStarted && !tally.WasOffline && checkedNodes.IsHonest(new NodeId(node)))];
+        (int blocks, double drawn) = (online.Sum(tally => tally.Blocks), online.Sum(tally => tally.Drawn));
         if (blocks == 0 || drawn < MinViews * online.Length) return;
-        (double kept, double weight) = (online.Sum(one => one.Kept) / drawn, online.Sum(one => one.Weight));
+        (double kept, double weight) = (online.Sum(tally => tally.Kept) / drawn, online.Sum(tally => tally.Weight));
         double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
-        sheet.Put(Min, online.Min(one =>
-            IsShort(one.Blocks, one.Drawn, kept) ? one.Blocks / (blocks * (one.Drawn / drawn))
-            : hasUserRule && IsShort(one.Blocks, blocks, one.Weight / weight)
-                ? one.Blocks / (blocks * (one.Weight / weight))
+        sheet.Put(Min, online.Min(tally =>
+            IsShort(tally.Blocks, tally.Drawn, kept) ? tally.Blocks / (blocks * (tally.Drawn / drawn))
+            : hasUserRule && IsShort(tally.Blocks, blocks, tally.Weight / weight)
+                ? tally.Blocks / (blocks * (tally.Weight / weight))
                 : 1));
 
         bool IsShort(int count, int trials, double chance) =>

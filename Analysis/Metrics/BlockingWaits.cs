@@ -26,18 +26,18 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             .. TooFew(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
             .. TooFew(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
         ];
-        OperatorWait[] named = [.. disruptions.Where(one => !IsCounted(one)).Select(Named).OfType<OperatorWait>()];
+        OperatorWait[] named = [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(Named).OfType<OperatorWait>()];
         waits.AddRange(named);
         waits.AddRange([.. from lost in disruptions
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
             let wait = Named(lost)
-            where wait is { } own && stalls.Any(stall => Spans(stall, own))
-                && !waits.Exists(other => other.Stage is StalledStage.Execution && other.During.Overlaps(own.During))
+            where wait is { } ownWait && stalls.Any(stall => Spans(stall, ownWait))
+                && !waits.Exists(other => other.Stage is StalledStage.Execution && other.During.Overlaps(ownWait.During))
             select wait!.Value with { Stage = StalledStage.Execution }]);
         return [.. waits, .. BackOffs(waits)];
 
-        bool IsCounted(Disruption one) => one.Obstacle.Cause.Has(CauseTrait.LacksNodes)
-            && waits.Exists(wait => wait.Stage == one.Stage && wait.During.Overlaps(one.During));
+        bool IsCounted(Disruption disruption) => disruption.Obstacle.Cause.Has(CauseTrait.LacksNodes)
+            && waits.Exists(wait => wait.Stage == disruption.Stage && wait.During.Overlaps(disruption.During));
     }
 
     /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>
@@ -57,24 +57,24 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
     private IEnumerable<OperatorWait> TooFew(
-        StalledStage of, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
+        StalledStage stage, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
     {
         bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
-        (ulong total, ulong least) = (online, needed(online));
+        (ulong total, ulong min) = (online, needed(online));
         SimTime? since = null;
         OfflinePeriod[] periods =
-            [.. offline.All.Concat(offline.ShortenedLoadings).Where(one => Counts(spec.Nodes[one.Node]))];
+            [.. offline.All.Concat(offline.ShortenedLoadings).Where(period => Counts(spec.Nodes[period.Node]))];
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
-            .SelectMany(one => ((SimTime At, bool, OfflinePeriod)[])[(one.From, true, one), (EndOf(one), false, one)])
+            .SelectMany(offlinePeriod => ((SimTime At, bool, OfflinePeriod)[])[(offlinePeriod.From, true, offlinePeriod), (EndOf(offlinePeriod), false, offlinePeriod)])
             .OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
             online = isStop ? online - weight : online + weight;
-            if (online < least) since ??= at;
-            if (online < least || since is not { } from) continue;
+            if (online < min) since ??= at;
+            if (online < min || since is not { } from) continue;
             since = null;
-            if (WaitOf(of, Decisive(period, from), from) is { } wait) yield return wait;
+            if (WaitOf(stage, Decisive(period, from), from) is { } wait) yield return wait;
         }
 
         // Compression shortens an outage more than a restart. So in real time, restarts that caused a shortage also end
@@ -82,11 +82,11 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod Decisive(OfflinePeriod ending, SimTime from)
         {
             if (ending.Kind is not WaitKind.Outage) return ending;
-            ulong inOutage = periods.Where(one => one.Kind is WaitKind.Outage && one.From <= from && from < EndOf(one))
-                .Aggregate(0UL, (sum, one) => sum + weightOf(spec.Nodes[one.Node]));
-            if (total - inOutage < least) return ending;
-            return periods.Where(one => one.Kind is not WaitKind.Outage && one.From <= from && one.Until > ending.Until)
-                .MinBy(one => one.Until) ?? ending;
+            ulong inOutage = periods.Where(period => period.Kind is WaitKind.Outage && period.From <= from && from < EndOf(period))
+                .Aggregate(0UL, (sum, period) => sum + weightOf(spec.Nodes[period.Node]));
+            if (total - inOutage < min) return ending;
+            return periods.Where(period => period.Kind is not WaitKind.Outage && period.From <= from && period.Until > ending.Until)
+                .MinBy(period => period.Until) ?? ending;
         }
     }
 
@@ -101,13 +101,13 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
             is NodeStallState.Offline or NodeStallState.StoppedByOperator or NodeStallState.Outdated)
                 .Select(node => node.Name)];
-        OfflinePeriod[] periods = [.. offline.All.Where(one => names.Contains(spec.Nodes[one.Node].Name)
-            && new Outage(one.From, one.Until).Overlaps(stall.During))];
+        OfflinePeriod[] periods = [.. offline.All.Where(period => names.Contains(spec.Nodes[period.Node].Name)
+            && new Outage(period.From, period.Until).Overlaps(stall.During))];
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
-        OfflinePeriod[] back = [.. periods.Where(one => EndOf(one) <= (stall.During.Until ?? end))
+        OfflinePeriod[] back = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
             .OrderBy(EndOf)];
-        if ((back.FirstOrDefault(one => !(one.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
-        SimTime since = periods.Select(one => one.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
+        if ((back.FirstOrDefault(period => !(period.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
+        SimTime since = periods.Select(period => period.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
         bool isOfExecution = stall.Stage is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
         return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);
@@ -128,12 +128,12 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? end, end);
 
     /// <summary>The part of a node's wait from when a stage depended on it; null if a fault held it down.</summary>
-    private OperatorWait? WaitOf(StalledStage of, OfflinePeriod period, SimTime since)
+    private OperatorWait? WaitOf(StalledStage stage, OfflinePeriod period, SimTime since)
     {
         (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));
         if (period.Cause is StopCause.Fault || until <= from) return null;
         return from - period.WaitsFrom <= Together
-            ? new OperatorWait(of, OfflineNodes.KindOf(period), WaitEffect.Blocks, period.WaitsFrom, until)
-            : new OperatorWait(of, OfflineNodes.KindOf(period), WaitEffect.BlocksByOverlap, from, until);
+            ? new OperatorWait(stage, OfflineNodes.KindOf(period), WaitEffect.Blocks, period.WaitsFrom, until)
+            : new OperatorWait(stage, OfflineNodes.KindOf(period), WaitEffect.BlocksByOverlap, from, until);
     }
 }

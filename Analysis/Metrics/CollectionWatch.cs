@@ -59,10 +59,10 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
     public void Guaranteed(Guarantee guarantee, SimTime at)
     {
-        (Height own, Height reference) = newest.GetValueOrDefault(guarantee.Cluster);
+        (Height height, Height reference) = newest.GetValueOrDefault(guarantee.Cluster);
         // A cluster that lost all its disks repeats the heights, but with later reference blocks.
         bool refersToLater = guarantee.ReferenceHeight > reference;
-        if (guarantee.ClusterHeight <= own && !refersToLater) return;
+        if (guarantee.ClusterHeight <= height && !refersToLater) return;
         newest[guarantee.Cluster] = (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
         Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, CensoringKind.None);
         Wait(clusters, at);
@@ -94,18 +94,18 @@ internal sealed class CollectionWatch(int clusters, ulong life)
 
     private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
 
-    private void CloseAll(SimTime at, CensoringKind bound)
+    private void CloseAll(SimTime at, CensoringKind censoring)
     {
-        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, bound);
-        Close(clusters, finalizedAt, bound);
+        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, censoring);
+        Close(clusters, finalizedAt, censoring);
     }
 
-    private void Close(int cluster, SimTime at, CensoringKind bound)
+    private void Close(int cluster, SimTime at, CensoringKind censoring)
     {
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
         if (waiting[cluster] is ({ } since, var later) && since + Threshold <= until
             && (until < since + EndedOutages.Shortest || later + Threshold <= until))
-            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: bound is not CensoringKind.None));
+            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: censoring is not CensoringKind.None));
         waiting[cluster] = default;
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Metrics;
 /// </summary>
 internal sealed class ControllerRecorder
 {
-    private readonly CheckedNodes cast;
+    private readonly CheckedNodes checkedNodes;
     private readonly ViewWindow window;
     private readonly CruiseControlConfig[] configs;
     private readonly NodeSettings nodes;
@@ -20,19 +20,19 @@ internal sealed class ControllerRecorder
     private int offline;
     private ulong newest;
 
-    public ControllerRecorder(CheckedNodes cast, ObservedCommittee committee, ViewWindow window)
+    public ControllerRecorder(CheckedNodes checkedNodes, ObservedCommittee committee, ViewWindow window)
     {
-        (this.cast, this.window, newest) = (cast, window, committee.FirstView);
+        (this.checkedNodes, this.window, newest) = (checkedNodes, window, committee.FirstView);
         configs = new CruiseControlConfig[committee.Population];
-        nodes = new NodeSettings(cast.Spec);
+        nodes = new NodeSettings(checkedNodes.Spec);
         isOffline = new bool[committee.Population];
         hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
         {
-            hasOwnRule[node] = cast.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
-            configs[node] = cast.ParametersOf(new NodeId(node)).CruiseControl;
+            hasOwnRule[node] = checkedNodes.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
+            configs[node] = checkedNodes.ParametersOf(new NodeId(node)).CruiseControl;
             // A node that is down from the start never reports a stop.
-            SetOffline(node, committee.Contains(node) && cast.Spec.NodeFaults.Any(fault =>
+            SetOffline(node, committee.Contains(node) && checkedNodes.Spec.NodeFaults.Any(fault =>
                 fault.Effect.IsDown && fault.During.Contains(SimTime.Zero) && fault.Nodes.Contains(node)));
         }
     }
@@ -68,10 +68,10 @@ internal sealed class ControllerRecorder
     public void Published(int leader, View view)
     {
         ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
-        if (view.Value <= last?.View || cast.Epochs.Find(view) is not { } epoch) return;
-        CruiseControlConfig own = configs[leader];
-        ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, own.MinViewDuration.TotalSeconds,
-            own.MaxViewDuration.TotalSeconds, own.Kp, own.Ki, own.Kd, own.Enabled)
+        if (view.Value <= last?.View || checkedNodes.Epochs.Find(view) is not { } epoch) return;
+        CruiseControlConfig config = configs[leader];
+        ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, config.MinViewDuration.TotalSeconds,
+            config.MaxViewDuration.TotalSeconds, config.Kp, config.Ki, config.Kd, config.Enabled)
         { IsOwnRule = hasOwnRule[leader] };
         if (last is null || now != last with { View = now.View }) settings.Add(now);
     }

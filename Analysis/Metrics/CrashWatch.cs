@@ -17,9 +17,9 @@ internal sealed class CrashWatch(RunSpec spec)
     public IEnumerable<NodeCrashes> Summarize(Measurement run, bool hasStalls)
     {
         bool hasStopped = hasStalls || run.Halted is not null || run.UnsealedSince is not null
-            || run.Disruptions!.Any(one => one.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);
-        return counts.Where(one => one.Key.Cause is not null || !hasStopped)
-            .GroupBy(one => (one.Key.Node, Cause: one.Key.Cause ?? CrashCause.OtherError), one => one.Value)
+            || run.Disruptions!.Any(disruption => disruption.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);
+        return counts.Where(count => count.Key.Cause is not null || !hasStopped)
+            .GroupBy(count => (count.Key.Node, Cause: count.Key.Cause ?? CrashCause.OtherError), count => count.Value)
             .Select(same => new NodeCrashes(spec.Nodes[same.Key.Node].Name, same.Key.Cause, same.Sum()));
     }
 

@@ -37,7 +37,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         new([Count, Transition, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
         { Needs = Requested, Frequent = [typeof(Notice.Finalized)] };
 
-    private readonly Stalls own = new();
+    private readonly Stalls stalls = new();
 
     /// <summary>Ends the additional simulations.</summary>
     public CancellationToken Cancel { get; set; }
@@ -53,10 +53,10 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ when upgrade.Images.Any(image => image.Bugs.Count > 0) || spec.Pipeline.Deviations.Count > 0 => "bugs",
             _ when upgrade.Operators.Restores is not null => "restores",
             { Upgrade.Operators.Restarts.Lasting: not null } => "a time offline",
-            _ when upgrade.Rollouts.Any(one => Executes(one.Nodes)) => "early or staged execution nodes",
+            _ when upgrade.Rollouts.Any(rollout => Executes(rollout.Nodes)) => "early or staged execution nodes",
             _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
-            _ when spec.SwitchesOf(Role.Consensus).Any(own => own.HasEmergencySealing) => "emergency sealing",
+            _ when spec.SwitchesOf(Role.Consensus).Any(pipeline => pipeline.HasEmergencySealing) => "emergency sealing",
             _ when spec.AllRequiredApprovals.Skip(1).Any() => "required approvals that differ between nodes or change",
             { Upgrade: { Runbook.TriesEmergencySealing: true } or { Drain.AutoUpgrades: > 0 } } => "emergency sealing",
             { Pipeline.Verification.DescendantApproval: false } => "withheld approvals",
@@ -71,7 +71,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         bool Executes(NodeSet nodes) => nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution);
     }
 
-    public void On(in TraceEvent entry) => own.On(entry);
+    public void On(in TraceEvent entry) => stalls.On(entry);
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
@@ -86,7 +86,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     private double? Planned(SimTime end)
     {
-        if (!own.HasFault) return own.Seconds(end);
+        if (!stalls.HasFault) return stalls.Seconds(end);
         Stalls clean = new();
         return clean.Seconds(Simulation.Run(Changing(0), [clean], cancel: Cancel).EndedAt);
     }

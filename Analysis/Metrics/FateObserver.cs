@@ -44,17 +44,17 @@ internal sealed class FateObserver : IMeter
     public void On(in TraceEvent entry)
     {
         FollowPlan(entry.At);
-        Watch own = nodes[entry.Node.Index];
+        Watch watch = nodes[entry.Node.Index];
         switch (entry.Notice)
         {
             case Notice.Finalized { Block.Height.Value: var height }:
-                own.Finalized = (long)height;
-                highest = Math.Max(highest, own.Finalized);
-                own.Progress(highest, entry.At, hasWorked: !own.Executes);
+                watch.Finalized = (long)height;
+                highest = Math.Max(highest, watch.Finalized);
+                watch.Progress(highest, entry.At, hasWorked: !watch.Executes);
                 break;
             case Notice.Executed { Result.Height.Value: var height }:
-                own.Executed = (long)height;
-                own.Progress(highest, entry.At, hasWorked: true);
+                watch.Executed = (long)height;
+                watch.Progress(highest, entry.At, hasWorked: true);
                 break;
             default:
                 OnRare(entry.Node.Index, entry.Notice, entry.At);
@@ -67,11 +67,11 @@ internal sealed class FateObserver : IMeter
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
         (int Node, NodeFate Fate)[] returns = [.. Returns(end)];
-        if (returns.Max(own => own.Fate.CatchUp ?? end - own.Fate.BackAt) is not { } longest) return;
+        if (returns.Max(entry => entry.Fate.CatchUp ?? end - entry.Fate.BackAt) is not { } longest) return;
 
         // A node that a fault holds offline is not due, and so hides no longer time.
-        bool isOpen = returns.Any(own => own.Fate.CatchUp is null
-            && (own.Fate.BackAt is not null || !selection.IsHeldOffline(own.Node, end)));
+        bool isOpen = returns.Any(entry => entry.Fate.CatchUp is null
+            && (entry.Fate.BackAt is not null || !selection.IsHeldOffline(entry.Node, end)));
         sheet.Put(CatchUpTime, new CensoredValue(longest.TotalSeconds, isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
@@ -79,15 +79,15 @@ internal sealed class FateObserver : IMeter
     /// <param name="stuck">The nodes that stopped working for good.</param>
     public NodeFate[] Conclude(SimTime end, IReadOnlyCollection<string> stuck)
     {
-        ILookup<int, NodeFate> returns = Returns(end).ToLookup(own => own.Node, own => own.Fate);
+        ILookup<int, NodeFate> returns = Returns(end).ToLookup(entry => entry.Node, entry => entry.Fate);
         List<NodeFate> all = [];
         for (int node = 0; node < nodes.Length; node++)
         {
-            NodeFate[] own = [.. returns[node]];
-            if (own is [.., { Ending: < FateEnding.Stuck } last] && stuck.Contains(last.Node))
-                own[^1] = last with { Ending = FateEnding.Stuck, EndedAt = null };
-            all.AddRange(own.Where(fate => !fate.IsRandom));
-            all.AddRange(own.Where(fate => fate.IsRandom)
+            NodeFate[] fates = [.. returns[node]];
+            if (fates is [.., { Ending: < FateEnding.Stuck } last] && stuck.Contains(last.Node))
+                fates[^1] = last with { Ending = FateEnding.Stuck, EndedAt = null };
+            all.AddRange(fates.Where(fate => !fate.IsRandom));
+            all.AddRange(fates.Where(fate => fate.IsRandom)
                 .GroupBy(fate => fate.Kind, (_, same) => same.MaxBy(fate => (fate.Ending, fate.CatchUp))!));
             if (Departure(node) is { } departure) all.Add(departure);
         }
@@ -99,15 +99,15 @@ internal sealed class FateObserver : IMeter
     {
         while (planned.TryPeek(out var due) && due.At <= now)
         {
-            (Watch own, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
-            if (isCut && (!own.IsUp || highest - own.Height < TimelineRecorder.Far)) continue;
+            (Watch watch, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
+            if (isCut && (!watch.IsUp || highest - watch.Height < TimelineRecorder.Far)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
-            if (isCut && own.Open is { } open && !(open.BackAt is { } back && selection.IsCutOff(due.Node, back)))
+            if (isCut && watch.Open is { } open && !(open.BackAt is { } back && selection.IsCutOff(due.Node, back)))
                 continue;
-            own.Begin(due.Kind, due.At, isRandom: false);
-            own.AwaitsOperator |= due.Kind is FateKind.Late;
-            own.AwaitsSnapshot |= due.Kind is FateKind.Joining && spec.Protocol is not null;
+            watch.Begin(due.Kind, due.At, isRandom: false);
+            watch.AwaitsOperator |= due.Kind is FateKind.Late;
+            watch.AwaitsSnapshot |= due.Kind is FateKind.Joining && spec.Protocol is not null;
             if (isCut) Return(due.Node, due.At);
         }
 
@@ -116,28 +116,28 @@ internal sealed class FateObserver : IMeter
 
     private void OnRare(int node, Notice notice, SimTime at)
     {
-        Watch own = nodes[node];
+        Watch watch = nodes[node];
         switch (notice)
         {
             case Notice.Started:
-                own.IsUp = true;
+                watch.IsUp = true;
                 Return(node, at);
                 break;
             case Notice.Stopped:
-                own.IsUp = false;
+                watch.IsUp = false;
                 break;
             case Notice.Bootstrapped { Head.Height.Value: var head }:
-                (own.Finalized, own.Executed, own.AwaitsSnapshot) = ((long)head, (long)head, false);
+                (watch.Finalized, watch.Executed, watch.AwaitsSnapshot) = ((long)head, (long)head, false);
                 Return(node, at);
                 break;
             case Notice.OperatorReturned:
-                own.AwaitsOperator = false;
+                watch.AwaitsOperator = false;
                 break;
             case Notice.Diverged:
-                own.FoundDivergedAt ??= at;
+                watch.FoundDivergedAt ??= at;
                 break;
             case Notice.Ending or Notice.Restored or Notice.Cloned:
-                if (selection.Find(node, notice, at) is var (kind, isRandom)) own.Begin(kind, at, isRandom);
+                if (selection.Find(node, notice, at) is var (kind, isRandom)) watch.Begin(kind, at, isRandom);
                 break;
         }
     }
@@ -155,23 +155,23 @@ internal sealed class FateObserver : IMeter
         (int Node, NodeFate Fate)[] all =
         [
             .. from node in Enumerable.Range(0, nodes.Length)
-               let own = diverged[spec.Nodes[node].Name]
+               let divergences = diverged[spec.Nodes[node].Name]
                from episode in nodes[node].Episodes
-               let fate = Judge(node, episode, own, end)
+               let fate = Judge(node, episode, divergences, end)
                where fate is not null
                select (node, fate),
         ];
 
         // Some random event is under way whenever a run ends. That says something only if it is overdue.
-        SimDuration usual = all.Select(own => own.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
-        return all.Where(own => !own.Fate.IsRandom || own.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind
-            || end - own.Fate.BackAt > usual);
+        SimDuration usual = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
+        return all.Where(entry => !entry.Fate.IsRandom || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind
+            || end - entry.Fate.BackAt > usual);
     }
 
     /// <summary>Null if the event came to nothing, or the node's departure says all.</summary>
     private NodeFate? Judge(int node, Episode episode, IEnumerable<NodeDivergence> divergences, SimTime end)
     {
-        Watch own = nodes[node];
+        Watch watch = nodes[node];
         NodeFate fate = new(spec.Nodes[node].Name, spec.Nodes[node].Role, episode.Kind, FateEnding.CaughtUp)
         {
             BackAt = episode.BackAt,
@@ -180,7 +180,7 @@ internal sealed class FateObserver : IMeter
         };
 
         // Without an upgrade, only the node's own check tells of a divergence.
-        if (divergence is null && own.FoundDivergedAt is { } found) divergences = [new NodeDivergence(found, 0)];
+        if (divergence is null && watch.FoundDivergedAt is { } found) divergences = [new NodeDivergence(found, 0)];
         if (divergences.LastOrDefault(wrong => wrong.At < episode.Next && !(wrong.RepairedAt <= episode.From))
             is { } last)
         {
@@ -191,20 +191,20 @@ internal sealed class FateObserver : IMeter
         if (episode.CaughtUpAt is { } at) return fate with { EndedAt = at };
         if (course.FindFirst(TimelineEventKind.NoLongerMember, node) is { } left
             && (episode.From >= left || episode.BackAt is not null)) return null;
-        if (!own.IsUp || selection.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
-        if (own.AwaitsOperator || own.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
+        if (!watch.IsUp || selection.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
+        if (watch.AwaitsOperator || watch.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
         if (episode.BackAt is null) return null;
-        bool isBehind = episode.WasBehind || highest - own.Height > TimelineRecorder.Close;
+        bool isBehind = episode.WasBehind || highest - watch.Height > TimelineRecorder.Close;
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
     private NodeFate? Departure(int node)
     {
-        NodeSpec own = spec.Nodes[node];
+        NodeSpec ownNode = spec.Nodes[node];
         SimTime? left = course.FindFirst(TimelineEventKind.NoLongerMember, node);
-        if (own.TwinOf is not null || (left is null && own.LastEpoch is int.MaxValue)) return null;
+        if (ownNode.TwinOf is not null || (left is null && ownNode.LastEpoch is int.MaxValue)) return null;
         FateKind kind = left is { } at && !course.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
-        return new NodeFate(own.Name, own.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
+        return new NodeFate(ownNode.Name, ownNode.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
         { SwitchedAt = left };
     }
 

@@ -50,9 +50,9 @@ internal static class FaultWindows
     private static List<Window> Join(IEnumerable<Window> periods, bool addsUp)
     {
         List<Window> joined = [];
-        foreach (Window next in periods.OrderBy(one => one.From))
+        foreach (Window next in periods.OrderBy(window => window.From))
         {
-            int place = joined.FindLastIndex(one => addsUp ? next.From == one.Until : next.From <= one.Until);
+            int place = joined.FindLastIndex(window => addsUp ? next.From == window.Until : next.From <= window.Until);
             if (place < 0) joined.Add(next);
             else joined[place] = joined[place] with { Until = SimTime.Max(joined[place].Until, next.Until) };
         }

@@ -22,7 +22,7 @@ internal static class HealthIndicators
         // Some two minutes are at least as bad as the whole run.
         WorstLoss = run[PipelineMetrics.Unsealed.Name] is { } share ? new LossWindow(share) : null,
         Fallback = FallbackOf(run),
-        Stuck = [.. (run.Divergence?.Cases ?? []).Where(one => one.IsStuck).Select(one => one.Node)
+        Stuck = [.. (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck).Select(nodeCase => nodeCase.Node)
             .Distinct()],
         Drift = ScheduleDrift.In(run),
     };
@@ -35,8 +35,8 @@ internal static class HealthIndicators
     /// </summary>
     private static CensoredValue? FallbackOf(Measurement run)
     {
-        Disruption[] periods = [.. (run.Disruptions ?? []).Where(one => one.Stage is StalledStage.Epochs)];
-        return periods.Length == 0 ? null : new CensoredValue(periods.Sum(one => one.Held.TotalSeconds),
-            periods.Any(one => one.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
+        Disruption[] periods = [.. (run.Disruptions ?? []).Where(disruption => disruption.Stage is StalledStage.Epochs)];
+        return periods.Length == 0 ? null : new CensoredValue(periods.Sum(disruption => disruption.Held.TotalSeconds),
+            periods.Any(disruption => disruption.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }
 }

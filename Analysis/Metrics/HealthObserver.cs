@@ -163,7 +163,7 @@ internal sealed class HealthObserver : IMeter
     private static TransactionFates Fates(LossMetrics losses, TransactionTimes clients, PeriodObserver periods) =>
         losses.Fates() with
         {
-            Endless = [.. clients.Endless.Concat(periods.Endless).Where(one => one.Waits.Share > 0)],
+            Endless = [.. clients.Endless.Concat(periods.Endless).Where(latency => latency.Waits.Share > 0)],
         };
 
     /// <summary>The wait for the first block is no stall.</summary>
@@ -177,7 +177,7 @@ internal sealed class HealthObserver : IMeter
     private static IEnumerable<OperatorWait> Relevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
         waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
-                || disruptions.Any(one => one.Stage is not StalledStage.Epochs && wait.BearsOn(one.Stage, one.During)))
+                || disruptions.Any(disruption => disruption.Stage is not StalledStage.Epochs && wait.BearsOn(disruption.Stage, disruption.During)))
             .GroupBy(wait => (wait.Stage, wait.Effect))
             .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxKept))
             .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
@@ -187,7 +187,7 @@ internal sealed class HealthObserver : IMeter
         from stall in all
         where stall is { Stage: StalledStage.Sealing, IsOpen: false }
         let unfinalized = all.Where(other => other.Stage is StalledStage.Finalization
-            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(one => one.Length.Nanoseconds)
+            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(candidate => candidate.Length.Nanoseconds)
         let isKeptUp = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
         let drained = isKeptUp ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
         where stall.Length - new SimDuration(unfinalized) - drained >= EndedOutages.Shortest
@@ -214,7 +214,7 @@ internal sealed class HealthObserver : IMeter
     }
 
     /// <summary>The highest height that any node has reached in one stage.</summary>
-    private sealed class Progress(StalledStage of, SimDuration shortest, List<Stall> stalls)
+    private sealed class Progress(StalledStage stage, SimDuration shortest, List<Stall> stalls)
     {
         public Height Height { get; set; }
 
@@ -228,11 +228,11 @@ internal sealed class HealthObserver : IMeter
         {
             if (height <= Height) return;
             SimDuration gap = at - Since;
-            if (gap >= shortest) stalls.Add(new Stall(of, Since, gap, IsOpen: false));
+            if (gap >= shortest) stalls.Add(new Stall(stage, Since, gap, IsOpen: false));
             (Height, Since, Longest) = (height, at, SimDuration.Max(Longest, gap));
         }
 
         public Stall? OpenAt(SimTime end) =>
-            end - Since >= StallTracker.Onset ? new Stall(of, Since, end - Since, IsOpen: true) : null;
+            end - Since >= StallTracker.Onset ? new Stall(stage, Since, end - Since, IsOpen: true) : null;
     }
 }

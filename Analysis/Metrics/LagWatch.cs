@@ -73,7 +73,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
-        samples.LastOrDefault(one => one.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
+        samples.LastOrDefault(gaps => gaps.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
     public static bool Persists(double gap, double before, SimDuration ago) =>
@@ -81,8 +81,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
     private Gaps? Before(SimTime end, SimTime since) =>
-        samples.LastOrDefault(one => since <= one.At && one.At + Period <= end)
-            ?? samples.FirstOrDefault(one => since <= one.At && one.At + Interval <= end && since + Threshold <= end);
+        samples.LastOrDefault(gaps => since <= gaps.At && gaps.At + Period <= end)
+            ?? samples.FirstOrDefault(gaps => since <= gaps.At && gaps.At + Interval <= end && since + Threshold <= end);
 
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
     private SimTime WorksSince(int node, SimTime end)

@@ -80,13 +80,13 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     public LoadTimeline Course(SimTime end, long transactions)
     {
         Workload load = pipeline.Workload;
-        long peak = load.Periods().Where(IsReached).Select(one => one.CallsPerThousandSeconds).DefaultIfEmpty().Max();
+        long peak = load.Periods().Where(IsReached).Select(step => step.CallsPerThousandSeconds).DefaultIfEmpty().Max();
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(InRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
-            load.Periods().Where(one => IsReached(one) && one.CallsPerThousandSeconds == peak).Select(InRun));
+            load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(InRun));
         return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lags, steps)
         {
-            PeakSeconds = peaks.Select(one => (one.Until!.Value - one.From).TotalSeconds).DefaultIfEmpty().Max(),
+            PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds).DefaultIfEmpty().Max(),
         };
 
         Outage InRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));
@@ -97,7 +97,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private bool IsLagging => lag > Math.Max(NormalLag, 2 * smallestLag ?? 0) && lag > lagBeforeBurst + LagJitter;
 
     private bool IsFull => finalizedAt - roomAt > FullByChance
-        || Array.Exists(clusters, one => finalizedAt - one.RoomAt > FullByChance);
+        || Array.Exists(clusters, room => finalizedAt - room.RoomAt > FullByChance);
 
     private void Finalized(ulong height, Payload.Main payload, SimTime at)
     {

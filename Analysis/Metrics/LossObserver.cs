@@ -21,7 +21,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     /// <summary>The age of a reference block from which some node refuses a transaction.</summary>
     private readonly ulong greatestAge = spec.SwitchesOf(Role.Collection)
-        .Select(own => own.Clusters.TransactionExpiry - own.Clusters.IngestExpiryBuffer)
+        .Select(ownPipeline => ownPipeline.Clusters.TransactionExpiry - ownPipeline.Clusters.IngestExpiryBuffer)
         .Append(pipeline.Access.GreatestAge).Min();
 
     private readonly RolePools transactions = new(spec, Role.Collection), guarantees = new(spec, Role.Consensus);
@@ -129,7 +129,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     /// <summary>Null once it is guaranteed, as no cluster collects a transaction twice.</summary>
     private HeldCopies? CopiesOf(Transaction transaction) =>
-        account.Find(transaction.Id)?.Copies is { IsGuarantee: false } own ? own : null;
+        account.Find(transaction.Id)?.Copies is { IsGuarantee: false } copies ? copies : null;
 
     /// <remarks>A collection may begin with the nodes' own transactions, which have no records.</remarks>
     private HeldCopies? CopiesOf(Guarantee guarantee)

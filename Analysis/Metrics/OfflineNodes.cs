@@ -54,54 +54,54 @@ internal sealed class OfflineNodes(RunSpec spec)
 
     public void On(int node, Notice notice, SimTime at)
     {
-        ref Status own = ref nodes[node];
-        if (own.Loading is { } loading && notice is Notice.Stopped or Notice.Executed)
-            (loading.Until, own.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
+        ref Status status = ref nodes[node];
+        if (status.Loading is { } loading && notice is Notice.Stopped or Notice.Executed)
+            (loading.Until, status.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
         switch (notice)
         {
-            case Notice.Ending { Cause: StopCause.Outage } when own.Open is { } earlier:
-                (earlier.Until, own.Cause) = (at, StopCause.Outage);
-                own.Open = new OfflinePeriod(node, at, own.Cause) { Kind = WaitKind.Outage };
-                all.Add(own.Open);
+            case Notice.Ending { Cause: StopCause.Outage } when status.Open is { } earlier:
+                (earlier.Until, status.Cause) = (at, StopCause.Outage);
+                status.Open = new OfflinePeriod(node, at, status.Cause) { Kind = WaitKind.Outage };
+                all.Add(status.Open);
                 break;
             case Notice.Ending ending:
-                own.Cause = ending.Cause;
-                own.HasFailed = ending.Cause is StopCause.Failure;
+                status.Cause = ending.Cause;
+                status.HasFailed = ending.Cause is StopCause.Failure;
                 break;
             case Notice.Stopped:
-                own.Open = new OfflinePeriod(node, at, own.Cause);
-                if (own is { HasOperatorReturned: false, Cause: StopCause.Outdated or StopCause.Failure }
-                    && spec.Upgrade!.Late?.Nodes.Contains(node) == true) own.Open.Kind = WaitKind.Lateness;
-                if (own.Cause is StopCause.Outage) own.Open.Kind = WaitKind.Outage;
-                if (spec.Upgrade is not null) all.Add(own.Open);
+                status.Open = new OfflinePeriod(node, at, status.Cause);
+                if (status is { HasOperatorReturned: false, Cause: StopCause.Outdated or StopCause.Failure }
+                    && spec.Upgrade!.Late?.Nodes.Contains(node) == true) status.Open.Kind = WaitKind.Lateness;
+                if (status.Cause is StopCause.Outage) status.Open.Kind = WaitKind.Outage;
+                if (spec.Upgrade is not null) all.Add(status.Open);
                 break;
             case Notice.Started started:
-                own.Open?.Until = at;
-                (own.Open, own.StartedAt) = (null, at);
-                if (started.Reload is not StateReload.None) own.Reloads = (at, started.Reload);
+                status.Open?.Until = at;
+                (status.Open, status.StartedAt) = (null, at);
+                if (started.Reload is not StateReload.None) status.Reloads = (at, started.Reload);
                 if (started.Reload is not StateReload.NewDisk || !ShortensLoading(node)) break;
                 SimTime latest = at + spec.LongestLoad(ulong.MaxValue, StateReload.NewDisk);
-                own.Loading = new OfflinePeriod(node, at, StopCause.Plan) { Kind = WaitKind.Loading, Until = latest };
-                loadings.Add(own.Loading);
+                status.Loading = new OfflinePeriod(node, at, StopCause.Plan) { Kind = WaitKind.Loading, Until = latest };
+                loadings.Add(status.Loading);
                 break;
             case Notice.Installed:
-                own.HasFailed = false;
-                if (own.Open is { Cause: StopCause.Outdated, Kind: WaitKind.Downtime })
-                    own.Open.Kind = WaitKind.SwapDelay;
+                status.HasFailed = false;
+                if (status.Open is { Cause: StopCause.Outdated, Kind: WaitKind.Downtime })
+                    status.Open.Kind = WaitKind.SwapDelay;
                 break;
             case Notice.OperatorReturned:
-                own.HasOperatorReturned = true;
-                if (own.Open is { Kind: WaitKind.Lateness }) own.Open.LaunchedAt ??= at;
+                status.HasOperatorReturned = true;
+                if (status.Open is { Kind: WaitKind.Lateness }) status.Open.LaunchedAt ??= at;
                 break;
             case Notice.Restored or Notice.Mended:
-                own.HasFailed = false;
+                status.HasFailed = false;
                 break;
             case Notice.StartsUp or Notice.Migrates:
-                own.Open?.LaunchedAt ??= at;
+                status.Open?.LaunchedAt ??= at;
                 break;
             case Notice.Sporked:
                 SimDuration preparation = spec.Upgrade!.Strategy.Spork?.Preparation ?? SimDuration.Zero;
-                foreach (OfflinePeriod open in nodes.Select(one => one.Open).OfType<OfflinePeriod>())
+                foreach (OfflinePeriod open in nodes.Select(candidate => candidate.Open).OfType<OfflinePeriod>())
                 {
                     bool isLate = spec.Upgrade.Late?.Nodes.Contains(open.Node) == true
                         && !nodes[open.Node].HasOperatorReturned;

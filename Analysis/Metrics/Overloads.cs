@@ -17,25 +17,25 @@ internal static class Overloads
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
         (Outage During, LoadedStage First)[] stalls =
         [
-            .. disruptions.Where(one => one.Stage is not StalledStage.Collection && IsIndependent(one))
-                .Select(one => (one.During, FirstHeldUp(one))),
+            .. disruptions.Where(disruption => disruption.Stage is not StalledStage.Collection && IsIndependent(disruption))
+                .Select(disruption => (disruption.During, FirstHeldUp(disruption))),
             .. Uncollected(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
         ];
-        BacklogGrowth[] throttled = [.. backlogs.Where(one => one.Overload.Cause is StallCause.Throttle)];
-        BacklogGrowth[] own = [.. backlogs.Except(throttled)];
+        BacklogGrowth[] throttled = [.. backlogs.Where(growth => growth.Overload.Cause is StallCause.Throttle)];
+        BacklogGrowth[] growths = [.. backlogs.Except(throttled)];
         Outage[] throttling =
         [
-            .. throttled.Select(one => one.Overload.During),
-            .. disruptions.Where(one => one.Obstacle.Cause is StallCause.Throttle).Select(one => one.During),
+            .. throttled.Select(growth => growth.Overload.During),
+            .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle).Select(disruption => disruption.During),
         ];
-        BacklogGrowth[] counted = [.. own.Where(one =>
-            IsLarge(one, run, StallsOf(one.Overload.Stage).Concat(Upstream(one.Overload, own))))];
+        BacklogGrowth[] counted = [.. growths.Where(growth =>
+            IsLarge(growth, run, StallsOf(growth.Overload.Stage).Concat(Upstream(growth.Overload, growths))))];
         // The throttle answers a sealing lag. It is the bottleneck only if nothing else explains that lag.
-        if (counted is []) counted = [.. throttled.Where(one => PrecedesStalls(one) && IsLarge(one, run, []))];
-        return [.. counted.Select(one => one.Overload).OrderByDescending(one => one.BacklogSeconds)
-            .DistinctBy(one => one.Stage)];
+        if (counted is []) counted = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, []))];
+        return [.. counted.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
+            .DistinctBy(overload => overload.Stage)];
 
-        bool PrecedesStalls(BacklogGrowth one) => stalls.All(stall => one.LargeAt < stall.During.From);
+        bool PrecedesStalls(BacklogGrowth growth) => stalls.All(stall => growth.LargeAt < stall.During.From);
 
         // Through the throttle, a stall holds up the earlier stages too.
         IEnumerable<HoldUp> StallsOf(LoadedStage stage) =>
@@ -56,21 +56,21 @@ internal static class Overloads
     /// <summary>The periods in which collection held work up. Several obstacles at once hold it up only once.</summary>
     private static IEnumerable<Outage> Uncollected(IReadOnlyList<Disruption> disruptions, Stall[] measured)
     {
-        var obstacles = disruptions.Where(one => one.Stage is StalledStage.Collection)
-            .ToLookup(IsIndependent, one => one.During);
+        var blockers = disruptions.Where(disruption => disruption.Stage is StalledStage.Collection)
+            .ToLookup(IsIndependent, disruption => disruption.During);
         var periods = measured
-            .Where(stall => stall.Stage is StalledStage.Collection && !obstacles[false].Any(one => stall.Overlaps(one)))
-            .Select(stall => stall.During!.Value).Concat(obstacles[true]);
+            .Where(stall => stall.Stage is StalledStage.Collection && !blockers[false].Any(outage => stall.Overlaps(outage)))
+            .Select(stall => stall.During!.Value).Concat(blockers[true]);
         // A cluster that never resumes must not hide the work that another one releases.
         return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);
     }
 
     /// <summary>Whether a disruption holds work up, and cannot itself be the effect of an overload.</summary>
-    private static bool IsIndependent(Disruption one) => one.Stage switch
+    private static bool IsIndependent(Disruption disruption) => disruption.Stage switch
     {
         StalledStage.Epochs => false,
-        StalledStage.Sealing when one.Obstacle.Cause.Has(CauseTrait.Residual) => false,
-        _ => one.Obstacle.Cause
+        StalledStage.Sealing when disruption.Obstacle.Cause.Has(CauseTrait.Residual) => false,
+        _ => disruption.Obstacle.Cause
             is not (StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions),
     };
 
@@ -85,20 +85,20 @@ internal static class Overloads
 
     /// <summary>The backlogs of earlier stages that were already draining when this one began.</summary>
     private static IEnumerable<HoldUp> Upstream(Overload later, BacklogGrowth[] all) =>
-        from one in all.Select(growth => growth.Overload)
-        where one.Stage < later.Stage && one.During.Until <= later.During.From
-        select new HoldUp(one.During, SimDuration.FromSeconds((long)one.BacklogSeconds));
+        from overload in all.Select(growth => growth.Overload)
+        where overload.Stage < later.Stage && overload.During.Until <= later.During.From
+        select new HoldUp(overload.During, SimDuration.FromSeconds((long)overload.BacklogSeconds));
 
     /// <remarks>A stage with enough capacity needs less than a minute for the work that was held up for a minute.
     /// </remarks>
     private static bool IsLarge(BacklogGrowth growth, Measurement run, IEnumerable<HoldUp> holdUps)
     {
-        Overload one = growth.Overload;
-        HoldUp[] near = [.. holdUps.Where(held => held.Aftermath.Overlaps(one.During))];
+        Overload overload = growth.Overload;
+        HoldUp[] near = [.. holdUps.Where(held => held.Aftermath.Overlaps(overload.During))];
         if (growth.LargeAt is { } largeAt && near.All(held => largeAt < held.During.From)) return true;
         double excused = near.Sum(held => held.Time.TotalSeconds);
-        if (excused == 0 && one.During.Until is null && run[MetricOf(one.Stage).Name] > 1) return true;
-        return one.BacklogSeconds - excused >= Backlog.LargeSeconds;
+        if (excused == 0 && overload.During.Until is null && run[MetricOf(overload.Stage).Name] > 1) return true;
+        return overload.BacklogSeconds - excused >= Backlog.LargeSeconds;
     }
 
     /// <summary>A period that delayed work by some time.</summary>

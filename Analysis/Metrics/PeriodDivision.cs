@@ -16,7 +16,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     private static readonly LatencyKind[] Queued = [LatencyKind.ToFinality, LatencyKind.ToSeal, LatencyKind.TxSeal];
 
     private readonly IReadOnlyList<Disturbance> disturbances = recoveries.Disturbances;
-    private readonly SimTime lastEnd = recoveries.Disturbances.Max(one => one.Until);
+    private readonly SimTime lastEnd = recoveries.Disturbances.Max(disturbance => disturbance.Until);
 
     private bool IsHalted => run.Halted is not null || run.UnsealedSince is not null;
 
@@ -25,8 +25,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
     /// </summary>
     private SimTime? RepairedAt => run.Disruptions?
-        .Where(one => one.Stage is StalledStage.Finalization)
-        .Where(one => one.WasDiagnosed || one.Obstacle.Cause is StallCause.ExecutionFork).Max(one => one.During.Until);
+        .Where(disruption => disruption.Stage is StalledStage.Finalization)
+        .Where(disruption => disruption.WasDiagnosed || disruption.Obstacle.Cause is StallCause.ExecutionFork).Max(disruption => disruption.During.Until);
 
     public RunPeriods Periods()
     {
@@ -52,16 +52,16 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
     private SettledAt? Settled()
     {
-        bool isLasting = disturbances.Any(one => one.From == lastEnd && one.Kind is not DisturbanceKind.Activation);
+        bool isLasting = disturbances.Any(disturbance => disturbance.From == lastEnd && disturbance.Kind is not DisturbanceKind.Activation);
         List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
-        if (disturbances.Where(one => one.AffectsConsensus).MaxBy(one => one.Until) is { Until: var start })
+        if (disturbances.Where(disturbance => disturbance.AffectsConsensus).MaxBy(disturbance => disturbance.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
         else if (RepairedAt is { } repaired)
             parts.Add(new ScheduleSettling(run.Views, repaired).FindFromViews());
         if (parts.Contains(null)) return null;
-        return new SettledAt(parts.Max(one => one!.Value.Seconds), parts.TrueForAll(one => one!.Value.IsSteady))
-        { Drifts = parts.Exists(one => one!.Value.Drifts) };
+        return new SettledAt(parts.Max(at => at!.Value.Seconds), parts.TrueForAll(at => at!.Value.IsSteady))
+        { Drifts = parts.Exists(at => at!.Value.Drifts) };
     }
 
     /// <remarks>The first slice has the waits that the change caught in flight, so it is always of the recovery.
@@ -70,7 +70,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         double from = settled.Seconds;
         if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + Remaining / 2);
-        SimTime? first = log.Slices.FirstOrDefault(one => one.From > lastEnd && one.From.TotalSeconds >= from)?.From;
+        SimTime? first = log.Slices.FirstOrDefault(slice => slice.From > lastEnd && slice.From.TotalSeconds >= from)?.From;
         return (end - first)?.TotalSeconds >= ShortestAfter ? first : null;
     }
 
@@ -100,7 +100,7 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         if (time < disturbances[0].From) return Period.Before;
         if (time >= after) return Period.After;
-        return disturbances.Any(one => one.From <= time && time < one.Until) ? Period.During : Period.Recovery;
+        return disturbances.Any(disturbance => disturbance.From <= time && time < disturbance.Until) ? Period.During : Period.Recovery;
     }
 
     /// <summary>A halted chain has no blocks to time, and an unfinished rollout has restarts to come.</summary>

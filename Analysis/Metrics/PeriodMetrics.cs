@@ -65,11 +65,11 @@ internal static class PeriodMetrics
         .. Shares.SelectMany(_ => OfBounds, (share, period) => In(share.Name, period)), RecoveryLength,
     ];
 
-    private static readonly Dictionary<string, PeriodMetric> ByName = Quantiles.ToDictionary(one => one.Metric.Name);
+    private static readonly Dictionary<string, PeriodMetric> ByName = Quantiles.ToDictionary(periodMetric => periodMetric.Metric.Name);
 
     /// <summary>The whole-run metrics that have periods.</summary>
     public static IEnumerable<MetricDefinition> Latencies =>
-        Quantiles.Where(one => one.Period is Period.After).Select(one => one.Latency);
+        Quantiles.Where(metric => metric.Period is Period.After).Select(metric => metric.Latency);
 
     /// <summary>Null unless the name has a period.</summary>
     public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);

@@ -32,7 +32,7 @@ internal sealed class PeriodObserver : IMeter
         this.spec = spec;
         planned = PlannedDisturbances.FindAll(spec);
         log = new WaitLog(
-            planned.SelectMany(one => (SimTime[])[one.From, one.Until]), PlannedDisturbances.MayGetMore(spec));
+            planned.SelectMany(disturbance => (SimTime[])[disturbance.From, disturbance.Until]), PlannedDisturbances.MayGetMore(spec));
         upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, Cut);
         parameters = new ParameterChanges(spec);
         arrivals = new ArrivalObserver(spec, log);
@@ -49,7 +49,7 @@ internal sealed class PeriodObserver : IMeter
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
         (recoveries, rules) = (consensus.Recoveries, divergence);
-        foreach (Disturbance one in planned.Where(one => one.AffectsConsensus)) recoveries.Watch(one.Until);
+        foreach (Disturbance disturbance in planned.Where(candidate => candidate.AffectsConsensus)) recoveries.Watch(disturbance.Until);
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
         // Without clients, the few transactions of governance would give a latency by chance.
@@ -88,9 +88,9 @@ internal sealed class PeriodObserver : IMeter
     public void Conclude(SimTime at, RunResult? result)
     {
         Holds = new RolloutHolds(spec, result?.Rollouts ?? [], rules, node => upgrade!.IsStopped(node));
-        IEnumerable<Disturbance> passing = planned.Where(one => one.From > SimTime.Zero || one.Until < at);
+        IEnumerable<Disturbance> passing = planned.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
         recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
-            .Where(one => one.From < at).Distinct().OrderBy(one => one.From)];
+            .Where(disturbance => disturbance.From < at).Distinct().OrderBy(disturbance => disturbance.From)];
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)

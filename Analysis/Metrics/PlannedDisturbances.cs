@@ -11,7 +11,7 @@ internal static class PlannedDisturbances
     public static Disturbance[] FindAll(RunSpec spec) =>
     [
         .. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
-            .Where(one => one.From > SimTime.Zero || (one.IsTemporary && one.Until < spec.Stop.Time)),
+            .Where(disturbance => disturbance.From > SimTime.Zero || (disturbance.IsTemporary && disturbance.Until < spec.Stop.Time)),
         .. Recovery.StartsOffSchedule(spec)
             ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, AffectsConsensus: true)]
             : (Disturbance[])[],
@@ -21,9 +21,9 @@ internal static class PlannedDisturbances
     public static Requirement? NeedOf(Period? period) => period switch
     {
         Period.Before => new("a run that is undisturbed at its start",
-            spec => Array.TrueForAll(FindAll(spec), one => one.From > SimTime.Zero)),
+            spec => Array.TrueForAll(FindAll(spec), disturbance => disturbance.From > SimTime.Zero)),
         Period.During => new("a disturbance that ends, and not only an instant change",
-            spec => spec.Upgrade is not null || FindAll(spec) is [] || Array.Exists(FindAll(spec), one => one.IsTemporary)),
+            spec => spec.Upgrade is not null || FindAll(spec) is [] || Array.Exists(FindAll(spec), disturbance => disturbance.IsTemporary)),
         _ => null,
     };
 
@@ -49,9 +49,9 @@ internal static class PlannedDisturbances
     public static bool MayChangeConsensus(RunSpec spec)
     {
         if (spec.AgreedParameters.Count > 0) return true;
-        if (LiveChanges(spec).Any(one => one.AffectsConsensus && one.Until > SimTime.Zero)) return true;
+        if (LiveChanges(spec).Any(disturbance => disturbance.AffectsConsensus && disturbance.Until > SimTime.Zero)) return true;
         return MayRestartConsensusBesideRollouts(spec)
-            || spec.Upgrade?.Rollouts.Any(one => HasParticipant(spec, one.Nodes)) is true;
+            || spec.Upgrade?.Rollouts.Any(rollout => HasParticipant(spec, rollout.Nodes)) is true;
     }
 
     /// <summary>Whether a planned step other than a rollout may restart consensus nodes.</summary>
@@ -59,7 +59,7 @@ internal static class PlannedDisturbances
     {
         if (spec.Upgrade is not { } upgrade) return false;
         if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
-        return upgrade.Acts.Any(one => HasParticipant(spec, one.Nodes))
+        return upgrade.Acts.Any(act => HasParticipant(spec, act.Nodes))
             || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } once } && HasParticipant(spec, once));
     }
 

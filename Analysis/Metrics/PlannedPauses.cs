@@ -70,11 +70,11 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         const ulong Usual = OperatorDelays.NineInTen;
         if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, SimDuration.Zero, pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
-        OfflinePeriod[] stops = [.. offline.All.Where(one => one.From >= pause.At && one.Cause is StopCause.Outdated
-            && spec.Nodes[one.Node].Role == pause.Role).DistinctBy(one => one.Node)];
+        OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At && period.Cause is StopCause.Outdated
+            && spec.Nodes[period.Node].Role == pause.Role).DistinctBy(period => period.Node)];
         // Nodes whose image is on disk already only restart.
         bool isStaged = pause.Boundary is not null && stops.Length > 0
-            && stops.All(one => OfflineNodes.KindOf(one) is WaitKind.Downtime);
+            && stops.All(period => OfflineNodes.KindOf(period) is WaitKind.Downtime);
         SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual)
             + (pause.Role is Role.Execution ? offline.Loading(Usual) : SimDuration.Zero)
             + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Usual) ?? 0);

@@ -31,13 +31,13 @@ internal sealed record RatePerCase(
         $"The share of the {RateMetrics.NameOf(Role)} nodes' {Named(Kinds)} cases{Among(Group)} in which the node "
         + "diverged.");
 
-    public bool Counts(DivergenceCase one) =>
-        one.Role == Role && Kinds.Contains(one.Kind) && (Group is null || one.Group == Group);
+    public bool Counts(DivergenceCase nodeCase) =>
+        nodeCase.Role == Role && Kinds.Contains(nodeCase.Kind) && (Group is null || nodeCase.Group == Group);
 
     private static string HeadingOf(string noun, Role role, CaseGroup? group) =>
         $"per {noun}{(role is Role.Execution ? "" : $" among {RateMetrics.NameOf(role)} nodes")}{Among(group)}";
 
-    private static string Among(CaseGroup? group) => group is { } some ? $" ({some.Label})" : "";
+    private static string Among(CaseGroup? group) => group is { } caseGroup ? $" ({caseGroup.Label})" : "";
 
     private static string Slug(string words) =>
         string.Join('-', words.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
@@ -107,7 +107,7 @@ internal static class RateMetrics
 
     /// <summary>The rates that the reference lists. The names of the others follow from them.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Listed =
-        [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. OfNodes.Select(one => one.Metric)];
+        [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. OfNodes.Select(entry => entry.Metric)];
 
     public static readonly IReadOnlyList<MetricDefinition> All =
         [.. OfCases.Select(rate => rate.Metric).Union(Listed), ExposedStart.Metric];
@@ -124,12 +124,12 @@ internal static class RateMetrics
 
     /// <summary>The role whose diverged nodes one of these rates counts; null for any other metric.</summary>
     public static Role? RoleOfShare(string metric) => OfNodes
-        .Where(one => one.Metric.Name == metric).Select(one => (Role?)one.Role)
+        .Where(entry => entry.Metric.Name == metric).Select(entry => (Role?)entry.Role)
         .FirstOrDefault();
 
     public static string NameOf(Enum value) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     private static IEnumerable<CaseGroup?> Splits(RatePerCase rate) => Groups
-        .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin).Select(one => (CaseGroup?)one).Prepend(null);
+        .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin).Select(group => (CaseGroup?)group).Prepend(null);
 }

@@ -19,7 +19,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 
     /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
     public static bool HasOneStart(IEnumerable<Disturbance> all) =>
-        all.Where(one => one.AffectsConsensus).Select(one => one.Kind).Distinct().ToArray()
+        all.Where(disturbance => disturbance.AffectsConsensus).Select(disturbance => disturbance.Kind).Distinct().ToArray()
             is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
 
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
@@ -46,7 +46,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
             windup.Take(in slot);
         }
 
-        running.RemoveAll(one => one.Schedule.HasSettled && one.Windup.IsOver);
+        running.RemoveAll(watched => watched.Schedule.HasSettled && watched.Windup.IsOver);
     }
 
     public void Report(MetricSheet sheet, SimTime end)
@@ -57,10 +57,10 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
             return;
         }
 
-        Disturbance[] all = [.. Disturbances.Where(one => one.AffectsConsensus)];
-        SimTime last = all.Max(one => one.Until);
+        Disturbance[] all = [.. Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
+        SimTime last = all.Max(disturbance => disturbance.Until);
         if (!committee.MayCruise || last >= end) return;
-        Disturbance worst = all.MaxBy(one => Seconds(one, all, end))!;
+        Disturbance worst = all.MaxBy(disturbance => Seconds(disturbance, all, end))!;
         bool isRecovered = RecoveredAt(last) is not null;
         byStart[worst.Until].Schedule.Report(sheet, end);
         // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
@@ -74,15 +74,15 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     private double Seconds(Disturbance ended, Disturbance[] all, SimTime end)
     {
         double until = byStart[ended.Until].Schedule.OffScheduleUntil(end);
-        Disturbance[] later = [.. all.Where(one => one.Until > ended.Until && one.From.TotalSeconds < until)];
+        Disturbance[] later = [.. all.Where(disturbance => disturbance.Until > ended.Until && disturbance.From.TotalSeconds < until)];
         if (IsTrial(ended)) return 0;
-        until = later.Where(one => one.IsTemporary || IsTrial(one)).Select(one => one.From.TotalSeconds)
+        until = later.Where(disturbance => disturbance.IsTemporary || IsTrial(disturbance)).Select(disturbance => disturbance.From.TotalSeconds)
             .Append(until).Min();
         return Math.Max(0, until - ended.Until.TotalSeconds);
 
         // A setting that stays off schedule until operators replace it is like a temporary disturbance.
-        bool IsTrial(Disturbance one) => one.Kind is DisturbanceKind.LiveChange
-            && later.Any(next => next.Kind == one.Kind && next.Until > one.Until);
+        bool IsTrial(Disturbance disturbance) => disturbance.Kind is DisturbanceKind.LiveChange
+            && later.Any(next => next.Kind == disturbance.Kind && next.Until > disturbance.Until);
     }
 
     private sealed record Watched(Recovery Schedule, Windup Windup);

@@ -13,24 +13,24 @@ internal sealed class RolloutHolds(
     RunSpec spec, IReadOnlyList<RolloutState> rollouts, DivergenceObserver? divergence, Predicate<int> isStopped)
 {
     private HashSet<string> StuckNames => field ??=
-        divergence is null || rollouts.Any(one => one.IsRepairDue) ? [] : FindStuck(divergence);
+        divergence is null || rollouts.Any(state => state.IsRepairDue) ? [] : FindStuck(divergence);
 
     /// <summary>Whether a rollout is over, because it waits for a node that is stuck for good.</summary>
     public bool HasEnded(int rollout) => rollout < rollouts.Count && WaitsFor(rollouts[rollout], IsStuck);
 
     /// <summary>Whether a rollout stopped a node whose image then refused to start.</summary>
     public bool NeverReturns(int node) =>
-        isStopped(node) && rollouts.Any(one => one.Restarted.Contains(node)) && IsStuck(node);
+        isStopped(node) && rollouts.Any(state => state.Restarted.Contains(node)) && IsStuck(node);
 
     /// <summary>The rollouts that have begun and are held up.</summary>
     /// <param name="fallsBehind">Whether a node works, but falls further behind.</param>
     public IEnumerable<HeldRollout> Find(Predicate<int> fallsBehind) =>
-        from one in rollouts.Index()
-        let state = one.Item
+        from entry in rollouts.Index()
+        let state = entry.Item
         where state.Restarted.Count > 0 && !state.IsRepairDue
-        let isOver = state.Next is [] ? state.NotBack.Any(NeverReturns) : HasEnded(one.Index)
+        let isOver = state.Next is [] ? state.NotBack.Any(NeverReturns) : HasEnded(entry.Index)
         where isOver || (state.Next is not [] && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
-        let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[one.Index].Image]
+        let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[entry.Index].Image]
         select new HeldRollout(image.Name, state.Restarted.Count, state.Planned, isOver);
 
     private bool IsStuck(int node) => StuckNames.Contains(spec.Nodes[node].Name);
@@ -54,18 +54,18 @@ internal sealed class RolloutHolds(
     {
         int finalExits = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
         ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
-        return [.. observer.Log.Cases.Where(one => IsStuckOnImage(one) || KeepsExiting(one)).Select(one => one.Node)];
+        return [.. observer.Log.Cases.Where(nodeCase => IsStuckOnImage(nodeCase) || KeepsExiting(nodeCase)).Select(nodeCase => nodeCase.Node)];
 
         // A node that runs without progress may only lack what a fault withholds, and would resume after it.
-        bool IsStuckOnImage(DivergenceCase one) => one is { IsStuck: true, Idle.From: var since }
-            && (!RunsSince(one.Node, since) || !HasFaultAfter(since));
+        bool IsStuckOnImage(DivergenceCase nodeCase) => nodeCase is { IsStuck: true, Idle.From: var since }
+            && (!RunsSince(nodeCase.Node, since) || !HasFaultAfter(since));
 
         bool RunsSince(string node, SimTime since) =>
             observer.Starts.LastOrDefault(start => start.Node == node) is { EndedBy: null }
             && !failed.Any(start => start.Node == node && start.EndedAtSeconds >= since.TotalSeconds);
 
-        bool KeepsExiting(DivergenceCase one) => one.Divergence is { RepairedAt: null, At: var since }
-            && failed.Count(start => start.Node == one.Node && start.EndedAtSeconds >= since.TotalSeconds)
+        bool KeepsExiting(DivergenceCase nodeCase) => nodeCase.Divergence is { RepairedAt: null, At: var since }
+            && failed.Count(start => start.Node == nodeCase.Node && start.EndedAtSeconds >= since.TotalSeconds)
                 >= finalExits;
     }
 }

@@ -64,8 +64,8 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
             case Notice.Ending when old.ContainsKey(node):
                 old[node] = (sealedBlocks, chain.Count);
                 break;
-            case Notice.Runs { Image: > 0 } when old.Remove(node, out (int From, int Until) own):
-                transition = (Math.Min(transition.From, own.From), Math.Max(transition.Until, own.Until));
+            case Notice.Runs { Image: > 0 } when old.Remove(node, out (int From, int Until) pair):
+                transition = (Math.Min(transition.From, pair.From), Math.Max(transition.Until, pair.Until));
                 break;
             case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                 when block.Height.Value > (ulong)chain.Count:

@@ -42,7 +42,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>Whether every maximum view duration of the run allows views as long as the target.</summary>
     private readonly bool allowsTarget = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
-        .Select(one => one.CruiseControl.MaxViewDuration.Nanoseconds)
+        .Select(parameter => parameter.CruiseControl.MaxViewDuration.Nanoseconds)
         .Concat(spec.LiveValuesOf(LiveSetting.MaxViewDuration))
         .All(longest => new SimDuration(longest).TotalSeconds >= spec.Epochs[0].TargetViewTimeSeconds);
 
@@ -158,8 +158,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>The direction of a push; 0 if it comes from nodes that have returned. These lead short views until
     /// their integrators unwind, whatever the others do.</summary>
-    private int DirectionOf(Push one) =>
-        one.IsLikeWindup && (one.FollowsRestart || disturbances.HasFaultBefore(one.At)) ? 0 : one.Direction;
+    private int DirectionOf(Push push) =>
+        push.IsLikeWindup && (push.FollowsRestart || disturbances.HasFaultBefore(push.At)) ? 0 : push.Direction;
 
     private void Add(Step step)
     {

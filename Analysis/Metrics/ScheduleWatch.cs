@@ -62,14 +62,14 @@ internal sealed class ScheduleWatch
     /// <summary>Whether the committee's clocks were wrong enough to steer the schedule to an error's side.</summary>
     public static bool IsCausedByClocks(RunSpec spec, double error, SimTime end)
     {
-        NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(one => one.During.From < end)];
+        NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(skew => skew.During.From < end)];
         // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
-        if (error > 0) return -MeanOffset(skews.Where(one => one.During.LastsUntil(end))) >= MinSeconds / 2;
-        return skews.Select(one => one.During.From)
-            .Any(at => MeanOffset(skews.Where(one => one.During.Contains(at))) >= MinSeconds / 2);
+        if (error > 0) return -MeanOffset(skews.Where(skew => skew.During.LastsUntil(end))) >= MinSeconds / 2;
+        return skews.Select(skew => skew.During.From)
+            .Any(at => MeanOffset(skews.Where(skew => skew.During.Contains(at))) >= MinSeconds / 2);
 
         double MeanOffset(IEnumerable<NodeFault.Skew> active) =>
-            active.Sum(one => one.Offset.TotalSeconds * one.Nodes.Members.ToArray().Count(Votes))
+            active.Sum(skew => skew.Offset.TotalSeconds * skew.Nodes.Members.ToArray().Count(Votes))
             / spec.Nodes.Count(node => node.IsParticipant);
 
         bool Votes(int node) => spec.Nodes[node].IsParticipant;
@@ -122,7 +122,7 @@ internal sealed class ScheduleWatch
     }
 
     private bool Persists(SimTime end) =>
-        samples.Where(one => one.At + LagWatch.Period <= end).ToArray() is [.., var before]
+        samples.Where(sample => sample.At + LagWatch.Period <= end).ToArray() is [.., var before]
         && LagWatch.Persists(Math.Abs(last.Error), Math.Abs(before.Error), end - before.At);
 
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>It forgets a block at its seal, or after <see cref="Kept"/>.</remarks>
 internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
-    private readonly int mostApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
+    private readonly int maxApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
     private readonly NodeSettings settings = new(spec);
     private readonly Queue<BlockPath> unsealed = new();
 
@@ -37,7 +37,7 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
                 PathOf(result)?.Executed(entry.At, entry.Node, result.Id);
                 break;
             case Notice.Approved { Approval: var approval }:
-                blocks.Find(approval.BlockId.Value)?.Approved(entry.At, approval, mostApprovals);
+                blocks.Find(approval.BlockId.Value)?.Approved(entry.At, approval, maxApprovals);
                 break;
             case Notice.Published published:
                 Track(published.Block, SimTime.Min(published.Ready, entry.At), entry.At);
@@ -82,7 +82,7 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
 
         // The stages' ends are rounded, not their lengths, so that they still add up.
         long[] ends = Array.ConvertAll(elapsed, sum => (long)(sum / covered / 1_000));
-        return new LatencyBudget(counted, covered, [.. ends.Select((one, i) => i == 0 ? one : one - ends[i - 1])]);
+        return new LatencyBudget(counted, covered, [.. ends.Select((end, i) => i == 0 ? end : end - ends[i - 1])]);
     }
 
     /// <summary>The path of a result's block; null if that is sealed, or has only the system chunk.</summary>

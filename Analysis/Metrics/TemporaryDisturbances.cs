@@ -84,16 +84,16 @@ internal sealed class TemporaryDisturbances
     /// </summary>
     public bool AreKnownUntil(SimTime time, SimTime now)
     {
-        foreach (Window one in faults)
+        foreach (Window window in faults)
         {
-            if (one.From < time && one.LastsUntil(now) && now - one.From < Lasting) return false;
+            if (window.From < time && window.LastsUntil(now) && now - window.From < Lasting) return false;
         }
 
         return true;
     }
 
     /// <summary>Forgets the restarts that are over by a time, which no later query may precede.</summary>
-    public void ForgetRestartsUntil(SimTime time) => latestRestarts.RemoveAll(one => one.Until <= time);
+    public void ForgetRestartsUntil(SimTime time) => latestRestarts.RemoveAll(window => window.Until <= time);
 
     public bool HasRestartIn(SimTime from, SimTime until)
     {
@@ -102,9 +102,9 @@ internal sealed class TemporaryDisturbances
             if (since < until) return true;
         }
 
-        foreach (Window one in latestRestarts)
+        foreach (Window window in latestRestarts)
         {
-            if (Overlaps(one, from, until)) return true;
+            if (Overlaps(window, from, until)) return true;
         }
 
         return false;
@@ -126,13 +126,13 @@ internal sealed class TemporaryDisturbances
     /// </summary>
     public bool Fill(double disturbedSeconds, double seconds) => disturbedSeconds >= normalShare * seconds;
 
-    private static bool Overlaps(Window one, SimTime from, SimTime until) => one.From < until && from < one.Until;
+    private static bool Overlaps(Window window, SimTime from, SimTime until) => window.From < until && from < window.Until;
 
     private static bool AnyOverlaps(Window[] all, SimTime from, SimTime until)
     {
-        foreach (Window one in all)
+        foreach (Window window in all)
         {
-            if (Overlaps(one, from, until)) return true;
+            if (Overlaps(window, from, until)) return true;
         }
 
         return false;
@@ -141,14 +141,14 @@ internal sealed class TemporaryDisturbances
     /// <summary>Tells temporary faults from lasting ones, in a run that ends at a time.</summary>
     private void SortFaults(SimTime end)
     {
-        ILookup<bool, Window> isLasting = faults.Where(one => one.From < end)
-            .ToLookup(one => one.LastsUntil(end) || one.Until - one.From >= Lasting);
-        LastingChanges = [.. isLasting[true].SelectMany(one => (SimTime[])[one.From, one.Until])];
+        ILookup<bool, Window> isLasting = faults.Where(window => window.From < end)
+            .ToLookup(window => window.LastsUntil(end) || window.Until - window.From >= Lasting);
+        LastingChanges = [.. isLasting[true].SelectMany(window => (SimTime[])[window.From, window.Until])];
         temporary = [.. isLasting[false]];
         // Otherwise a run that ends within one of many faults would excuse all the others.
-        series = [.. temporary, .. isLasting[true].Where(one => ContinuesSeries(one, end))];
-        int inTurn = series.DistinctBy(one => one.From)
-            .Count(one => !Array.Exists(series, other => other.From < one.From && one.From < other.Until));
+        series = [.. temporary, .. isLasting[true].Where(window => ContinuesSeries(window, end))];
+        int inTurn = series.DistinctBy(window => window.From)
+            .Count(window => !Array.Exists(series, other => other.From < window.From && window.From < other.Until));
         normalShare = inTurn >= 3 ? 0.5 : 0.9;
     }
 
@@ -160,10 +160,10 @@ internal sealed class TemporaryDisturbances
     /// <summary>The disturbances, merged where they overlap. Restarts after the second episode are left out.</summary>
     private IReadOnlyList<Outage> Episodes()
     {
-        IReadOnlyList<Outage> episodes = Outage.Union(series.Select(one => new Outage(one.From, one.Until)));
+        IReadOnlyList<Outage> episodes = Outage.Union(series.Select(window => new Outage(window.From, window.Until)));
         foreach (Window restart in restarts)
         {
-            if (episodes.Count(one => one.From <= restart.Until) >= 2) break;
+            if (episodes.Count(outage => outage.From <= restart.Until) >= 2) break;
             episodes = Outage.Union([.. episodes, new Outage(restart.From, restart.Until)]);
         }
 

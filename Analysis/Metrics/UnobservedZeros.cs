@@ -11,7 +11,7 @@ internal static class UnobservedZeros
     private static readonly MetricDefinition[] Metrics =
         [ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest];
 
-    public static bool Concern(string metric) => Array.Exists(Metrics, one => one.Name == metric);
+    public static bool Concern(string metric) => Array.Exists(Metrics, candidate => candidate.Name == metric);
 
     public static Measurement WithoutUnobservedZeros(this Measurement run) =>
         run.Halted is null ? run : run with { Values = [.. run.Values.Select(AfterHalt)] };

@@ -43,7 +43,7 @@ internal sealed class WaitLog
     /// <summary>The slices from the first cut on. Each lasts until the next.</summary>
     public IReadOnlyList<WaitSlice> Slices => slices;
 
-    public IEnumerable<WaitCurve> Curves => curves.OfType<CurveRecorder>().Select(one => one.Curve);
+    public IEnumerable<WaitCurve> Curves => curves.OfType<CurveRecorder>().Select(recorder => recorder.Curve);
 
     /// <summary>All waits of a kind, also those of the warm-up.</summary>
     public WaitWindows WindowsOf(LatencyKind kind) => windows[(int)kind] ??= new WaitWindows();
@@ -65,7 +65,7 @@ internal sealed class WaitLog
         WindowsOf(kind).Add(began, took, took + Resolution, isOpen, count ?? default);
         if (SliceOf(began, began + took).Slice is not { } slice) return;
         slice.Add(kind, took, took + Resolution, isOpen);
-        if (count is { } one) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(one);
+        if (count is { } waits) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(waits);
     }
 
     /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
@@ -145,9 +145,9 @@ internal sealed class WaitSlice(SimTime from)
 
     public void Add(LatencyKind kind, SimDuration shortest, SimDuration longest, bool isOpen)
     {
-        WaitingTimes own = waits[(int)kind] ??= new WaitingTimes();
-        if (isOpen) own.AddOpen(shortest, longest);
-        else own.Add(shortest, longest);
+        WaitingTimes times = waits[(int)kind] ??= new WaitingTimes();
+        if (isOpen) times.AddOpen(shortest, longest);
+        else times.Add(shortest, longest);
     }
 
     public void Add(WaitSlice other)

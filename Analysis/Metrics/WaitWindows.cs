@@ -61,11 +61,11 @@ internal sealed class WaitWindows
     {
         TimedShares shares = new();
         double limit = seconds * PerSecond;
-        foreach (ref readonly Waits some in CollectionsMarshal.AsSpan(waits))
+        foreach (ref readonly Waits knownWaits in CollectionsMarshal.AsSpan(waits))
         {
-            double weight = some.Longest - some.Shortest;
-            shares.Add(some.Second, weight,
-                includesOpen && some.IsOpen ? weight : Math.Clamp(some.Longest - limit, 0, weight));
+            double weight = knownWaits.Longest - knownWaits.Shortest;
+            shares.Add(knownWaits.Second, weight,
+                includesOpen && knownWaits.IsOpen ? weight : Math.Clamp(knownWaits.Longest - limit, 0, weight));
         }
 
         return shares;
@@ -88,12 +88,12 @@ internal sealed class WaitWindows
     private WaitingTimes Distribution(SecondRange window)
     {
         WaitingTimes times = new();
-        foreach (ref readonly Waits some in CollectionsMarshal.AsSpan(waits))
+        foreach (ref readonly Waits knownWaits in CollectionsMarshal.AsSpan(waits))
         {
-            if (!some.IsIn(window)) continue;
+            if (!knownWaits.IsIn(window)) continue;
             var (shortest, longest) =
-                (SimDuration.FromMilliseconds(some.Shortest), SimDuration.FromMilliseconds(some.Longest));
-            if (some.IsOpen) times.AddOpen(shortest, longest);
+                (SimDuration.FromMilliseconds(knownWaits.Shortest), SimDuration.FromMilliseconds(knownWaits.Longest));
+            if (knownWaits.IsOpen) times.AddOpen(shortest, longest);
             else times.Add(shortest, longest);
         }
 

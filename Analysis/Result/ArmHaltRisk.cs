@@ -42,11 +42,11 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
     /// <summary>The estimates at any share; only for an arm without <see cref="DirectBecause"/>.</summary>
     internal ShareRisk At(double share)
     {
-        SetSample runs = HaltEstimator.At(Runs, share);
+        SetSample set = HaltEstimator.At(Runs, share);
         return new ShareRisk(share, Mean(WindowMetrics.HaltRisk)!, Mean(WindowMetrics.Downtime));
 
         IntervalEstimate? Mean(MetricDefinition metric) =>
-            IntervalEstimate.Of(SetEstimate.Of(runs, metric).Estimate, metric);
+            IntervalEstimate.Of(SetEstimate.Of(set, metric).Estimate, metric);
     }
 
     /// <summary>This base case and the set's conditions, weighted; null unless all have an estimate.</summary>
@@ -65,15 +65,15 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
         return arm with { AsWritten = arm.At(AsWritten!.Share), ByShare = [.. HaltRiskResult.Shares.Select(arm.At)] };
     }
 
-    internal static ArmHaltRisk Of(SetSample set, VariantComparison there)
+    internal static ArmHaltRisk Of(SetSample set, VariantComparison variant)
     {
         int halted = set.Runs.Count(run => run[WindowMetrics.Halted.Name] > 0);
-        ArmHaltRisk arm = new(set.Name, there.Name,
+        ArmHaltRisk arm = new(set.Name, variant.Name,
             new RateResult(halted, set.Runs.Count, IntervalEstimate.OfShare(Proportion.Exact(halted, set.Runs.Count))));
         if (set.Runs.FirstOrDefault(run => run.Risk is not RiskBasis.Counted) is { } direct)
             return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
         RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
-        SetSample[] all = there.Judged.Groups;
+        SetSample[] all = variant.Judged.Groups;
         arm = arm with { Runs = new SetSample(set.Name, ScopedRuns.Group(set.Runs, null).Single().Runs) };
         return arm with
         {

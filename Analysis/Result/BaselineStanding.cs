@@ -22,5 +22,5 @@ internal sealed record BaselineStanding(string Baseline)
     /// <summary>The first set that the runs give a reason to change to; null for none.</summary>
     public string? Candidate => Improvers.Concat(Ahead).FirstOrDefault();
 
-    public Contrast[] ContrastsOf(string set) => [.. Contrasts.Where(one => one.Set == set)];
+    public Contrast[] ContrastsOf(string set) => [.. Contrasts.Where(contrast => contrast.Set == set)];
 }

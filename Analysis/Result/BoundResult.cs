@@ -64,19 +64,19 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
         get
         {
             if (Check.IsCancelled) return null;
-            if (!AppliesToEachRun) return Check.Estimate is { } one ? new CensoredValue(one.Value, one.Censoring) : (CensoredValue?)null;
+            if (!AppliesToEachRun) return Check.Estimate is { } estimate ? new CensoredValue(estimate.Value, estimate.Censoring) : (CensoredValue?)null;
             // An unknown run may be the worst.
             return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
         }
     }
 
     /// <summary>The verdicts on a study's limits, for a result that has no scenario file.</summary>
-    internal static IEnumerable<BoundResult> OfLimits(StudyComparison judged) =>
-        from entry in (judged.Shortlist?.Limits ?? []).Index()
-        from there in judged.Variants
-        from set in there.Judged.Study.Sets
-        where entry.Item.Judges(set, there.Name)
-        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new VariantRuns(there.Name, there.Judged.Runs))
+    internal static IEnumerable<BoundResult> OfLimits(StudyComparison comparison) =>
+        from entry in (comparison.Shortlist?.Limits ?? []).Index()
+        from variant in comparison.Variants
+        from set in variant.Judged.Study.Sets
+        where entry.Item.Judges(set, variant.Name)
+        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new VariantRuns(variant.Name, variant.Judged.Runs))
         select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
 
     /// <summary>The same result with other names for its sets.</summary>

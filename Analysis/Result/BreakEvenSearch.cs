@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Result;
 /// <param name="terms">Each arm's mean downtime by condition.</param>
 /// <param name="sets">The runs of each arm.</param>
 /// <param name="condition">The index of the condition whose probability varies.</param>
-internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, DowntimeRanking contest, int condition)
+internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, DowntimeRanking ranking, int condition)
 {
     /// <summary>
     /// The equivalence margin of downtime. An arm that never leads by more yields no break-even point.
@@ -20,20 +20,20 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
     public static readonly double Margin = WindowMetrics.Downtime.Criterion.Margin.InUnit(0) ?? 0;
 
     private readonly double written = terms.Chances[condition].Chance;
-    private readonly double most = terms.Chances[condition].Chance + terms.Chances[0].Chance;
+    private readonly double max = terms.Chances[condition].Chance + terms.Chances[0].Chance;
 
     /// <summary>The nearest break-even points below and above the scenario's probability.</summary>
     public IEnumerable<BreakEven> All()
     {
-        int leader = contest.Arms.MinBy(arm => Mean(arm, written));
-        foreach (double end in (double[])[0, most])
+        int leader = ranking.Arms.MinBy(arm => Mean(arm, written));
+        foreach (double end in (double[])[0, max])
         {
-            int[] rivals = [.. contest.Arms.Where(arm => Lead(arm, end) > Margin)];
+            int[] rivals = [.. ranking.Arms.Where(arm => Lead(arm, end) > Margin)];
             if (rivals.Length == 0) continue;
             int next = rivals.MinBy(arm => Math.Abs(Crossing(arm) - written));
             (int below, int above) = end > written ? (leader, next) : (next, leader);
             yield return new BreakEven(terms.Chances[condition].Condition, Crossing(next), terms.Arms[below].Set,
-                terms.Arms[above].Set, contest.IsInFlowGo, IsAhead(below, above, 0) && IsAhead(above, below, most));
+                terms.Arms[above].Set, ranking.IsInFlowGo, IsAhead(below, above, 0) && IsAhead(above, below, max));
 
             double Crossing(int arm) =>
                 written + (end - written) * Lead(arm, written) / (Lead(arm, written) - Lead(arm, end));
@@ -44,8 +44,8 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
 
     private double Mean(int arm, double chance) => Weighted(i => terms.Arms[arm].MeanSeconds[i], chance);
 
-    private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((one, i) =>
-        (i == 0 ? most - chance : i == condition ? chance : one.Chance) * seconds(i)).Sum();
+    private double Weighted(Func<int, double> seconds, double chance) => terms.Chances.Select((conditionChance, i) =>
+        (i == 0 ? max - chance : i == condition ? chance : conditionChance.Chance) * seconds(i)).Sum();
 
     /// <summary>Whether an arm has significantly less downtime than another, at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)

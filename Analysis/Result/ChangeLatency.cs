@@ -31,29 +31,29 @@ internal sealed record ChangeLatency(
     private static ChangeLatency Of(ScenarioResult result, ScopedRuns sample)
     {
         ChangePhases[] each = [.. sample.Runs.Where(IsMeasured).Select(run => run.Change!.Phases)];
-        ChangePhases phases = new(Typical(each.Select(one => one.Before)), Typical(each.Select(one => one.During)),
-            Typical(each.Select(one => one.After)));
+        ChangePhases phases = new(Typical(each.Select(changePhases => changePhases.Before)), Typical(each.Select(changePhases => changePhases.During)),
+            Typical(each.Select(changePhases => changePhases.After)));
         RunKey key = sample.Runs[0].Key;
-        ChangeLatency own = new(sample.Scope.Set!, sample.Scope.Condition, sample.Runs.Count, phases,
+        ChangeLatency latency = new(sample.Scope.Set!, sample.Scope.Condition, sample.Runs.Count, phases,
             Estimated.GetValue(sample.Runs, Estimates))
         {
             Key = key,
             Arm = result.Divergence?.Arms.FirstOrDefault(arm =>
                 (arm.Scenario, arm.Set) == (key.Scenario, sample.Scope.Set)),
         };
-        return own.IsRelease ? own.With(own.Arm!.Impact!) : own;
+        return latency.IsRelease ? latency.With(latency.Arm!.Impact!) : latency;
     }
 
     private static PhaseEstimates[] Estimates(IReadOnlyList<Measurement> runs) =>
     [
-        .. runs.Where(IsMeasured).SelectMany(run => run.Change!.Measures).GroupBy(one => one.Measure)
+        .. runs.Where(IsMeasured).SelectMany(run => run.Change!.Measures).GroupBy(values => values.Measure)
             .OrderBy(same => same.Key).Select(same => PhaseEstimates.Of(same.Key, [.. same])),
     ];
 
     private static RunPeriod? Typical(IEnumerable<RunPeriod?> periods)
     {
         RunPeriod[] known = [.. periods.OfType<RunPeriod>()];
-        return known is [] ? null : new RunPeriod(Middle(one => one.From), Middle(one => one.Until));
+        return known is [] ? null : new RunPeriod(Middle(period => period.From), Middle(period => period.Until));
 
         double Middle(Func<RunPeriod, double> end) => known.Select(end).Order().ElementAt(known.Length / 2);
     }
@@ -66,7 +66,7 @@ internal sealed record ChangeLatency(
             Before = new RunPeriod(impact.Periods.BeforeFrom.TotalSeconds, impact.Periods.BeforeUntil.TotalSeconds),
             After = new RunPeriod(impact.Periods.AfterFrom.TotalSeconds, impact.Periods.AfterUntil.TotalSeconds),
         },
-        Measures = [.. Measures.Select(one => one.With(impact.Find(one.Name)))],
+        Measures = [.. Measures.Select(estimates => estimates.With(impact.Find(estimates.Name)))],
     };
 }
 

@@ -28,17 +28,17 @@ public sealed record CommitteeResult(
     internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
     /// <summary>Returns one result per set; null unless the sets differ in a node count.</summary>
-    internal static CommitteeResult[]? Evaluate(StudyComparison judged)
+    internal static CommitteeResult[]? Evaluate(StudyComparison comparison)
     {
-        if (judged.Committees is not [_, ..] committees) return null;
-        DecisionRule rule = new(judged.Variants, judged.Shortlist, competes: _ => false);
+        if (comparison.Committees is not [_, ..] committees) return null;
+        DecisionRule rule = new(comparison.Variants, comparison.Shortlist, competes: _ => false);
         return
         [
-            .. from one in committees
-               let exclusion = rule.Exclusion(one.Set)
-               select new CommitteeResult(one.Set, one.ConsensusNodes, one.Settings, exclusion,
-                   judged.Shortlist is null ? null : exclusion is null)
-               { Nodes = one.Nodes, Varied = one.Varied },
+            .. from size in committees
+               let exclusion = rule.Exclusion(size.Set)
+               select new CommitteeResult(size.Set, size.ConsensusNodes, size.Settings, exclusion,
+                   comparison.Shortlist is null ? null : exclusion is null)
+               { Nodes = size.Nodes, Varied = size.Varied },
         ];
     }
 }

@@ -201,12 +201,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
             Compared = (Scaled(Compared.Set), Scaled(Compared.Reference)),
         };
 
-        IntervalEstimate? Scaled(IntervalEstimate? one) => one is null ? null : one with
+        IntervalEstimate? Scaled(IntervalEstimate? estimate) => estimate is null ? null : estimate with
         {
             Statistic = Statistic.Mean,
-            Value = factor * one.Value,
-            Low = factor * one.Low,
-            High = factor * one.High,
+            Value = factor * estimate.Value,
+            Low = factor * estimate.Low,
+            High = factor * estimate.High,
         };
     }
 
@@ -240,52 +240,52 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// Compares two sets under one condition; null if either has no runs, or the pair was not tested.
     /// </summary>
     /// <remarks>Primary metrics are tested for all pairs, others only against the baseline.</remarks>
-    internal static Contrast? Of(VariantComparison there, ComparedMetric metric, int set, int reference)
+    internal static Contrast? Of(VariantComparison variant, ComparedMetric metric, int set, int reference)
     {
         if (set < 0 || reference < 0 || set == reference) return null;
-        if (set < reference) return Of(there, metric, reference, set)?.Reversed;
+        if (set < reference) return Of(variant, metric, reference, set)?.Reversed;
         if (reference >= metric.Against.Count) return null;
-        PairedVerdict judged = metric.Against[reference][set - reference - 1];
-        if (judged.IsUnpaired || judged.IsUntested || judged.IsDiluted) return null;
+        PairedVerdict verdict = metric.Against[reference][set - reference - 1];
+        if (verdict.IsUnpaired || verdict.IsUntested || verdict.IsDiluted) return null;
         SetEstimate other = reference == 0 ? metric.Baseline : metric.Others[reference - 1].Figure;
-        return From(metric, judged, other, there.Name);
+        return From(metric, verdict, other, variant.Name);
     }
 
     /// <summary>A set's comparison with the baseline in the base case.</summary>
-    internal static Contrast WithBaseline(ComparedMetric metric, PairedVerdict judged) =>
-        From(metric, judged, metric.Baseline, VariantComparison.BaseCase);
+    internal static Contrast WithBaseline(ComparedMetric metric, PairedVerdict verdict) =>
+        From(metric, verdict, metric.Baseline, VariantComparison.BaseCase);
 
-    private static Contrast From(ComparedMetric metric, PairedVerdict judged, SetEstimate other, string condition)
+    private static Contrast From(ComparedMetric metric, PairedVerdict verdict, SetEstimate other, string condition)
     {
-        return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, judged.Figure.Set, other.Set,
-            judged.Verdict)
+        return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, verdict.Figure.Set, other.Set,
+            verdict.Verdict)
         {
-            SetValue = judged.Figure.Estimate?.Value,
+            SetValue = verdict.Figure.Estimate?.Value,
             ReferenceValue = other.Estimate?.Value,
-            Difference = IntervalEstimate.Of(judged.Difference, metric.Metric)?.Between(judged.Figure, other),
-            MeanDifference = judged.Sample?.Mean,
-            Pairs = judged.Sample?.N ?? 0,
-            Higher = judged.Sample?.Above ?? 0,
-            Lower = judged.Sample?.Below ?? 0,
+            Difference = IntervalEstimate.Of(verdict.Difference, metric.Metric)?.Between(verdict.Figure, other),
+            MeanDifference = verdict.Sample?.Mean,
+            Pairs = verdict.Sample?.N ?? 0,
+            Higher = verdict.Sample?.Above ?? 0,
+            Lower = verdict.Sample?.Below ?? 0,
             Margin = metric.Margin,
             IsHigherBetter = metric.Criterion.IsHigherGood,
-            AdjustedP = IntervalEstimate.Finite(judged.AdjustedP),
-            SeedsNeeded = judged.SeedsNeeded,
-            IsWindowMetric = judged.IsWindowMetric,
+            AdjustedP = IntervalEstimate.Finite(verdict.AdjustedP),
+            SeedsNeeded = verdict.SeedsNeeded,
+            IsWindowMetric = verdict.IsWindowMetric,
             IsPooled = metric.IsPooled,
             IsPrimary = metric.IsPrimary,
-            Direction = judged.Direction,
-            IsAtMargin = judged.IsAtMargin(metric.Margin),
-            IsCostOfChange = judged.IsCostOfChange,
-            FavoursSlower = judged.FavoursSlower,
-            HidesHarm = judged.HidesHarm,
-            IsMeanUnknown = judged.IsMeanUnknown,
-            IsMeanCensored = judged is { IsWindowMetric: false, Sample.Censoring: not CensoringKind.None },
-            AreTwins = judged.AreTwins,
-            CannotDiffer = judged.CannotDiffer,
-            AtWorst = judged.AtWorst,
-            IsBetterAtWorst = judged.AtWorst.IsSignificant ? judged.AtWorst.Sign > 0 : null,
-            Compared = (IntervalEstimate.Of(judged.Figure.Compared, metric.Metric),
+            Direction = verdict.Direction,
+            IsAtMargin = verdict.IsAtMargin(metric.Margin),
+            IsCostOfChange = verdict.IsCostOfChange,
+            FavoursSlower = verdict.FavoursSlower,
+            HidesHarm = verdict.HidesHarm,
+            IsMeanUnknown = verdict.IsMeanUnknown,
+            IsMeanCensored = verdict is { IsWindowMetric: false, Sample.Censoring: not CensoringKind.None },
+            AreTwins = verdict.AreTwins,
+            CannotDiffer = verdict.CannotDiffer,
+            AtWorst = verdict.AtWorst,
+            IsBetterAtWorst = verdict.AtWorst.IsSignificant ? verdict.AtWorst.Sign > 0 : null,
+            Compared = (IntervalEstimate.Of(verdict.Figure.Compared, metric.Metric),
                 IntervalEstimate.Of(other.Compared, metric.Metric)),
         };
     }
@@ -293,11 +293,11 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// <summary>Compares two sets in the selected metrics, under every condition or variant.</summary>
     internal static IEnumerable<Contrast> Between(IEnumerable<VariantComparison> conditions, string set, string reference,
         Func<StudyComparison, IEnumerable<ComparedMetric>> metrics) =>
-        from there in conditions
-        let at = there.Judged.IndexOf(set)
-        let other = there.Judged.IndexOf(reference)
-        from metric in metrics(there.Judged)
-        select Of(there, metric, at, other) into contrast
+        from variant in conditions
+        let at = variant.Judged.IndexOf(set)
+        let other = variant.Judged.IndexOf(reference)
+        from metric in metrics(variant.Judged)
+        select Of(variant, metric, at, other) into contrast
         where contrast is { Verdict: not VerdictKind.NotMeasured, IsCostOfChange: false }
         select contrast;
 }

@@ -144,20 +144,20 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     public int FewestSeeds { get; init; }
 
     /// <summary>Decides between the sets of a study, in its base case and under its conditions.</summary>
-    internal static Decision Of(StudyComparison judged) => Of(judged.Variants, judged.Shortlist);
+    internal static Decision Of(StudyComparison comparison) => Of(comparison.Variants, comparison.Shortlist);
 
     /// <summary>Decides between sets across some conditions or model variants.</summary>
-    /// <param name="worlds">
+    /// <param name="variants">
     /// The verdicts per condition or variant. The first entry has all sets, baseline first.
     /// </param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
-    internal static Decision Of(IReadOnlyList<VariantComparison> worlds, Shortlist? limits = null) =>
-        new DecisionRule(worlds, limits).Decide();
+    internal static Decision Of(IReadOnlyList<VariantComparison> variants, Shortlist? limits = null) =>
+        new DecisionRule(variants, limits).Decide();
 
     internal IReadOnlyList<string> At(SetPlace place) =>
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
-    internal PlacedSet PlaceOf(string set) => Ranking.First(one => one.Set == set);
+    internal PlacedSet PlaceOf(string set) => Ranking.First(placedSet => placedSet.Set == set);
 
     /// <summary>Whether a set is better than another in a primary metric and worse in none.</summary>
     internal bool Beats(string set, string other) => PlaceOf(set).Beats.Contains(other);

@@ -16,7 +16,7 @@ internal sealed partial class DecisionRule
         if (beats.Contains((set, Incumbent))) return true;
         // The runs of a set that never settled, or did not finish its rollout, do not show that it is any better.
         if (unfinished.Contains(set) || stuck.Contains(set)) return false;
-        return IsIncumbentRuledOut && !conditions.Any(there => there.Judged.LacksPeriod(set));
+        return IsIncumbentRuledOut && !conditions.Any(variant => variant.Judged.LacksPeriod(set));
     }
 
     private static bool IsAheadWithoutLoss(Contrast[] aims) =>
@@ -47,7 +47,7 @@ internal sealed partial class DecisionRule
     {
         // A set that gains on one rival by being slower may gain on the baseline for the same reason.
         IEnumerable<string> slower = FalseGains(front, eligible).Select(gain => gain.Set);
-        string[] others = [.. ranking.Select(one => one.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
+        string[] others = [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
         string[] improvers = Array.FindAll(others, BeatsIncumbent);
         ILookup<string, Contrast> versus = others.SelectMany(set => Aims(set, Incumbent)).ToLookup(aim => aim.Set);
         BaselineStanding standing = new(Incumbent)

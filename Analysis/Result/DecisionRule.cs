@@ -71,7 +71,7 @@ internal sealed partial class DecisionRule
         }
 
         string[] SetsWhere(Func<SetSample, Criteria, bool> holds) => [.. competing.Intersect(
-            conditions.SelectMany(there => there.Judged.Groups.Where(set => holds(set, there.Judged.Criteria)))
+            conditions.SelectMany(variant => variant.Judged.Groups.Where(set => holds(set, variant.Judged.Criteria)))
                 .Select(set => set.Name))];
     }
 
@@ -94,7 +94,7 @@ internal sealed partial class DecisionRule
                let set = front[at]
                select set == Baseline ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
         ];
-        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(one => one.Aims)]);
+        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(pair => pair.Aims)]);
         (string? leader, string? reference) =
             outcome is DecisionOutcome.Winner && front is [var only] ? (only, ReferenceOf(only, eligible))
             : outcome is DecisionOutcome.Winner ? (front[0], Incumbent)
@@ -154,22 +154,22 @@ internal sealed partial class DecisionRule
     /// <remarks>If limits leave no set, those without a halt are still compared.</remarks>
     private IEnumerable<MetricLead> Leads(PlacedSet[] ranking)
     {
-        string[] able = [.. ranking.Where(one => one.IsEligible).Select(one => one.Set)
+        string[] able = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .Where(set => !sets.Any(other => FailsMore(set, other)))];
-        if (able is []) able = [.. ranking.Where(one => one.Place < SetPlace.Halts).Select(one => one.Set)];
+        if (able is []) able = [.. ranking.Where(set => set.Place < SetPlace.Halts).Select(placedSet => placedSet.Set)];
         string[] ruledOut = [.. sets.Except(able)];
-        return from there in conditions
-               from metric in there.Judged.Deciding
-               let ordered = able.OrderBy(set => (Lacks(there, metric, set), Behind(there, metric, set)))
-                   .ThenBy(set => Faster(there, metric, set).Count())
+        return from variant in conditions
+               from metric in variant.Judged.Deciding
+               let ordered = able.OrderBy(set => (Lacks(variant, metric, set), Behind(variant, metric, set)))
+                   .ThenBy(set => Faster(variant, metric, set).Count())
                select MetricLead.Of([.. ordered], ruledOut, Baseline,
-                   (set, other) => Contrast.Between([there], set, other, _ => [metric]).FirstOrDefault()) into lead
+                   (set, other) => Contrast.Between([variant], set, other, _ => [metric]).FirstOrDefault()) into lead
                where lead is not null
                select lead;
 
         // An estimate from half of the runs or fewer does not describe the set.
-        static bool Lacks(VariantComparison there, ComparedMetric metric, string set) =>
-            there.Judged.FigureOf(metric, set) is not { Estimate: { } known } figure || 2 * known.N <= figure.Runs;
+        static bool Lacks(VariantComparison variant, ComparedMetric metric, string set) =>
+            variant.Judged.FigureOf(metric, set) is not { Estimate: { } known } estimate || 2 * known.N <= estimate.Runs;
     }
 
     private DecisionOutcome OutcomeOf(SetPlace?[] excluded, string[] eligible, string[] front, Contrast[][] pairs)
@@ -189,7 +189,7 @@ internal sealed partial class DecisionRule
         if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
         if (falseGains is not []) return WithoutWinner(falseGains, pairs);
         if (front.All(BeatsIncumbent)) return DecisionOutcome.Winner;
-        if (front.Any(set => conditions.Any(there => there.Judged.LacksPeriod(set))))
+        if (front.Any(set => conditions.Any(variant => variant.Judged.LacksPeriod(set))))
             return DecisionOutcome.Inconclusive;
         // If only some of the leaders beat the baseline, "equivalent" would hide that a change pays.
         if (pairs.All(AreEqual) && !front.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
@@ -218,45 +218,45 @@ internal sealed partial class DecisionRule
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner || set.IsRuledOut ? set.Place
-        : limits?.Sets.Any(one => one.Set == set.Set && one.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
+        : limits?.Sets.Any(standing => standing.Set == set.Set && standing.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
             ? SetPlace.BreaksLimit
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
 
     /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
-    private bool Trails(string set, string[] eligible) => conditions.Any(there => IsCutShort(there, set))
+    private bool Trails(string set, string[] eligible) => conditions.Any(variant => IsCutShort(variant, set))
         && eligible.Any(other => beats.Contains((other, set))
             || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    private int MissingEstimates(string set) => conditions.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
-        .Count(metric => there.Judged.FigureOf(metric, set)?.Estimate is null));
+    private int MissingEstimates(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
+        .Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
 
-    private int RunsWithSymptoms(string set) => conditions.Sum(there => there.Judged.IndexOf(set) is >= 0 and var at
-        ? there.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
+    private int RunsWithSymptoms(string set) => conditions.Sum(variant => variant.Judged.IndexOf(set) is >= 0 and var at
+        ? variant.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
         : 0);
 
     private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
 
     /// <summary>Whether a set lacks a period that the other has. It might be worse there.</summary>
     private bool SettlesLater(string set, string other) =>
-        conditions.Any(there => there.Judged.LacksPeriod(set) && !there.Judged.LacksPeriod(other));
+        conditions.Any(variant => variant.Judged.LacksPeriod(set) && !variant.Judged.LacksPeriod(other));
 
-    private bool IsUntested(string set) => conditions.Any(there => there.Judged.IsUntested(set));
+    private bool IsUntested(string set) => conditions.Any(variant => variant.Judged.IsUntested(set));
 
-    private static bool IsCutShort(VariantComparison there, string set) =>
-        there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
+    private static bool IsCutShort(VariantComparison variant, string set) =>
+        variant.Judged.IndexOf(set) is >= 0 and var at && variant.Judged.Groups[at].Runs.Any(CensoredValues.IsHalted);
 
     /// <remarks>A latency is measured if any of its ranking periods is.</remarks>
     private IEnumerable<string> Unmeasured() =>
-        (from there in conditions
-         from metric in there.Judged.Deciding
+        (from variant in conditions
+         from metric in variant.Judged.Deciding
          let name = metric.Metric.Name
-         select (Asked: there.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
-        .GroupBy(one => one.Asked, one => one.Metric)
-        .Where(same => same.All(one =>
-            one.Baseline.Estimate is null && one.Others.All(other => other.Figure.Estimate is null)))
+         select (Asked: variant.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
+        .GroupBy(entry => entry.Asked, entry => entry.Metric)
+        .Where(same => same.All(metric =>
+            metric.Baseline.Estimate is null && metric.Others.All(other => other.Figure.Estimate is null)))
         .Select(same => same.First().Metric.Name);
 
     private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
@@ -286,73 +286,73 @@ internal sealed partial class DecisionRule
 
     private Contrast[] Aims(string set, string other) =>
         IsUntested(set) || IsUntested(other) ? [] :
-        [.. Contrast.Between(conditions, set, other, judged => judged.Metrics.Take(judged.Decisive))];
+        [.. Contrast.Between(conditions, set, other, comparison => comparison.Metrics.Take(comparison.Decisive))];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
     public SetPlace? Exclusion(string set)
     {
         if (IsUntested(set)) return SetPlace.MissingRuns;
-        SetStanding? standing = limits?.Sets.FirstOrDefault(one => one.Set == set);
+        SetStanding? standing = limits?.Sets.FirstOrDefault(setStanding => setStanding.Set == set);
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
-        if (conditions.Any(there => Halts(there, set))) return SetPlace.Halts;
+        if (conditions.Any(variant => Halts(variant, set))) return SetPlace.Halts;
         if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
-        if (standing is { IsOut: true } || conditions.Any(there => there.Out.Contains(set)))
+        if (standing is { IsOut: true } || conditions.Any(variant => variant.Out.Contains(set)))
             return SetPlace.BreaksLimit;
-        if (conditions.Any(there =>
-            (there.Judged.FigureOf(there.Judged.Metrics[0], set)?.Runs ?? 0) < there.Judged.Study.Seeds))
+        if (conditions.Any(variant =>
+            (variant.Judged.FigureOf(variant.Judged.Metrics[0], set)?.Runs ?? 0) < variant.Judged.Study.Seeds))
             return SetPlace.MissingRuns;
         return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
     /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
     /// paired metric instead, and eliminates no set.</summary>
-    private static bool Halts(VariantComparison there, string set) =>
-        there.Judged.Violated.Contains(set)
-        || (there.Judged.IndexOf(set) is >= 0 and var at && there.Judged.Broken[at] is var broken
-            && (there.Judged.IsUpgrade ? broken.Forked > 0
-                : broken.All > 0 || there.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
+    private static bool Halts(VariantComparison variant, string set) =>
+        variant.Judged.Violated.Contains(set)
+        || (variant.Judged.IndexOf(set) is >= 0 and var at && variant.Judged.Broken[at] is var broken
+            && (variant.Judged.IsUpgrade ? broken.Forked > 0
+                : broken.All > 0 || variant.Judged.Groups[at].Runs.Any(Harm.EndsHalted)));
 
     /// <summary>
     /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;
     /// lower is better.
     /// </summary>
-    private double Behind(string set) => conditions.Sum(there => there.Judged.Metrics.Take(there.Judged.Decisive)
+    private double Behind(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
         .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))
-        .Sum(metric => Behind(there, metric, set)));
+        .Sum(metric => Behind(variant, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
     /// others. A slower network with a lower latency ties with the faster one.</summary>
-    private static double Behind(VariantComparison there, ComparedMetric metric, string set)
+    private static double Behind(VariantComparison variant, ComparedMetric metric, string set)
     {
         if (Ranked(set) is not { } estimate)
         {
-            return there.Judged.Study.Sets.Where(other => Ranked(other) is not null)
-                .Select(other => Behind(there, metric, other)).DefaultIfEmpty().Max();
+            return variant.Judged.Study.Sets.Where(other => Ranked(other) is not null)
+                .Select(other => Behind(variant, metric, other)).DefaultIfEmpty().Max();
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(there, set)) return double.PositiveInfinity;
+        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(variant, set)) return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
-        value = Faster(there, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
+        value = Faster(variant, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
 
-        Estimate? Ranked(string one) =>
-            there.Judged.IsUnranked(one, metric) ? null : there.Judged.FigureOf(metric, one)?.Estimate;
+        Estimate? Ranked(string text) =>
+            variant.Judged.IsUnranked(text, metric) ? null : variant.Judged.FigureOf(metric, text)?.Estimate;
     }
 
     /// <summary>The faster networks that have a higher latency than a set.</summary>
-    private static IEnumerable<string> Faster(VariantComparison there, ComparedMetric metric, string set)
+    private static IEnumerable<string> Faster(VariantComparison variant, ComparedMetric metric, string set)
     {
-        if (there.Judged.Criteria.Choices is null) return [];
-        int at = there.Judged.IndexOf(set);
-        return there.Judged.Study.Sets.Where((_, other) => metric.IsLowerBySlowness(at, other));
+        if (variant.Judged.Criteria.Choices is null) return [];
+        int at = variant.Judged.IndexOf(set);
+        return variant.Judged.Study.Sets.Where((_, other) => metric.IsLowerBySlowness(at, other));
     }
 
     private int CountFaster(string set) =>
-        conditions.Sum(there => there.Judged.Deciding.Sum(metric => Faster(there, metric, set).Count()));
+        conditions.Sum(variant => variant.Judged.Deciding.Sum(metric => Faster(variant, metric, set).Count()));
 
     /// <summary>Whether no primary metric ranks a set.</summary>
-    private bool IsUnranked(string set) => conditions.All(there =>
-        there.Judged.Metrics.Take(there.Judged.Decisive).All(metric => there.Judged.IsUnranked(set, metric)));
+    private bool IsUnranked(string set) => conditions.All(variant =>
+        variant.Judged.Metrics.Take(variant.Judged.Decisive).All(metric => variant.Judged.IsUnranked(set, metric)));
 }

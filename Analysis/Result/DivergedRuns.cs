@@ -28,15 +28,15 @@ internal sealed class DivergedRuns
     public DivergedRuns Labelled(Func<Contrast, Contrast> label, Func<string, string> setOf) =>
         new(conditions, []) { Listed = [.. Listed.Select(label)], SetOf = name => SetOf(setOf(name)) };
 
-    public static DivergedRuns Of(ScenarioResult result, StudyComparison judged)
+    public static DivergedRuns Of(ScenarioResult result, StudyComparison comparison)
     {
         if (result is not { Divergence: { } rates, Sets.Count: > 1 }) return None;
         var counts = rates.Arms.SelectMany(arm => arm.Counted).DistinctBy(run => run.Key)
             .ToDictionary(run => run.Key, run => run.Divergence);
         var strategies = result.Arms.ToLookup(arm => arm.Set, arm => arm.Strategy);
-        IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => judged.IndexOf(arm.Set) >= 0))
+        IEnumerable<(string, string)> ends = StudyArm.Lines(result.Arms.Where(arm => comparison.IndexOf(arm.Set) >= 0))
             .Select(line => (line[^1].Set, line[0].Set));
-        return new DivergedRuns([.. judged.Variants.Select(there => (there, ShareIn(there.Judged)))],
+        return new DivergedRuns([.. comparison.Variants.Select(variant => (variant, ShareIn(variant.Judged)))],
             result.Sets.Select(set => (set, result.Sets[0])).Union(ends));
 
         ComparedMetric ShareIn(StudyComparison study) =>
@@ -47,11 +47,11 @@ internal sealed class DivergedRuns
     /// <param name="condition">Null for the base case.</param>
     public Contrast? Between(string set, string reference, string? condition = null)
     {
-        int at = Array.FindIndex(conditions, one => condition?.Equals(one.There.Name) ?? true);
+        int at = Array.FindIndex(conditions, entry => condition?.Equals(entry.There.Name) ?? true);
         if (at < 0) return null;
-        (VariantComparison there, ComparedMetric share) = conditions[at];
-        var contrast = Contrast.Of(there, share, there.Judged.IndexOf(SetOf(set)),
-            there.Judged.IndexOf(SetOf(reference)));
+        (VariantComparison variant, ComparedMetric share) = conditions[at];
+        var contrast = Contrast.Of(variant, share, variant.Judged.IndexOf(SetOf(set)),
+            variant.Judged.IndexOf(SetOf(reference)));
         if (contrast is null or { Verdict: VerdictKind.NotMeasured }) return null;
         return contrast with { Set = set, Reference = reference };
     }

@@ -22,23 +22,23 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
     internal IReadOnlyList<DowntimeRanking> Contests { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>
-    internal static DowntimeResult? Of(ScenarioResult result, StudyComparison judged)
+    internal static DowntimeResult? Of(ScenarioResult result, StudyComparison comparison)
     {
-        SetSample[] sets = [.. judged.Groups.Select(set =>
+        SetSample[] sets = [.. comparison.Groups.Select(set =>
             new SetSample(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
                 .Where(set => set.Runs.Count > 0)];
         if (sets.Length == 0) return null;
         ConditionChance[] chances =
-            [.. sets[0].Runs[0].WeightedRuns.Select(one => new ConditionChance(one.Condition, one.Chance))];
-        DowntimeResult terms = new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(judged.Runs), []);
+            [.. sets[0].Runs[0].WeightedRuns.Select(run => new ConditionChance(run.Condition, run.Chance))];
+        DowntimeResult terms = new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(comparison.Runs), []);
         terms = terms with { Contests = [.. terms.ContestsOf(result)] };
         return terms with
         {
             BreakEvens =
             [
-                .. from contest in terms.Contests
+                .. from ranking in terms.Contests
                    from condition in Enumerable.Range(1, chances.Length - 1)
-                   from found in new BreakEvenSearch(terms, sets, contest, condition).All()
+                   from found in new BreakEvenSearch(terms, sets, ranking, condition).All()
                    select found,
             ],
         };
@@ -62,7 +62,7 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
 
         int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
             Arms[i].Censoring is CensoringKind.None && decision.PlaceOf(Arms[i].Set).IsEligible
-            && !decision.FailsMore.Any(one => one.Set == Arms[i].Set))];
+            && !decision.FailsMore.Any(entry => entry.Set == Arms[i].Set))];
     }
 }
 

@@ -40,16 +40,16 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     private const double ManyMargins = 5;
 
     /// <summary>The drawbacks of a set, one for each metric, the gravest first.</summary>
-    /// <param name="worlds">The sets in the base case and under each condition.</param>
+    /// <param name="variants">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
-    internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> worlds, string set, string reference) =>
+    internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> variants, string set, string reference) =>
     [
-        .. worlds.SelectMany(there => Under(there, set, reference))
-            .OrderBy(one => one.Kind).ThenByDescending(one => IsSevere(MetricCatalogue.Named(one.Contrast.Metric)))
+        .. variants.SelectMany(variant => Under(variant, set, reference))
+            .OrderBy(drawback => drawback.Kind).ThenByDescending(drawback => IsSevere(MetricCatalogue.Named(drawback.Contrast.Metric)))
             // More blocks follow from the set and not from a condition, so the base case tells them.
-            .ThenByDescending(one => one.Kind is DrawbackKind.MoreBlocks ? 0 : one.Contrast.Size)
-            .DistinctBy(one => one.Contrast.Metric),
+            .ThenByDescending(drawback => drawback.Kind is DrawbackKind.MoreBlocks ? 0 : drawback.Contrast.Size)
+            .DistinctBy(drawback => drawback.Contrast.Metric),
     ];
 
     /// <summary>Whether timeouts or failures are significantly more frequent, or epochs miss their schedule.</summary>
@@ -66,51 +66,51 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     private static bool IsSevere(MetricDefinition metric) =>
         metric.IsTrouble || metric.Criterion.Preferred is PreferredDirection.Zero || metric == BlockShares.Min;
 
-    private static IEnumerable<Drawback> Under(VariantComparison there, string set, string reference)
+    private static IEnumerable<Drawback> Under(VariantComparison variant, string set, string reference)
     {
-        Criteria criteria = there.Judged.Criteria;
-        SetTiming? own = criteria.Timings?.GetValueOrDefault(set);
+        Criteria criteria = variant.Judged.Criteria;
+        SetTiming? ownTiming = criteria.Timings?.GetValueOrDefault(set);
         SetTiming? other = criteria.Timings?.GetValueOrDefault(reference);
-        foreach (Contrast contrast in Contrast.Between([there], set, reference, Tested))
+        foreach (Contrast contrast in Contrast.Between([variant], set, reference, Tested))
         {
             bool isPrimary = criteria.IsPrimary(PeriodMetrics.Plain(contrast.Metric));
-            DrawbackKind? kind = isPrimary ? KindOf(contrast) : KindBeyondInputs(contrast, own, other);
+            DrawbackKind? kind = isPrimary ? KindOf(contrast) : KindBeyondInputs(contrast, ownTiming, other);
             if (kind is { } found) yield return new Drawback(found, contrast);
         }
     }
 
-    private static IEnumerable<ComparedMetric> Tested(StudyComparison judged)
+    private static IEnumerable<ComparedMetric> Tested(StudyComparison comparison)
     {
-        bool isByPeriod = judged.Deciding.Any(one => PeriodMetrics.Find(one.Metric.Name) is not null)
-            && judged.Runs.Any(run => run.IsDisturbed);
-        return judged.Metrics.Where((metric, i) => i < judged.Decisive || IsTested(metric.Metric));
+        bool isByPeriod = comparison.Deciding.Any(compared => PeriodMetrics.Find(compared.Metric.Name) is not null)
+            && comparison.Runs.Any(run => run.IsDisturbed);
+        return comparison.Metrics.Where((metric, i) => i < comparison.Decisive || IsTested(metric.Metric));
 
         bool IsTested(MetricDefinition metric)
         {
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
             if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
-                return judged.IsReported(part.Latency);
+                return comparison.IsReported(part.Latency);
             // A harm that lasts longer is no worse in its worst two minutes, so only this count shows it.
             if (metric == TransactionHarm.Slow) return true;
             // Interventions are only a part of the operators' actions.
-            return (metric == BlockShares.Min && !judged.IsUpgrade)
-                || (judged.IsReported(metric) && metric != WindowMetrics.Operators);
+            return (metric == BlockShares.Min && !comparison.IsUpgrade)
+                || (comparison.IsReported(metric) && metric != WindowMetrics.Operators);
         }
     }
 
     /// <summary>A metric that only restates the sets' inputs is no drawback. Their consequences are.</summary>
-    private static DrawbackKind? KindBeyondInputs(Contrast contrast, SetTiming? own, SetTiming? other)
+    private static DrawbackKind? KindBeyondInputs(Contrast contrast, SetTiming? ownTiming, SetTiming? other)
     {
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         if (metric == WindowMetrics.LateNodes || metric == WindowMetrics.LateWeight) return null;
-        if (own is null || other is null) return KindOf(contrast);
+        if (ownTiming is null || other is null) return KindOf(contrast);
         // A secondary metric needs more seeds for a verdict than the gain does, so its CI suffices.
         bool hasMoreBlocks = metric == BlockRate.Rate && contrast.ReferenceValue > 0
             && contrast.Difference is { Censoring: CensoringKind.None } more && (contrast.IsSignificant || more.Low > 0)
             && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
-        if (hasMoreBlocks && own.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
-        IEnumerable<double> asked = own.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);
-        return asked.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
+        if (hasMoreBlocks && ownTiming.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
+        IEnumerable<double> requested = ownTiming.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);
+        return requested.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
     }
 
     /// <summary>Whether a difference follows the change of an input, and exceeds it by too little to report.</summary>

@@ -19,8 +19,8 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
 
     public bool IsSignificant { get; private init; }
 
-    public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns own) =>
-        Tested.GetValue(study, TestAll)[own.Scope];
+    public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns ownScope) =>
+        Tested.GetValue(study, TestAll)[ownScope.Scope];
 
     /// <summary>The Benjamini-Hochberg procedure. Among equal losses it is as strict as Bonferroni's, which would miss
     /// the real losses of a sweep with few seeds.</summary>
@@ -28,27 +28,27 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     {
         ExcessLoss?[] comparisons =
         [
-            .. from own in study
-               where own.Runs.Any(run => FailedShare(run) > Margin)
+            .. from ownScope in study
+               where ownScope.Runs.Any(run => FailedShare(run) > Margin)
                from rival in study
-               where rival.Scope.Set != own.Scope.Set && rival.Scope with { Set = own.Scope.Set } == own.Scope
-               select Compare(own, rival),
+               where rival.Scope.Set != ownScope.Scope.Set && rival.Scope with { Set = ownScope.Scope.Set } == ownScope.Scope
+               select Compare(ownScope, rival),
         ];
-        ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(one => one.P)];
+        ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(loss => loss.P)];
         double step = (1 - Estimate.Confidence) / comparisons.Length;
         int significant = found.Length;
         while (significant > 0 && found[significant - 1].P > significant * step) significant--;
-        return found.Select((one, rank) => one with { IsSignificant = rank < significant })
-            .ToLookup(one => one.Own.Scope);
+        return found.Select((loss, rank) => loss with { IsSignificant = rank < significant })
+            .ToLookup(loss => loss.Own.Scope);
     }
 
     /// <summary>Null unless the mean excess is beyond the margin.</summary>
-    private static ExcessLoss? Compare(ScopedRuns own, ScopedRuns rival)
+    private static ExcessLoss? Compare(ScopedRuns ownScope, ScopedRuns rival)
     {
-        double[] excess = [.. own.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
+        double[] excess = [.. ownScope.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
         if (excess is [] || excess.Average() <= Margin) return null;
-        return new ExcessLoss(own, rival, TestMean(excess), 2 * excess.Average() > own.Runs.Average(FailedShare));
+        return new ExcessLoss(ownScope, rival, TestMean(excess), 2 * excess.Average() > ownScope.Runs.Average(FailedShare));
     }
 
     private static double TestMean(double[] excess)
@@ -56,7 +56,7 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
         int n = excess.Length;
         if (n == 1) return 1;
         double mean = excess.Average();
-        double error = Math.Sqrt(excess.Sum(one => (one - mean) * (one - mean)) / (n - 1) / n);
+        double error = Math.Sqrt(excess.Sum(value => (value - mean) * (value - mean)) / (n - 1) / n);
         return error == 0 ? 0 : 2 * StudentT.CDF(0, 1, n - 1, -mean / error);
     }
 

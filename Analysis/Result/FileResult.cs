@@ -14,7 +14,7 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
 
     /// <summary>The gravest status of any scenario, unless the command itself failed.</summary>
     [JsonPropertyOrder(-2)]
-    public ResultStatus Status { get; init; } = Scenarios.Select(one => one.Status).DefaultIfEmpty().Max();
+    public ResultStatus Status { get; init; } = Scenarios.Select(result => result.Status).DefaultIfEmpty().Max();
 
     /// <summary>The exit code of the command.</summary>
     [JsonPropertyOrder(-1)]

@@ -15,17 +15,17 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
     internal ArmHaltRisk[] Estimated => [.. Arms.Where(arm => arm.DirectBecause is null)];
 
     /// <summary>Null unless the runs were asked for critical chunks.</summary>
-    internal static HaltRiskResult? Of(ScenarioResult result, StudyComparison judged)
+    internal static HaltRiskResult? Of(ScenarioResult result, StudyComparison comparison)
     {
         ArmHaltRisk[] arms =
         [
-            .. from there in judged.Variants
-               from set in there.Judged.Groups
+            .. from variant in comparison.Variants
+               from set in variant.Judged.Groups
                where set.Runs.Any(run => run.Risk is not null)
-               select ArmHaltRisk.Of(set, there),
+               select ArmHaltRisk.Of(set, variant),
         ];
         ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is VariantComparison.BaseCase).Select(arm =>
-            arm.Weighted(judged.Groups.First(set => set.Name == arm.Set)))];
+            arm.Weighted(comparison.Groups.First(set => set.Name == arm.Set)))];
         if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];
         return arms.Length == 0 ? null : new HaltRiskResult(arms, [.. ShareBreakEven.Compute(result, arms)]);
     }

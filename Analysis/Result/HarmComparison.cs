@@ -19,16 +19,16 @@ internal sealed class HarmComparison
     public HarmComparison(IReadOnlyList<VariantComparison> conditions)
     {
         this.conditions = conditions;
-        runs = conditions.SelectMany(there => there.Judged.Runs).ToLookup(run => run.Key.Set);
+        runs = conditions.SelectMany(variant => variant.Judged.Runs).ToLookup(run => run.Key.Set);
         if (!IsPrimary(WindowMetrics.Downtime)) return;
-        foreach (SetSample set in conditions.SelectMany(there => there.Judged.Groups))
+        foreach (SetSample set in conditions.SelectMany(variant => variant.Judged.Groups))
         {
             // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
             // their base-case run.
-            Measurement[] own = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
-            foreach (Harm kind in own.Length == 0 ? [] : Failures)
+            Measurement[] ownRuns = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
+            foreach (Harm kind in ownRuns.Length == 0 ? [] : Failures)
             {
-                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + own.Average(
+                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + ownRuns.Average(
                     run => WeightedDowntime.TermsOf(run).Where(term => kind.IsIn(term.Run)).Sum(term => term.Chance));
             }
         }
@@ -54,22 +54,22 @@ internal sealed class HarmComparison
         !IsPrimary(WindowMetrics.HaltOrIncorrectSeal) && RunsWith(Harm.IncorrectSeal, set) > 0 && rivals.Any(rival =>
         {
             int[] excess = [.. ExcessBySeed(set, rival)];
-            int more = excess.Count(one => one > 0), fewer = excess.Count(one => one < 0);
+            int more = excess.Count(number => number > 0), fewer = excess.Count(number => number < 0);
             return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < EquivalenceTest.Alpha;
         });
 
     private bool IsPrimary(MetricDefinition metric) =>
-        conditions[0].Judged.Metrics.Take(conditions[0].Judged.Decisive).Any(one => one.Metric == metric);
+        conditions[0].Judged.Metrics.Take(conditions[0].Judged.Decisive).Any(compared => compared.Metric == metric);
 
     private IEnumerable<int> ExcessBySeed(string set, string rival) =>
-        from there in conditions
-        from pair in RunsOf(there, set).Join(RunsOf(there, rival), run => run.Key.Seed, run => run.Key.Seed,
-            (own, other) => (own.Key.Seed, Excess: Seals(own) - Seals(other)))
+        from variant in conditions
+        from pair in RunsOf(variant, set).Join(RunsOf(variant, rival), run => run.Key.Seed, run => run.Key.Seed,
+            (run, other) => (run.Key.Seed, Excess: Seals(run) - Seals(other)))
         group pair.Excess by pair.Seed into seed
         select seed.Sum();
 
     private static int Seals(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
 
-    private static IReadOnlyList<Measurement> RunsOf(VariantComparison there, string set) =>
-        there.Judged.IndexOf(set) is >= 0 and var at ? there.Judged.Groups[at].Runs : [];
+    private static IReadOnlyList<Measurement> RunsOf(VariantComparison variant, string set) =>
+        variant.Judged.IndexOf(set) is >= 0 and var at ? variant.Judged.Groups[at].Runs : [];
 }

@@ -20,10 +20,10 @@ public sealed record ImpactResult(IReadOnlyList<double> BeforeSeconds, IReadOnly
         [periods.BeforeFrom.TotalSeconds, periods.BeforeUntil.TotalSeconds],
         [periods.AfterFrom.TotalSeconds, periods.AfterUntil.TotalSeconds],
         [
-            .. impact.Measures.Select(one => new ImpactEstimate(one.Name, one.Before.Unit,
-                IntervalEstimate.OfMedian(one.Before), IntervalEstimate.OfMedian(one.After),
-                IntervalEstimate.OfMedian(one.Change))
-            { Peak = one.Peak is { } peak ? IntervalEstimate.OfMedian(peak) : null }),
+            .. impact.Measures.Select(measureImpact => new ImpactEstimate(measureImpact.Name, measureImpact.Before.Unit,
+                IntervalEstimate.OfMedian(measureImpact.Before), IntervalEstimate.OfMedian(measureImpact.After),
+                IntervalEstimate.OfMedian(measureImpact.Change))
+            { Peak = measureImpact.Peak is { } peak ? IntervalEstimate.OfMedian(peak) : null }),
         ], impact.HaltedRuns, impact.ShortRuns, impact.DivergedRuns, impact.LagTrend);
 }
 

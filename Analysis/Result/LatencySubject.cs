@@ -38,7 +38,7 @@ internal static class LatencySubject
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
             .Any(run => isUndisturbed ? run[latency] is not null
-                : run.Periods?.Values.Any(one => one.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
+                : run.Periods?.Values.Any(value => value.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
     }
 
     /// <summary>The latencies that show a release's impact. Under cruise control, longer processing times can lower the

@@ -57,7 +57,7 @@ public sealed record MechanismResult
     /// </summary>
     public required IReadOnlyList<OrderingResult> Orderings { get; init; }
 
-    internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(one => one.Outcome == outcome)];
+    internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(ordering => ordering.Outcome == outcome)];
 }
 
 /// <summary>How each upgrade mechanism fares under every ordering of one node's events.</summary>
@@ -87,7 +87,7 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     public string? SmallestRepair => Repair?.Name;
 
     internal MechanismResult Current =>
-        Mechanisms.FirstOrDefault(one => one.InFlowGo == FlowGoSupport.Yes, Mechanisms[0]);
+        Mechanisms.FirstOrDefault(mechanism => mechanism.InFlowGo == FlowGoSupport.Yes, Mechanisms[0]);
 
     internal MechanismResult? Repair => Current.With(OrderingOutcome.Diverges).Length == 0 ? null : Mechanisms
         .Where(IsAlwaysSafe).OrderByDescending(mechanism => mechanism.Strategy == Current.Strategy)

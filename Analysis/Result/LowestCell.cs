@@ -15,26 +15,26 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
     public const int MinCells = 3;
 
     /// <summary>Null if the cells are few, all have one value, or none has an uncensored one.</summary>
-    public static LowestCell? Of(ScenarioResult result, StudyComparison judged, Lazy<string?>? ownCell)
+    public static LowestCell? Of(ScenarioResult result, StudyComparison comparison, Lazy<string?>? ownCell)
     {
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
         if (swept.Length < MinCells) return null;
         string metric = SweepCurve.MetricsOf(result)[0];
-        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(some => some.Length > 0, []);
+        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(estimates => estimates.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
-        MetricEstimate[] lowest = [.. cells.Where(one => one.Compared!.Censoring is CensoringKind.None)
-            .GroupBy(one => one.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
+        MetricEstimate[] lowest = [.. cells.Where(metricEstimate => metricEstimate.Compared!.Censoring is CensoringKind.None)
+            .GroupBy(metricEstimate => metricEstimate.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 
-        MetricEstimate? own = cells.FirstOrDefault(one => one.Set == ownCell?.Value);
-        MetricEstimate cell = lowest.FirstOrDefault(one => one == own, lowest[0]);
-        Contrast? change = own is null ? null : Contrast
-            .Between(judged.Variants, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
-            .FirstOrDefault(one => (one.Metric, one.Condition) == (metric, cell.Condition));
-        return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
+        MetricEstimate? estimate = cells.FirstOrDefault(metricEstimate => metricEstimate.Set == ownCell?.Value);
+        MetricEstimate cell = lowest.FirstOrDefault(metricEstimate => metricEstimate == estimate, lowest[0]);
+        Contrast? change = estimate is null ? null : Contrast
+            .Between(comparison.Variants, cell.Set, estimate.Set, study => study.Metrics.Take(study.Decisive))
+            .FirstOrDefault(contrast => (contrast.Metric, contrast.Condition) == (metric, cell.Condition));
+        return new LowestCell(cell, isHighest, lowest.Length - 1, estimate, change);
 
         MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))
             .Select(set => result.Find(metric, set, condition)).OfType<MetricEstimate>()
-            .Where(one => one.Compared is not null)];
+            .Where(metricEstimate => metricEstimate.Compared is not null)];
     }
 }

@@ -130,20 +130,20 @@ public sealed record MetricEstimate(
     /// <summary>The comparison with the baseline set under the same condition; null for the baseline.</summary>
     public Contrast? VersusBaseline { get; init; }
 
-    internal static MetricEstimate Of(SetEstimate figure, MetricDefinition metric, string condition) =>
-        new(metric.Name, metric.Unit, figure.Set, condition, IntervalEstimate.Of(figure.Estimate, metric))
+    internal static MetricEstimate Of(SetEstimate estimate, MetricDefinition metric, string condition) =>
+        new(metric.Name, metric.Unit, estimate.Set, condition, IntervalEstimate.Of(estimate.Estimate, metric))
         {
-            SkewedMean = metric.CountsCases ? null : figure.MeanBeside?.Value,
-            MeanCensoring = figure.MeanBeside?.Censoring ?? CensoringKind.None,
-            Compared = IntervalEstimate.Of(figure.Absolute, metric),
-            Worst = figure.Worst?.Value,
-            RunsWithAny = figure.Any is { } any
+            SkewedMean = metric.CountsCases ? null : estimate.MeanBeside?.Value,
+            MeanCensoring = estimate.MeanBeside?.Censoring ?? CensoringKind.None,
+            Compared = IntervalEstimate.Of(estimate.Absolute, metric),
+            Worst = estimate.Worst?.Value,
+            RunsWithAny = estimate.Any is { } any
                 ? new RateResult(any.Affected, any.Runs, IntervalEstimate.OfShare(any.Share))
                 {
                     Censored = any.Censored,
                 }
                 : null,
-            FollowUpSeconds = figure.FollowUp is { } time ? [time.ShortestSeconds, time.LongestSeconds] : null,
+            FollowUpSeconds = estimate.FollowUp is { } time ? [time.ShortestSeconds, time.LongestSeconds] : null,
         };
 }
 
@@ -219,10 +219,10 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
 
     internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
-        from at in set.Breaches.Select(one => (one.Limit, one.Condition))
-            .Union(set.Rare.Select(one => (one.Limit, one.Condition)))
-        let breach = set.Breaches.FirstOrDefault(one => (one.Limit, one.Condition) == at)
-        let rare = set.Rare.FirstOrDefault(one => (one.Limit, one.Condition) == at)
+        from at in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
+            .Union(set.Rare.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))
+        let breach = set.Breaches.FirstOrDefault(candidate => (candidate.Limit, candidate.Condition) == at)
+        let rare = set.Rare.FirstOrDefault(rareBreach => (rareBreach.Limit, rareBreach.Condition) == at)
         let state = breach is null ? LimitState.Met : breach.IsSignificant ? LimitState.Broken : LimitState.Unconfirmed
         let limit = at.Limit with { In = [], NotIn = [], Set = null }
         orderby state descending

@@ -13,7 +13,7 @@ internal sealed record MetricLead(
     public IEnumerable<Contrast> Wins => All.Where(IsWin);
 
     /// <summary>The comparisons with the eligible sets that it does not beat.</summary>
-    public IEnumerable<Contrast> Ties => Rivals.Where(one => !IsWin(one));
+    public IEnumerable<Contrast> Ties => Rivals.Where(contrast => !IsWin(contrast));
 
     /// <summary>Chooses the first unbeaten set that beats the baseline, or else any set. So a noisy estimate hides no
     /// verdict. Null if no two sets are compared.</summary>
@@ -23,7 +23,7 @@ internal sealed record MetricLead(
         string[] eligible, string[] ruledOut, string baseline, Func<string, string, Contrast?> between)
     {
         string[] all = [.. eligible, .. ruledOut];
-        IEnumerable<string> compared = eligible.Where(set => Versus(set, all).Any(one => one.SetValue is not null));
+        IEnumerable<string> compared = eligible.Where(set => Versus(set, all).Any(contrast => contrast.SetValue is not null));
         string? leader = compared.Where(set => Versus(set, [baseline]).Any(IsWin))
             .Concat(compared.Where(set => Versus(set, eligible).Any(IsWin))).Concat(compared)
             .FirstOrDefault(IsUnbeaten) ?? compared.FirstOrDefault();
@@ -32,12 +32,12 @@ internal sealed record MetricLead(
         Contrast first = rivals.Concat(others).First();
         return new(first.Metric, first.Condition, leader, rivals, others);
 
-        bool IsUnbeaten(string set) => !Versus(set, eligible).Any(one => IsWin(one.Reversed));
+        bool IsUnbeaten(string set) => !Versus(set, eligible).Any(contrast => IsWin(contrast.Reversed));
 
         IEnumerable<Contrast> Versus(string set, string[] some) =>
             some.Where(other => other != set).Select(other => between(set, other))
                 .OfType<Contrast>();
     }
 
-    private static bool IsWin(Contrast one) => one.Verdict is VerdictKind.Better || one.IsBetterAtWorst is true;
+    private static bool IsWin(Contrast contrast) => contrast.Verdict is VerdictKind.Better || contrast.IsBetterAtWorst is true;
 }

@@ -61,9 +61,9 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
            from time in Enum.GetValues<UpgradePeriod>()
            from state in Enum.GetValues<UpgradePeriod>()
            from isImageNew in (bool[])[false, true]
-           let one = new Ordering(role, what, time, isImageNew, state)
-           where one.Canonical() == one
-           select one,
+           let ordering = new Ordering(role, what, time, isImageNew, state)
+           where ordering.Canonical() == ordering
+           select ordering,
     ];
 
     /// <summary>

@@ -28,12 +28,12 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     {
         SetRecovery[] sets = [.. result.Sets.Select(set => SetRecovery.Measure(result, set, condition))
             .OfType<SetRecovery>()];
-        SetRecovery? first = sets.Where(one => decision.PlaceOf(one.Set).IsEligible).MinBy(one => one.Time.Value);
+        SetRecovery? first = sets.Where(recovery => decision.PlaceOf(recovery.Set).IsEligible).MinBy(recovery => recovery.Time.Value);
         if (first is not { Time.Censoring: CensoringKind.None, Overshoot.Censoring: CensoringKind.None }) return null;
-        SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(one => one.Time.Value)
-            : Array.Find(sets, one => one.Set == result.Sets[0]);
+        SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(recovery => recovery.Time.Value)
+            : Array.Find(sets, recovery => recovery.Set == result.Sets[0]);
         if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;
-        if (sets.Any(one => sets.Any(other => Contradicts(other, one)))) return null;
+        if (sets.Any(recovery => sets.Any(other => Contradicts(other, recovery)))) return null;
 
         bool[] seeds = [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, Explains)];
         bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= MinSeeds * seeds.Length;

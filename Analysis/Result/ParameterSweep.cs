@@ -17,7 +17,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     public IReadOnlyList<Drawback> Costs { get; private init; } = [];
 
     /// <summary>Adds the sweep and the costs of its thresholds to a result that has one.</summary>
-    public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison judged)
+    public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison comparison)
     {
         FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];
         bool isOfOneNumber = levels.Length > 1
@@ -27,11 +27,11 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 
         IEnumerable<string> swept = result.Sets.Where(set => result.LevelsOf(set).Any());
         ParameterSweep sweep = new(levels[0].Factor, [.. swept.OrderBy(set => result.LevelsOf(set).First().Number)]);
-        if (result.Decision is not { } decision || judged.Shortlist is not { Limits.Count: > 0 })
+        if (result.Decision is not { } decision || comparison.Shortlist is not { Limits.Count: > 0 })
             return result with { Sweep = sweep };
 
         sweep = sweep.WithRange(decision, result.Sets[0]);
-        IReadOnlyList<VariantComparison> conditions = judged.WithDefaultMetric().Variants;
+        IReadOnlyList<VariantComparison> conditions = comparison.WithDefaultMetric().Variants;
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
         result = result with { Sweep = sweep with { Costs = costs } };
 
@@ -44,10 +44,10 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         IReadOnlyList<Drawback> CostsOf(string set, string? reference)
         {
             if (reference is null) return [];
-            if (reference == judged.Study.Sets[0]) return Drawback.FindAll(conditions, set, reference);
+            if (reference == comparison.Study.Sets[0]) return Drawback.FindAll(conditions, set, reference);
             // Secondary metrics are tested only against the first set, so judge the two again.
-            VariantComparison[] both = [.. conditions.Where(there => there.Judged.IndexOf(reference) >= 0)
-                .Select(there => there with { Judged = there.Judged.Among([reference, set]) })];
+            VariantComparison[] both = [.. conditions.Where(variant => variant.Judged.IndexOf(reference) >= 0)
+                .Select(variant => variant with { Judged = variant.Judged.Among([reference, set]) })];
             return Drawback.FindAll(both, set, reference);
         }
     }
@@ -62,7 +62,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     /// </summary>
     private ParameterSweep WithRange(Decision decision, string baseline)
     {
-        string[] meeting = [.. decision.Ranking.Where(one => one.IsEligible).Select(one => one.Set).Intersect(Sets)];
+        string[] meeting = [.. decision.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set).Intersect(Sets)];
         if (meeting is []) return this;
 
         string start = meeting.Contains(baseline) ? baseline : meeting[0];

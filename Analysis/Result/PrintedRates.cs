@@ -43,7 +43,7 @@ internal static class PrintedRates
             (WindowMetrics.IncorrectSeal, arm.RunsWithWrongSeal), (RateMetrics.DivergedRun, arm.RunsWithDivergence),
             (RateMetrics.FallbackRun, arm.RunsInFallback),
         ];
-        return Array.Find(shares, one => one.Metric.Name == metric).Count;
+        return Array.Find(shares, share => share.Metric.Name == metric).Count;
     }
 
     private static Estimate? EstimateOf(DivergenceArm arm, MetricDefinition metric)

@@ -50,10 +50,10 @@ internal static class Qualification
     /// <summary>Adds the study's caveats, such as compression bias, to every estimate of a result.</summary>
     public static ScenarioResult Applied(ScenarioResult result) => result with
     {
-        Estimates = [.. result.Estimates.Select(one => one with
+        Estimates = [.. result.Estimates.Select(estimate => estimate with
         {
-            OfStudy = [.. OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(one.Metric)),
-                result.IsInFlowGo(one.Set)), .. OfRisk(result, one.Set, one.Condition, one.Metric)],
+            OfStudy = [.. OfStudy(IsBiased(result.TimeCompression, MetricCatalogue.Named(estimate.Metric)),
+                result.IsInFlowGo(estimate.Set)), .. OfRisk(result, estimate.Set, estimate.Condition, estimate.Metric)],
         })],
     };
 
@@ -67,5 +67,5 @@ internal static class Qualification
             || LossMetrics.CountsFailures(metric));
 
     private static Qualifier[] Present(params (Qualifier Qualifier, bool Applies)[] all) =>
-        [.. all.Where(one => one.Applies).Select(one => one.Qualifier)];
+        [.. all.Where(entry => entry.Applies).Select(entry => entry.Qualifier)];
 }

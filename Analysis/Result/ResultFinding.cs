@@ -112,6 +112,6 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
             [.. set.Select(run => run with { Finality = NoFinality, Views = NoViews, Course = null })])
         {
             Switchovers = [.. set.Take(MaxTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
-                .Where(one => one.Kind is TimelineEventKind.Switchover)],
+                .Where(entry => entry.Kind is TimelineEventKind.Switchover)],
         });
 }

@@ -40,9 +40,9 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     /// <summary>The range of a time axis: from a minute to a day, and wider if a start lies outside that.</summary>
     public static (double From, double Until) Span(IEnumerable<RiskCurve> curves)
     {
-        double[] times = [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
-        (double least, double most) = (times.Min(), times.Max());
-        return (Steps.LastOrDefault(step => step <= least, least), Steps.FirstOrDefault(step => step >= most, most));
+        double[] times = [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
+        (double min, double max) = (times.Min(), times.Max());
+        return (Steps.LastOrDefault(step => step <= min, min), Steps.FirstOrDefault(step => step >= max, max));
     }
 
     /// <summary>The formula's risk.</summary>
@@ -63,7 +63,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     private static RiskCurve Pooled(RiskSample[] samples)
     {
         ExposedStart[] all = [.. samples.SelectMany(sample => sample.Starts)];
-        double chunksPerBlock = (double)samples.Sum(one => one.Chunks) / samples.Sum(one => one.Blocks);
+        double chunksPerBlock = (double)samples.Sum(sample => sample.Chunks) / samples.Sum(sample => sample.Blocks);
         return new RiskCurve(samples[0].Change, chunksPerBlock, Distinct(all))
         {
             Bins = [.. BinsOf(all).OrderBy(bin => bin.SecondsBehind)],
@@ -71,14 +71,14 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     }
 
     /// <summary>Arms that differ only in what follows a start repeat it.</summary>
-    private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(one =>
-        (one.Start.Run.Seed, one.Start.Case.Node, one.Start.Case.BeganAt, one.SecondsBehind, one.Start.Outcome))];
+    private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(exposedStart =>
+        (exposedStart.Start.Run.Seed, exposedStart.Start.Case.Node, exposedStart.Start.Case.BeganAt, exposedStart.SecondsBehind, exposedStart.Start.Outcome))];
 
     private static IEnumerable<RiskBin> BinsOf(ExposedStart[] starts)
     {
-        bool isSwept = starts.DistinctBy(one => one.Cell).Skip(1).Any();
-        bool hasOnlyOutages = starts.All(one => one.Offline is not null);
-        return starts.OrderBy(one => one.SecondsBehind).GroupBy(MarkOf).Select(mark => BinOf(Distinct(mark)));
+        bool isSwept = starts.DistinctBy(start => start.Cell).Skip(1).Any();
+        bool hasOnlyOutages = starts.All(start => start.Offline is not null);
+        return starts.OrderBy(start => start.SecondsBehind).GroupBy(MarkOf).Select(mark => BinOf(Distinct(mark)));
 
         (string? Cell, SimDuration? Offline, int? Step) MarkOf(ExposedStart start)
         {
@@ -90,11 +90,11 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     private static RiskBin BinOf(ExposedStart[] ordered)
     {
-        IGrouping<ulong, ExposedStart>[] seeds = [.. ordered.GroupBy(one => one.Start.Run.Seed)];
-        Frequency diverged = Frequency.Of(Counts(one => one.HasDiverged))
-            .AtWorst(Counts(one => one.Start.Outcome is not CaseOutcome.NotDiverged));
+        IGrouping<ulong, ExposedStart>[] seeds = [.. ordered.GroupBy(exposedStart => exposedStart.Start.Run.Seed)];
+        Frequency diverged = Frequency.Of(Counts(start => start.HasDiverged))
+            .AtWorst(Counts(exposedStart => exposedStart.Start.Outcome is not CaseOutcome.NotDiverged));
         return new RiskBin(ordered[ordered.Length / 2].SecondsBehind, diverged,
-            ordered.Count(one => one.Start.Outcome is CaseOutcome.Censored));
+            ordered.Count(exposedStart => exposedStart.Start.Outcome is CaseOutcome.Censored));
 
         (int, int)[] Counts(Func<ExposedStart, bool> isEvent) =>
             [.. seeds.Select(seed => (seed.Count(isEvent), seed.Count()))];

@@ -16,7 +16,7 @@ internal sealed record RiskCurveSummary(double Share, double ChunksPerSecond, IR
 
     public static RiskCurveSummary Of(RiskCurve curve) => new(
         curve.Change.Share, curve.ChunksPerSecond, [.. Times.Select(curve.At)], curve.Starts.Count,
-        curve.Starts.Count(one => one.HasDiverged),
-        curve.Starts.Count(one => one.Start.Outcome is CaseOutcome.Censored),
-        curve.Starts.Sum(one => curve.At(one.SecondsBehind)));
+        curve.Starts.Count(start => start.HasDiverged),
+        curve.Starts.Count(exposedStart => exposedStart.Start.Outcome is CaseOutcome.Censored),
+        curve.Starts.Sum(start => curve.At(start.SecondsBehind)));
 }

@@ -15,15 +15,15 @@ public sealed record RobustnessResult(
 {
     /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant
     /// reaches every set, some variant changes a run, and the sets can differ.</summary>
-    public IReadOnlyList<string> Robust => Cases.Any(one => one.IsUntested) || (Cases.Count > 1 && DistinctCases == 1)
-        || Cases.All(one => one.HasOnlyTwins) ? [] : Unbeaten;
+    public IReadOnlyList<string> Robust => Cases.Any(variant => variant.IsUntested) || (Cases.Count > 1 && DistinctCases == 1)
+        || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
 
     /// <summary>The cases that tested something. The others repeat the runs and losses of an earlier case, or do not
     /// reach every set and have no loser.</summary>
     internal IReadOnlyList<RobustnessCase> Counted =>
     [
-        .. Cases.Where(one => !one.IsUntested || one.Losses.Count > 0)
-            .DistinctBy(one => (one.Digests ?? one.Name, string.Join('\n', one.Losses.Select(loss => loss.Set)))),
+        .. Cases.Where(variant => !variant.IsUntested || variant.Losses.Count > 0)
+            .DistinctBy(variant => (variant.Digests ?? variant.Name, string.Join('\n', variant.Losses.Select(loss => loss.Set)))),
     ];
 
     internal int DistinctCases => Counted.Count;
@@ -43,33 +43,33 @@ public sealed record RobustnessResult(
 
     /// <summary>The cases that a set loses, those closest to the base case first.</summary>
     internal IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
-        from one in Cases
-        from loss in one.Losses
+        from entry in Cases
+        from loss in entry.Losses
         where loss.Set == set
-        orderby (one.Condition is VariantComparison.BaseCase ? 0 : 1) + (one.Variant is null ? 0 : 1)
-        select (one, loss);
+        orderby (entry.Condition is VariantComparison.BaseCase ? 0 : 1) + (entry.Variant is null ? 0 : 1)
+        select (entry, loss);
 
     /// <summary>Tests the best sets of a decision.</summary>
-    /// <param name="worlds">The sets in each case.</param>
+    /// <param name="variants">The sets in each case.</param>
     /// <param name="decision">The decision under the assumed model; null for one set.</param>
-    internal static RobustnessResult Of(IReadOnlyList<VariantComparison> worlds, Decision? decision) => Of(worlds,
-        decision is null ? worlds[0].Judged.Study.Sets
+    internal static RobustnessResult Of(IReadOnlyList<VariantComparison> variants, Decision? decision) => Of(variants,
+        decision is null ? variants[0].Judged.Study.Sets
         : decision.Winners.Count > 0 ? decision.Winners
         : decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten
-        : [decision.Ranking[0].Set], worlds[0].Judged.Study.Sets);
+        : [decision.Ranking[0].Set], variants[0].Judged.Study.Sets);
 
     /// <summary>Tests the robustness of the given sets.</summary>
-    /// <param name="worlds">The sets in each case.</param>
+    /// <param name="variants">The sets in each case.</param>
     /// <param name="among">The sets that compete, the tested ones included.</param>
     internal static RobustnessResult Of(
-        IReadOnlyList<VariantComparison> worlds, IReadOnlyList<string> tested, IReadOnlyList<string> among)
+        IReadOnlyList<VariantComparison> variants, IReadOnlyList<string> tested, IReadOnlyList<string> among)
     {
-        MetricDefinition[] metrics = StudyComparison.DecidingIn([.. worlds.Select(variant => variant.Judged)]);
-        return new(tested, [.. worlds.Select(variant => RobustnessCase.Of(variant, among, metrics))],
+        MetricDefinition[] metrics = StudyComparison.DecidingIn([.. variants.Select(variant => variant.Judged)]);
+        return new(tested, [.. variants.Select(variant => RobustnessCase.Of(variant, among, metrics))],
         [
             .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
-               from set in RobustnessStudy.Of(metric, worlds).Sets
+               from set in RobustnessStudy.Of(metric, variants).Sets
                where among.Contains(set.Set) && set.ByVariant.Count > 0
                select WorstCase.Of(set, metric),
         ]);
@@ -100,7 +100,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     /// </param>
     internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among, MetricDefinition[] ranking)
     {
-        StudyComparison judged = variant.Judged;
+        StudyComparison comparison = variant.Judged;
         Decision decision = new DecisionRule([variant], null, set => among.Contains(set)).Decide();
         return new RobustnessCase(variant.Name, variant.Condition, variant.Instead.Length == 0 ? null : variant.Instead,
             decision.Outcome, decision.Winners,
@@ -110,27 +110,27 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
                    select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
                 // A set whose runs all violated an invariant is missing from the ranking.
                 .. from set in among
-                   where judged.IndexOf(set) < 0 && judged.Violated.Contains(set)
+                   where comparison.IndexOf(set) < 0 && comparison.Violated.Contains(set)
                    select new SetLoss(set, SetPlace.Halts, null),
             ],
             [
-                .. from metric in judged.Primary.Union(
-                       ranking.Where(one => RunPeriods.Has(one.Name)).Select(judged.Find).OfType<ComparedMetric>())
+                .. from metric in comparison.Primary.Union(
+                       ranking.Where(candidate => RunPeriods.Has(candidate.Name)).Select(comparison.Find).OfType<ComparedMetric>())
                    from set in among
-                   let figure = judged.FigureOf(metric, set)
-                   where figure is not null
-                   select MetricEstimate.Of(figure, metric.Metric, variant.Condition),
+                   let estimate = comparison.FigureOf(metric, set)
+                   where estimate is not null
+                   select MetricEstimate.Of(estimate, metric.Metric, variant.Condition),
             ])
         {
-            IsUntested = among.Any(judged.IsUntested),
-            HasOnlyTwins = judged.Metrics[0].Others is [_, ..] others && others.All(set => set.AreTwins),
-            Digests = judged.Runs.Count == 0 || judged.Runs.Any(run => run.Digest is null) ? null
-                : string.Join(' ', judged.Runs.Select(run => run.Digest)),
+            IsUntested = among.Any(comparison.IsUntested),
+            HasOnlyTwins = comparison.Metrics[0].Others is [_, ..] others && others.All(set => set.AreTwins),
+            Digests = comparison.Runs.Count == 0 || comparison.Runs.Any(run => run.Digest is null) ? null
+                : string.Join(' ', comparison.Runs.Select(run => run.Digest)),
         };
 
         Contrast Defeat(string set) => Contrast.Between([variant],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
-                there => there.Metrics.Take(there.Decisive))
+                study => study.Metrics.Take(study.Decisive))
             .Where(aim => aim.Prevails).MaxBy(aim => aim.Size)!;
     }
 }

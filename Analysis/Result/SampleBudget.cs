@@ -29,7 +29,7 @@ internal sealed record SampleBudget(string Set, string? Condition, bool IsStored
     public bool DiffersClearly(SampleBudget other, int stage)
     {
         double[] differences = [.. Measured.Join(other.Measured, run => run.Key.Seed, run => run.Key.Seed,
-            (own, its) => (double)own.Budget!.Microseconds[stage] - its.Budget!.Microseconds[stage])];
+            (run, its) => (double)run.Budget!.Microseconds[stage] - its.Budget!.Microseconds[stage])];
         return Estimate.OfMean(differences, "") is { Low: > 0 } or { High: < 0 };
     }
 

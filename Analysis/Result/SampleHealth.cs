@@ -34,7 +34,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
     {
         Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
-            .Where(one => one.IsHalt || one.IsInHealth || one.Cause is not null).Select(StallResult.Of)],
+            .Where(stall => stall.IsHalt || stall.IsInHealth || stall.Cause is not null).Select(StallResult.Of)],
         Overloads = [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(OverloadResult.FindAll)],
         Nodes = sample.Runs.Any(run => run.Health?.Nodes is null) ? null
             : [.. sample.Runs.Where(run => run.ForkedSince is null).SelectMany(NodeFateResult.FindAll)],
@@ -73,10 +73,10 @@ internal sealed record OverloadResult(ulong Seed, string? Stage, string? Cause, 
     double? EndSeconds, double Offered, double Capacity, string? Unit)
 {
     public static IEnumerable<OverloadResult> FindAll(Measurement run) =>
-        from one in run.Health?.Overloads ?? []
-        select new OverloadResult(run.Key.Seed, StallResult.NameOf(one.Stage), StallResult.NameOf(one.Cause),
-            one.During.From.TotalSeconds, one.During.Until?.TotalSeconds, one.Offered, one.Capacity,
-            StallResult.NameOf(one.Unit));
+        from overload in run.Health?.Overloads ?? []
+        select new OverloadResult(run.Key.Seed, StallResult.NameOf(overload.Stage), StallResult.NameOf(overload.Cause),
+            overload.During.From.TotalSeconds, overload.During.Until?.TotalSeconds, overload.Offered, overload.Capacity,
+            StallResult.NameOf(overload.Unit));
 }
 
 /// <summary>A symptom of some runs. Its size, cause and nodes are those of the example, the worst run.</summary>
@@ -90,6 +90,6 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
         Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
         return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.Each.Count, worst.Size?.Value,
             worst.Size?.Censoring ?? CensoringKind.None, StallResult.NameOf(cause),
-            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(one => one.IsUnderstated), worst.Run.Key);
+            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(runSymptom => runSymptom.IsUnderstated), worst.Run.Key);
     }
 }

@@ -15,7 +15,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public double? DisturbedFrom => Typical(run => run.Disturbances[0].From);
 
     /// <summary>When the last one ends, or else the run.</summary>
-    public double? DisturbedUntil => Typical(run => SimTime.Min(run.End, run.Disturbances.Max(one => one.Until)));
+    public double? DisturbedUntil => Typical(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
 
     /// <summary>Null if no run has that period.</summary>
     public double? AfterFrom => Typical(run => run.AfterFrom);
@@ -34,7 +34,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
 
     /// <summary>Whether a longer run would take a rollout further.</summary>
     internal bool HasUnfinishedRollout =>
-        Extensible.Any(run => run.Disturbances.Any(one => one.Until == SimTime.Never));
+        Extensible.Any(run => run.Disturbances.Any(disturbance => disturbance.Until == SimTime.Never));
 
     internal DisturbedTime? DisturbedTime => Comparison.DisturbedTime.Of(Measured);
 
@@ -58,7 +58,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
     [
         .. result.Samples.Select(sample => Of(result, sample))
-            .Where(one => one.IsDisturbed && result.Conditions.Contains(one.Condition)),
+            .Where(sample => sample.IsDisturbed && result.Conditions.Contains(sample.Condition)),
     ];
 
     /// <summary>Whether all runs are known to be undisturbed, so that every period has the whole run's value.</summary>
@@ -68,7 +68,7 @@ internal sealed record SamplePeriods(string Set, string Condition)
     /// <summary>Null if the set has no runs under the condition.</summary>
     public static SamplePeriods? Of(ScenarioResult result, string set, string condition) => result.SamplesOf(set)
         .Select(sample => Of(result, sample))
-        .FirstOrDefault(one => one.Condition == condition);
+        .FirstOrDefault(sample => sample.Condition == condition);
 
     /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
     internal IntervalEstimate? In(string latency, Period period)

@@ -34,7 +34,7 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
 
     internal (InputLevel Low, InputLevel High) Ends(double written)
     {
-        InputLevel[] all = [.. Levels.Append(new InputLevel("", "as written", written)).OrderBy(one => one.Share)];
+        InputLevel[] all = [.. Levels.Append(new InputLevel("", "as written", written)).OrderBy(level => level.Share)];
         return (all[0], all[^1]);
     }
 }

@@ -12,11 +12,11 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
     public int? AtMost => Rivals.Max(Soonest);
 
     /// <summary>The same for <c>--until-decided</c>, which accepts a significant direction at the margin.</summary>
-    public int? UntilDecided => Rivals.Max(open => Soonest(open.Where(one => !one.IsAtMargin)));
+    public int? UntilDecided => Rivals.Max(open => Soonest(open.Where(contrast => !contrast.IsAtMargin)));
 
     /// <summary>The comparison that takes longest, of those that should settle a rival. If none should, it is one that
     /// shows why. Null if nothing is open.</summary>
-    public Contrast? Telling => Rivals.Select(Decisive).OfType<Contrast>().MaxBy(one => one.SeedsToDecide ?? 0);
+    public Contrast? Telling => Rivals.Select(Decisive).OfType<Contrast>().MaxBy(contrast => contrast.SeedsToDecide ?? 0);
 
     /// <summary>Whether more seeds bear on a comparison. Rare halts would need hundreds.</summary>
     public static bool IsOpen(Contrast aim) =>
@@ -29,11 +29,11 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
     /// <summary>One difference separates two sets, whereas equivalence needs every metric.</summary>
     private static Contrast? Decisive(Contrast[] open)
     {
-        ILookup<bool, Contrast> isDecidable = open.ToLookup(one => one.SeedsToDecide is not null);
-        return isDecidable[true].Where(PointsToDifference).MinBy(one => one.SeedsToDecide)
-            ?? isDecidable[false].MaxBy(one => (one.IsAboutMargin, one.Size))
-            ?? open.MaxBy(one => one.SeedsToDecide);
+        ILookup<bool, Contrast> isDecidable = open.ToLookup(contrast => contrast.SeedsToDecide is not null);
+        return isDecidable[true].Where(PointsToDifference).MinBy(contrast => contrast.SeedsToDecide)
+            ?? isDecidable[false].MaxBy(contrast => (contrast.IsAboutMargin, contrast.Size))
+            ?? open.MaxBy(contrast => contrast.SeedsToDecide);
     }
 
-    private static bool PointsToDifference(Contrast one) => Math.Abs(one.MeanDifference ?? 0) > (one.Margin ?? 0);
+    private static bool PointsToDifference(Contrast contrast) => Math.Abs(contrast.MeanDifference ?? 0) > (contrast.Margin ?? 0);
 }

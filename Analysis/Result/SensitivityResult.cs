@@ -92,15 +92,15 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
             MostInfluential = answer.ByInfluence is [var first, ..] && answer.Matters(first) ? first.Key : null,
         };
 
-        VariantEffect Effect(VariantAnswer there) => new(there.Name, there.Assumption, there.Instead,
-            IntervalEstimate.Of(there.Figure, metric), answer.Question.Baseline is null ? null : there.VerdictKind)
+        VariantEffect Effect(VariantAnswer variant) => new(variant.Name, variant.Assumption, variant.Instead,
+            IntervalEstimate.Of(variant.Figure, metric), answer.Question.Baseline is null ? null : variant.VerdictKind)
         {
-            Shift = IntervalEstimate.Of(there.Moved, metric),
-            MeanDifference = IntervalEstimate.Finite(there.Mean?.Value),
-            IsUntested = there.IsUntested,
-            HoldsForMostRuns = there.HoldsForMostRuns && !metric.IsWindowMetric,
-            Reverses = answer.Assumed.Contradicts(there),
-            MayReverse = there.MayContradict(answer.Assumed, answer.Margin),
+            Shift = IntervalEstimate.Of(variant.Moved, metric),
+            MeanDifference = IntervalEstimate.Finite(variant.Mean?.Value),
+            IsUntested = variant.IsUntested,
+            HoldsForMostRuns = variant.HoldsForMostRuns && !metric.IsWindowMetric,
+            Reverses = answer.Assumed.Contradicts(variant),
+            MayReverse = variant.MayContradict(answer.Assumed, answer.Margin),
         };
     }
 }

@@ -27,29 +27,29 @@ internal static class SetSymptoms
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
-            where !rival.Symptoms.Any(one => Rivals(one, symptom.Symptom) || Hides(one, symptom.Symptom))
+            where !rival.Symptoms.Any(sharedSymptom => Rivals(sharedSymptom, symptom.Symptom) || Hides(sharedSymptom, symptom.Symptom))
             where !StallsAlike(rival, symptom.Symptom)
             select rival.Scope.Set!;
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
-            result.SymptomsOf(set).Where(one => !one.Symptom.IsImplied && !result.AllSetsHave(one));
+            result.SymptomsOf(set).Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied && !result.AllSetsHave(scopedSymptom));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
         public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set);
 
         /// <summary>Whether more of a set's transactions are refused or lost than of a rival that one could choose
         /// instead. That relieves its later stages.</summary>
-        public bool LosesMore(string set) => result.SamplesOf(set).Any(own => result.LosesMoreIn(own));
+        public bool LosesMore(string set) => result.SamplesOf(set).Any(scope => result.LosesMoreIn(scope));
 
         /// <summary>The same under one condition.</summary>
-        public bool LosesMoreIn(ScopedRuns own) => ExcessLosses(result, own).Any(excess => excess.IsSignificant);
+        public bool LosesMoreIn(ScopedRuns scope) => ExcessLosses(result, scope).Any(excess => excess.IsSignificant);
 
         /// <summary>Whether a set's mean loss is over twice such a rival's, significantly or not. A loss in few runs is
         /// never significant, however large it is.</summary>
         public bool MayLoseMore(string set) => result.SamplesOf(set)
-            .Any(own => ExcessLosses(result, own).Any(excess => excess.IsOverTwice));
+            .Any(scope => ExcessLosses(result, scope).Any(excess => excess.IsOverTwice));
     }
 
     /// <summary>A set that is ruled out is no alternative to one that is not. A search still compares its proposals
@@ -59,38 +59,38 @@ internal static class SetSymptoms
         return !IsRuledOut(rival) || IsRuledOut(set) || rival == result.Tune?.Today;
 
         bool IsRuledOut(string? name) =>
-            result.Decision?.Ranking.FirstOrDefault(one => one.Set == name) is { IsRuledOut: true };
+            result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == name) is { IsRuledOut: true };
     }
 
-    private static bool Hides(SharedSymptom grave, SharedSymptom lesser) =>
-        grave.Kind is SymptomKind.Fork or SymptomKind.Halt && grave.Kind < lesser.Kind
-        && (long)grave.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * grave.OfRuns;
+    private static bool Hides(SharedSymptom severe, SharedSymptom lesser) =>
+        severe.Kind is SymptomKind.Fork or SymptomKind.Halt && severe.Kind < lesser.Kind
+        && (long)severe.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * severe.OfRuns;
 
     /// <summary>The comparisons with each alternative whose mean excess is beyond the margin.</summary>
-    private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns own) =>
-        ExcessLoss.Find(result.Samples, own).Where(excess => IsAlternative(result, excess.Rival));
+    private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns scope) =>
+        ExcessLoss.Find(result.Samples, scope).Where(excess => IsAlternative(result, excess.Rival));
 
     /// <summary>In a halt, transactions stay under way, so a rival would gain by halting.</summary>
     private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
-        !rival.Symptoms.Any(one => one.Kind is SymptomKind.Halt or SymptomKind.Fork) && !rival.Runs.Any(EndsStuck)
-        && result.Decision?.Ranking.FirstOrDefault(one => one.Set == rival.Scope.Set) is not { IsEligible: false };
+        !rival.Symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt or SymptomKind.Fork) && !rival.Runs.Any(EndsStuck)
+        && result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == rival.Scope.Set) is not { IsEligible: false };
 
     /// <summary>Whether transactions still wait for a stopped stage or access node when the run ends.</summary>
     private static bool EndsStuck(Measurement run) => RunStalls.FindAll(run).Any(stall => stall.IsOpen && stall.IsOutage)
-        || (run.Disruptions ?? []).Any(one =>
-            one is { Stage: StalledStage.Clients, During.Until: null } && one.Held.TotalSeconds >= RunStall.Minute);
+        || (run.Disruptions ?? []).Any(disruption =>
+            disruption is { Stage: StalledStage.Clients, During.Until: null } && disruption.Held.TotalSeconds >= RunStall.Minute);
 
     /// <summary>A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
     private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
     {
         const double AlmostAsLong = 0.8;
-        double least = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
+        double min = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
         long runs = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
-            .Any(stall => stall.Kind == symptom.Kind && stall.Length.Seconds.Value >= least));
+            .Any(stall => stall.Kind == symptom.Kind && stall.Length.Seconds.Value >= min));
         return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
     }
 
-    private static bool Rivals(SharedSymptom one, SharedSymptom other) => one.Kind == other.Kind
-        && 2L * one.Each.Count * other.OfRuns > (long)other.Each.Count * one.OfRuns
-        && !(2 * one.Worst.Size?.Magnitude.High < other.Worst.Size?.Magnitude.Value);
+    private static bool Rivals(SharedSymptom symptom, SharedSymptom other) => symptom.Kind == other.Kind
+        && 2L * symptom.Each.Count * other.OfRuns > (long)other.Each.Count * symptom.OfRuns
+        && !(2 * symptom.Worst.Size?.Magnitude.High < other.Worst.Size?.Magnitude.Value);
 }

@@ -24,11 +24,11 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     internal static IEnumerable<ShareBreakEven> Compute(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) => arms
         .Where(arm => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
             && result.Decision?.PlaceOf(arm.Set).IsEligible != false)
-        .GroupBy(arm => string.Join(',', result.Arms.Where(one => one.Set == arm.Set)
-            .SelectMany(one => one.Factors, (_, level) => level.Text)), arm => arm.Runs)
+        .GroupBy(arm => string.Join(',', result.Arms.Where(studyArm => studyArm.Set == arm.Set)
+            .SelectMany(studyArm => studyArm.Factors, (_, level) => level.Text)), arm => arm.Runs)
         .SelectMany(point => Among([.. point], isAmongFlowGo: false)
             .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
-        .DistinctBy(one => (one.Share, one.Below, one.Above));
+        .DistinctBy(breakEven => (breakEven.Share, breakEven.Below, breakEven.Above));
 
     /// <summary>The condition that break-even shares are for.</summary>
     internal static string ConditionOf(ScenarioResult result, IEnumerable<ArmHaltRisk> arms) =>

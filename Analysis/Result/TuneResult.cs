@@ -21,7 +21,7 @@ public sealed record TuneResult(
     internal IReadOnlyList<ProposedSet> Chosen => [.. ((string?[])[Overall.Set, FlagsOnly?.Set]).OfType<string>()
         .Distinct().Select(Find)];
 
-    internal ProposedSet Find(string set) => Proposals.First(one => one.Set == set);
+    internal ProposedSet Find(string set) => Proposals.First(proposedSet => proposedSet.Set == set);
 }
 
 /// <summary>What a <c>tune</c> search advises.</summary>

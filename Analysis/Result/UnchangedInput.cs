@@ -46,9 +46,9 @@ internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
 
     /// <summary>Whether no seed can make any set differ.</summary>
     public bool NoSetCanDiffer => NoSetDiffers
-        && Inputs.All(one => one.CannotApply || one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);
+        && Inputs.All(input => input.CannotApply || input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);
 
     /// <summary>The names of the conditions and model variants that changed no run.</summary>
     public IEnumerable<string> Variants =>
-        Inputs.Where(one => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant).Select(one => one.Name);
+        Inputs.Where(input => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant).Select(input => input.Name);
 }

@@ -12,19 +12,19 @@ internal static class CensoredMean
 
     /// <summary>The mean with its confidence interval; null without values.</summary>
     /// <param name="values">One value for each independent run, or pair of runs.</param>
-    /// <param name="least">The smallest possible value.</param>
-    /// <param name="most">The largest possible value.</param>
-    public static Estimate? Compute(IReadOnlyList<double> values, double least, double most, string unit) =>
+    /// <param name="min">The smallest possible value.</param>
+    /// <param name="max">The largest possible value.</param>
+    public static Estimate? Compute(IReadOnlyList<double> values, double min, double max, string unit) =>
         values.Count == 0 ? null
-            : new Estimate(values.Average(), Low(values, least), High(values, most), unit, values.Count)
+            : new Estimate(values.Average(), Low(values, min), High(values, max), unit, values.Count)
             { IsRange = true };
 
     /// <summary>The lower end of the mean's confidence interval.</summary>
-    public static double Low(IEnumerable<double> values, double least) =>
-        0 - Upper([.. values.Select(value => -value), -least]);
+    public static double Low(IEnumerable<double> values, double min) =>
+        0 - Upper([.. values.Select(value => -value), -min]);
 
     /// <summary>The upper end of the mean's confidence interval.</summary>
-    public static double High(IEnumerable<double> values, double most) => Upper([.. values, most]);
+    public static double High(IEnumerable<double> values, double max) => Upper([.. values, max]);
 
     /// <summary>
     /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
@@ -66,9 +66,9 @@ internal static class CensoredMean
 
     private static double Upper(double[] values)
     {
-        (double least, double most) = (values.Min(), values.Max());
-        return least == most || double.IsPositiveInfinity(most) ? most
-            : Brent.FindRoot(at => Below(values, at) - (1 - Tail), least, most, 1e-12 * (most - least), 200);
+        (double min, double max) = (values.Min(), values.Max());
+        return min == max || double.IsPositiveInfinity(max) ? max
+            : Brent.FindRoot(at => Below(values, at) - (1 - Tail), min, max, 1e-12 * (max - min), 200);
     }
 
     /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>

@@ -73,11 +73,11 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
     public override string ToString() => Sign(Censoring) + Value.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A value's prefix: <c>≥ </c> for a lower bound, nothing if exact.</summary>
-    internal static string Sign(CensoringKind bound) => bound switch
+    internal static string Sign(CensoringKind censoring) => censoring switch
     {
         CensoringKind.None or CensoringKind.InPart => "",
         CensoringKind.AtLeast => "≥ ",
         CensoringKind.AtMost => "≤ ",
-        _ => throw new InvalidOperationException($"{bound} has no sign"),
+        _ => throw new InvalidOperationException($"{censoring} has no sign"),
     };
 }

@@ -23,11 +23,11 @@ internal static class ClusteredRate
     public static Estimate? OfShares(IEnumerable<double> shares) => OfSample([.. shares.Select(share => (share, 1.0))]);
 
     /// <summary>The same if no run's share can exceed a limit, which then is the worst case.</summary>
-    public static Estimate? OfShares(IReadOnlyList<double> shares, double most)
+    public static Estimate? OfShares(IReadOnlyList<double> shares, double max)
     {
-        if (most == 1) return OfShares(shares);
-        if (OfShares(shares.Select(share => Math.Min(1, share / most))) is not { } part) return null;
-        return part with { Value = shares.Average(), Low = most * part.Low, High = most * part.High };
+        if (max == 1) return OfShares(shares);
+        if (OfShares(shares.Select(share => Math.Min(1, share / max))) is not { } part) return null;
+        return part with { Value = shares.Average(), Low = max * part.Low, High = max * part.High };
     }
 
     private static Estimate? OfSample((double Events, double Cases)[] sample)

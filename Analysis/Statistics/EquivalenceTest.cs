@@ -14,9 +14,9 @@ internal static class EquivalenceTest
 
     /// <summary>Whether a difference holds only for most runs, as the pairs are too few or censoring leaves the sign of
     /// their mean unknown.</summary>
-    internal static bool HoldsForMostRuns(VerdictKind claim, int pairs, bool isMeanUnknown) =>
+    internal static bool HoldsForMostRuns(VerdictKind verdict, int pairs, bool isMeanUnknown) =>
         (isMeanUnknown || pairs < SequentialTest.MinForMean)
-        && claim is (VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs);
+        && verdict is (VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs);
 
     /// <summary>The verdict on a complete sample.</summary>
     /// <remarks>With censored values, a verdict must hold for any true values. The p-value allows for that in a
@@ -49,8 +49,8 @@ internal static class EquivalenceTest
         : VerdictKind.Undecided;
 
     /// <summary>A verdict's name in data files and baselines, so it must stay.</summary>
-    internal static string NameOf(VerdictKind claim, bool isOfMost = false) => (isOfMost ? "mostly " : "")
-        + (claim is VerdictKind.NotMeasured ? "not measured" : claim.ToString().ToLowerInvariant());
+    internal static string NameOf(VerdictKind verdict, bool isOfMost = false) => (isOfMost ? "mostly " : "")
+        + (verdict is VerdictKind.NotMeasured ? "not measured" : verdict.ToString().ToLowerInvariant());
 }
 
 /// <summary>A verdict: how a parameter set compares with the baseline on one metric.</summary>

@@ -59,17 +59,17 @@ internal static class StratifiedShare
     /// lower end is 0 and cannot err.</remarks>
     public static Estimate WithoutEvent(IReadOnlyList<StratumCount> strata, StratumCount ordinary)
     {
-        Estimate sum = Sum(strata, one => one.Events == 0);
+        Estimate sum = Sum(strata, count => count.Events == 0);
         return sum with { High = Math.Min(sum.High, Total(strata, ordinary).High) };
     }
 
     private static Estimate Sum(IReadOnlyList<StratumCount> strata, Func<StratumCount, bool> isPart, double lowTail)
     {
-        int schedules = strata.Sum(one => one.Schedules);
-        Estimate[] parts = [.. strata.Where(isPart).Select(one =>
-            Part(one, schedules, strata.Count, lowTail / strata.Count, Tail * one.Schedules / schedules))];
-        return new Estimate(parts.Sum(one => one.Value), parts.Sum(one => one.Low),
-            Math.Min(1, parts.Sum(one => one.High)), "share", parts.Sum(one => one.N));
+        int schedules = strata.Sum(count => count.Schedules);
+        Estimate[] parts = [.. strata.Where(isPart).Select(count =>
+            Part(count, schedules, strata.Count, lowTail / strata.Count, Tail * count.Schedules / schedules))];
+        return new Estimate(parts.Sum(estimate => estimate.Value), parts.Sum(estimate => estimate.Low),
+            Math.Min(1, parts.Sum(estimate => estimate.High)), "share", parts.Sum(estimate => estimate.N));
     }
 
     private static Estimate Part(StratumCount stratum, int schedules, int strata, double lowTail, double highTail)

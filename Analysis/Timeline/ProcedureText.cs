@@ -8,10 +8,10 @@ internal static class ProcedureText
     /// <summary>Formats a procedure's notice as a clause.</summary>
     public static string Describe(Notice notice, RunSpec spec) => notice switch
     {
-        Notice.ProcedureReached { Stage: ProcedureStage.Began } one => $"{Name(one.Rollout, spec)} begins its rollout",
-        Notice.ProcedureReached { Stage: ProcedureStage.Overran } one =>
-            $"{Name(one.Rollout, spec)} has used up the time that 'within' allows",
-        Notice.ProcedureReached one => $"{Name(one.Rollout, spec)} ends",
+        Notice.ProcedureReached { Stage: ProcedureStage.Began } reached => $"{Name(reached.Rollout, spec)} begins its rollout",
+        Notice.ProcedureReached { Stage: ProcedureStage.Overran } reached =>
+            $"{Name(reached.Rollout, spec)} has used up the time that 'within' allows",
+        Notice.ProcedureReached reached => $"{Name(reached.Rollout, spec)} ends",
         Notice.ProcedureNote note => $"{Name(note.Rollout, spec)}: {note.Text}",
         Notice.PausePlanned pause => FormattableString.Invariant(
             $"{Name(pause.Rollout, spec)} plans a pause of {WorkOf(pause.Role)} for {pause.Length.TotalSeconds:0.#} s"),

@@ -28,7 +28,7 @@ internal static class ProcessNotices
         Notice.OperatorReturned => "has its late operator back",
         Notice.StepTaken => "gets a step of the runbook",
         Notice.CalledOff => "is told that the upgrade is called off",
-        Notice.Mended mended => Describe(mended.What),
+        Notice.Mended repaired => Describe(repaired.What),
         Notice.StartsUp launch => FormattableString.Invariant(
             $"starts up image {ImageOf(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
         Notice.Migrates migrates => FormattableString.Invariant(

@@ -36,7 +36,7 @@ internal static class BriefVerb
         };
         Option<string> strategy = new("--strategy")
         {
-            Description = $"The upgrade strategy: {string.Join(", ", StrategyRunbook.All.Select(one => one.Name))}.",
+            Description = $"The upgrade strategy: {string.Join(", ", StrategyRunbook.All.Select(runbook => runbook.Name))}.",
             Required = true,
         };
         Option<string> window = new("--window")
@@ -133,50 +133,50 @@ internal static class BriefVerb
             RttMatrix regions = parsed.GetValue(rtt) is { } table
                 ? RttMatrix.Read(InputFile.Read(table, table, problem => new ScenarioException(problem)))
                 : RttMatrix.Aws;
-            RunbookRequest order = new(Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
+            RunbookRequest request = new(Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
                 PlaybookOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
                 Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
             if (parsed.GetValue(height) is { } text)
             {
-                if (order.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
-                order = order with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
+                if (request.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
+                request = request with { Height = CommandLine.Number("--height", text, 1, long.MaxValue, 0) };
             }
 
             if (parsed.GetValue(affected) is { } share)
             {
-                order = order.Strategy is ByHeight ? order.Affecting(affected.Name, share)
+                request = request.Strategy is ByHeight ? request.Affecting(affected.Name, share)
                     : throw new ScenarioException($"{affected.Name} requires --strategy hcu");
             }
 
             if (parsed.GetValue(replay) is { } log)
             {
-                if (order.Strategy is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
+                if (request.Strategy is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
                 if (parsed.GetValue(affected) is not null)
                     throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
                 ReplayLog counts = InputFile.Opened(log, log, said => new ScenarioException($"--replay-log: {said}"),
                     file => ReplayLogReader.Read(file, log));
-                order = order.Measured(counts, Path.GetFileName(log));
+                request = request.Measured(counts, Path.GetFileName(log));
             }
 
-            if (parsed.GetValue(procedure) is { } name) order = order with { Chosen = TimingOf(order, name) };
-            if (parsed.GetValue(loading) is { } time) order = order with { LoadState = LoadingOf(order, time) };
-            if (parsed.GetValue(bugShare) is { } rarest) order = order with { BugShare = BugShareOf(order, rarest) };
-            order = order.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
-            if (order.At?.AddSeconds(order.Strategy.OpenFor(order).TotalSeconds) < DateTime.UtcNow)
+            if (parsed.GetValue(procedure) is { } name) request = request with { Chosen = TimingOf(request, name) };
+            if (parsed.GetValue(loading) is { } time) request = request with { LoadState = LoadingOf(request, time) };
+            if (parsed.GetValue(bugShare) is { } rarest) request = request with { BugShare = BugShareOf(request, rarest) };
+            request = request.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
+            if (request.At?.AddSeconds(request.Strategy.OpenFor(request).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
-            order = order with
+            request = request with
             {
                 Epoch = EpochOf(
-                    order, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
+                    request, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
                 Versions = parsed.GetValue(snapshot) is { } saved ? SnapshotReader.Versions(saved) : null,
             };
-            if (parsed.GetValue(protocol) is { } next) order = order with { ProtocolVersion = VersionOf(order, next) };
+            if (parsed.GetValue(protocol) is { } next) request = request with { ProtocolVersion = VersionOf(request, next) };
             RunOptions options = making.Parse(parsed, list, new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
-            order = order.InNetwork(
+            request = request.InNetwork(
                 parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null,
                 PlacementOf(parsed.GetValue(placement), regions)) with
             {
@@ -185,7 +185,7 @@ internal static class BriefVerb
             };
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
-            return new BriefCommand(order, options, output, error, columns).Run(command, interruption.Token);
+            return new BriefCommand(request, options, output, error, columns).Run(command, interruption.Token);
         });
         return verb;
     }
@@ -203,25 +203,25 @@ internal static class BriefVerb
     };
 
     private static StrategyRunbook PlaybookOf(string name) =>
-        StrategyRunbook.All.FirstOrDefault(one => one.Name == name)
+        StrategyRunbook.All.FirstOrDefault(strategy => strategy.Name == name)
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
-                + Suggestions.Allowed(name, [.. StrategyRunbook.All.Select(one => one.Name)]));
+                + Suggestions.Allowed(name, [.. StrategyRunbook.All.Select(strategy => strategy.Name)]));
 
-    private static VerifierTiming TimingOf(RunbookRequest order, string name)
+    private static VerifierTiming TimingOf(RunbookRequest request, string name)
     {
-        if (order.Strategy is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
-        return all.FirstOrDefault(one => Suggestions.IsSame(one.Name, name))
+        if (request.Strategy is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(request);
+        return all.FirstOrDefault(timing => Suggestions.IsSame(timing.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
-                + Suggestions.Allowed(name, [.. all.Select(one => one.Name)]));
+                + Suggestions.Allowed(name, [.. all.Select(timing => timing.Name)]));
     }
 
-    private static long VersionOf(RunbookRequest order, string text)
+    private static long VersionOf(RunbookRequest request, string text)
     {
-        if (order.Strategy is not ByProtocolVersion)
+        if (request.Strategy is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
         long version = CommandLine.Number("--protocol-version", text, 1, int.MaxValue, 0);
-        if (order.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
+        if (request.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
         throw new ScenarioException(FormattableString.Invariant(
             $"--protocol-version: the snapshot has version {current}, so nodes would ignore {version}, which does not ")
             + "follow it directly; if the release adds no protocol version, use --strategy rolling");
@@ -238,32 +238,32 @@ internal static class BriefVerb
     }
 
     /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>
-    private static EpochAhead? EpochOf(RunbookRequest order, DateTime? end, string? snapshot)
+    private static EpochAhead? EpochOf(RunbookRequest request, DateTime? end, string? snapshot)
     {
         if (end is null && snapshot is null) return null;
         if (end is not null && snapshot is not null)
             throw new ScenarioException("--epoch-ends and --snapshot both set the end of the epoch; use one");
-        if (order.At is not { } at)
+        if (request.At is not { } at)
             throw new ScenarioException((end is null ? "--snapshot" : "--epoch-ends")
                 + " requires --at, the time of the upgrade");
-        if (snapshot is not null) return EpochAhead.Read(at, snapshot, order.Profile, order.Inventory.Nodes);
+        if (snapshot is not null) return EpochAhead.Read(at, snapshot, request.Profile, request.Inventory.Nodes);
         return end > at
-            ? EpochAhead.Ending(end.Value, order.Lengths)
+            ? EpochAhead.Ending(end.Value, request.Lengths)
             : throw new ScenarioException("--epoch-ends: the epoch ends before the upgrade (--at); give the end of the "
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration LoadingOf(RunbookRequest order, string text) => order.Strategy is ByHeight
+    private static SimDuration LoadingOf(RunbookRequest request, string text) => request.Strategy is ByHeight
         ? throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
             + "with and without a ledger service; remove it")
         : DurationOf("--load-state", text, "1s", "1h");
 
-    private static long BugShareOf(RunbookRequest order, string text)
+    private static long BugShareOf(RunbookRequest request, string text)
     {
-        if (NodeByNode.TimesOf(order) is null)
+        if (NodeByNode.TimesOf(request) is null)
             throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "
                 + "rolling or protocol-version, and an execution node to upgrade");
-        long share = order.Affecting("--find-share", text).ChunksAffected;
+        long share = request.Affecting("--find-share", text).ChunksAffected;
         return share > 0 ? share : throw new ScenarioException("--find-share: write at least 0.0001%");
     }
 

@@ -82,7 +82,7 @@ internal static class CheckVerb
 
     private static DateOnly DateOf(string text) =>
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
-            out DateOnly night)
-            ? night
+            out DateOnly date)
+            ? date
             : throw new ScenarioException($"--night: '{text}' is not a date; write it as in 2026-12-23");
 }

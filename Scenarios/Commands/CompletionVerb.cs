@@ -47,18 +47,18 @@ internal static partial class CompletionVerb
     {
         Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
         shell.CompletionSources.Add([.. Scripts.Keys]);
-        Argument<string[]> asked = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
+        Argument<string[]> requested = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
         Command verb = new("completion", """
             Print a shell completion script.
             Its first line says how to install it.
             """)
         {
-            shell, asked,
+            shell, requested,
         };
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(shell);
-            if (wanted is Ask && parsed.GetValue(asked) is [var point, var line])
+            if (wanted is Ask && parsed.GetValue(requested) is [var point, var line])
             {
                 int position = (int)CommandLine.Number("completion ask", point, 0, line.Length, 0);
                 // Skip the program name, which may be any path.
@@ -85,7 +85,7 @@ internal static partial class CompletionVerb
     }
 
     private static IEnumerable<string> WordsFor(RootCommand root, string line, int position) =>
-        position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(one => one.Label)
+        position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(item => item.Label)
             .Distinct();
 
     /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>

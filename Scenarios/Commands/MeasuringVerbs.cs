@@ -89,7 +89,7 @@ internal static class MeasuringVerbs
             RunOptions options = making.Read(parsed, which);
             using Interruption interruption = new();
             return json.Run(parsed, options, output,
-                (asked, text) => new RobustnessCommand(asked, text, error, columns).Run(interruption.Token));
+                (requested, text) => new RobustnessCommand(requested, text, error, columns).Run(interruption.Token));
         });
         return verb;
     }
@@ -119,8 +119,8 @@ internal static class MeasuringVerbs
         {
             RunOptions options = making.Read(parsed, which);
             using Interruption interruption = new();
-            return json.Run(parsed, options, output, (asked, text) =>
-                new SensitivityCommand(asked, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }
+            return json.Run(parsed, options, output, (requested, text) =>
+                new SensitivityCommand(requested, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }
                     .Run(interruption.Token));
         });
         return verb;

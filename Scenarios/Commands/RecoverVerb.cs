@@ -79,7 +79,7 @@ internal static class RecoverVerb
         };
         verb.SetAction(parsed =>
         {
-            RecoveryRequest order = new RecoverInput
+            RecoveryRequest request = new RecoverInput
             {
                 Snapshot = parsed.GetValue(snapshot),
                 Profile = parsed.GetValue(profile),
@@ -101,10 +101,10 @@ internal static class RecoverVerb
             };
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
-            return new RecoverCommand(order, options, output, error, columns).Run(command, interruption.Token);
+            return new RecoverCommand(request, options, output, error, columns).Run(command, interruption.Token);
 
-            long? Whole(Option<string?> option, long least) =>
-                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, least, MaxViews, 0) : null;
+            long? Whole(Option<string?> option, long min) =>
+                parsed.GetValue(option) is { } text ? CommandLine.Number(option.Name, text, min, MaxViews, 0) : null;
 
             long? Seconds(Option<string?> option) =>
                 (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;

@@ -23,9 +23,9 @@ internal sealed partial class ProcedureHost : IProcedureHost
     private ProcedureHost(Func<IUpgradeProcedure> create, PropertyInfo[] properties)
     {
         this.create = create;
-        foreach (PropertyInfo one in properties.Where(one =>
-            one.SetMethod is { IsPublic: true, IsStatic: false } && SettingTypes.Contains(one.PropertyType)))
-            Settings[JsonNamingPolicy.KebabCaseLower.ConvertName(one.Name)] = one;
+        foreach (PropertyInfo property in properties.Where(candidate =>
+            candidate.SetMethod is { IsPublic: true, IsStatic: false } && SettingTypes.Contains(candidate.PropertyType)))
+            Settings[JsonNamingPolicy.KebabCaseLower.ConvertName(property.Name)] = property;
     }
 
     /// <summary>The procedure's settings, by their names in scenario files.</summary>

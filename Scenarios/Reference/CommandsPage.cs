@@ -20,7 +20,7 @@ internal static class CommandsPage
                from verb in heading.In(root)
                select (IReadOnlyList<string>)[heading.Title, $"`{verb.Name}`", CommandGuide.SummaryOf(verb)],
         ]);
-        SharedRows options = new(page, "Shared options", fewestUses: 2);
+        SharedRows options = new(page, "Shared options", minUses: 2);
         options.Section("option", "Each command below lists those that it takes.");
         foreach (Command verb in CommandGuide.Groups.SelectMany(group => group.In(root))) Write(page, options, verb);
         page.Heading("Exit codes");

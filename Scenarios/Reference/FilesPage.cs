@@ -35,7 +35,7 @@ internal static class FilesPage
                select (string[])[$"`{command.ToString().ToLowerInvariant()}`", $"`{string.Join("`, `", names)}`"],
         ]);
         page.Line("Each PNG file comes with an SVG file.");
-        SharedRows shared = new(page, "Shared columns", fewestUses: 5);
+        SharedRows shared = new(page, "Shared columns", minUses: 5);
         shared.Section("column or field", "These mean the same in every table that links here.");
         Write(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
@@ -172,8 +172,8 @@ internal static class FilesPage
 
         // A field that is no part of the C# API is an internal property with a description.
         void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
-            | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type of) =>
-            shared.Table("field", of
+            | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type type) =>
+            shared.Table("field", type
             .GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(field => field.GetMethod!.IsPublic || field.IsDefined(typeof(DescriptionAttribute)))
             .Select(field => (JsonNamingPolicy.CamelCase.ConvertName(field.Name),

@@ -22,10 +22,10 @@ internal sealed class KeysPage
 
     /// <summary>The default of a key in a study, and that of a study's key in other scenarios.</summary>
     private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
-        .Select(one => (one.Path, Text: $"in a study, {one.InStudy}"))
-        .Concat(StudyDefaults.All.Where(one => one.StudyPath is not null)
-            .Select(one => (Path: one.StudyPath!, Text: $"outside a study, {one.Otherwise}")))
-        .ToDictionary(one => KeyPath.FieldAt(ScenarioFormat.Section, one.Path)!, one => one.Text);
+        .Select(studyDefault => (studyDefault.Path, Text: $"in a study, {studyDefault.InStudy}"))
+        .Concat(StudyDefaults.All.Where(studyDefault => studyDefault.StudyPath is not null)
+            .Select(studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.Otherwise}")))
+        .ToDictionary(entry => KeyPath.FieldAt(ScenarioFormat.Section, entry.Path)!, entry => entry.Text);
 
     /// <summary>Known once all sections are written.</summary>
     private KeyTypes Types => field ??= new([.. told.Keys.Select(key => Value(key.Shape))]);

@@ -12,7 +12,7 @@ internal static partial class MetricFamilies
     private const string Messages = "messages-";
 
     private static readonly Dictionary<RejoinClass, MetricDefinition> Starts =
-        Enum.GetValues<RejoinClass>().ToDictionary(of => of, of => new ClassMetrics(of).Starts);
+        Enum.GetValues<RejoinClass>().ToDictionary(rejoin => rejoin, rejoin => new ClassMetrics(rejoin).Starts);
 
     private static readonly Dictionary<CensoringPolicy, string> UnfinishedWords = new()
     {
@@ -28,8 +28,8 @@ internal static partial class MetricFamilies
 
     /// <summary>The name and meaning of each class of process starts that has metrics.</summary>
     public static IEnumerable<string[]> Classes => Enum.GetValues<RejoinClass>()
-        .Where(of => of is not RejoinClass.First)
-        .Select(string[] (of) => [$"`{ClassMetrics.NameOf(of)}`", Starts[of].Meaning]);
+        .Where(rejoin => rejoin is not RejoinClass.First)
+        .Select(string[] (rejoin) => [$"`{ClassMetrics.NameOf(rejoin)}`", Starts[rejoin].Meaning]);
 
     /// <summary>One row per family, and per other metric.</summary>
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
@@ -84,10 +84,10 @@ internal static partial class MetricFamilies
         }
 
         if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
-        foreach (RejoinClass of in Enum.GetValues<RejoinClass>())
+        foreach (RejoinClass rejoin in Enum.GetValues<RejoinClass>())
         {
-            if (Starts[of].Name != (metric.Among ?? metric).Name) continue;
-            return Replaced(metric, ClassMetrics.NameOf(of), "CLASS", Starts[of].Meaning,
+            if (Starts[rejoin].Name != (metric.Among ?? metric).Name) continue;
+            return Replaced(metric, ClassMetrics.NameOf(rejoin), "CLASS", Starts[rejoin].Meaning,
                 "Process starts of a [class](#classes-of-starts).");
         }
 

@@ -4,14 +4,14 @@ namespace FlowSim.Scenarios.Reference;
 /// still names them, in their order.</summary>
 /// <param name="page">The page.</param>
 /// <param name="heading">The heading of the shared definitions.</param>
-/// <param name="fewestUses">The number of tables from which a definition is shared.</param>
-internal sealed class SharedRows(Page page, string heading, int fewestUses)
+/// <param name="minUses">The number of tables from which a definition is shared.</param>
+internal sealed class SharedRows(Page page, string heading, int minUses)
 {
     private readonly List<(string Name, string Meaning)> all = [];
 
     /// <summary>A name has only one shared meaning: the one that saves the most text.</summary>
     private IEnumerable<(string Name, string Meaning)> Shared => field ??= [.. all.CountBy(row => row)
-        .Where(row => row.Value >= fewestUses)
+        .Where(row => row.Value >= minUses)
         .GroupBy(row => row.Key.Name)
         .Select(meanings => meanings.MaxBy(row => row.Value * row.Key.Meaning.Length).Key)];
 
@@ -30,9 +30,9 @@ internal sealed class SharedRows(Page page, string heading, int fewestUses)
     /// <param name="rows">The names in order, with their meanings.</param>
     public void Table(string head, IEnumerable<(string Name, string Meaning)> rows)
     {
-        (string Name, string Meaning)[] own = [.. rows];
-        all.AddRange(own);
-        page.DeferredTable([head, "meaning"], () => Merged(own));
+        (string Name, string Meaning)[] entries = [.. rows];
+        all.AddRange(entries);
+        page.DeferredTable([head, "meaning"], () => Merged(entries));
     }
 
     private List<string[]> Merged((string Name, string Meaning)[] rows)

@@ -22,7 +22,7 @@ internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose 
         : new SimDuration(KeyedRandom.Below(chance.Draw(0), interval.Nanoseconds));
 
     private readonly List<Guarantee> needed = [];
-    private readonly List<Guarantee> asked = [];
+    private readonly List<Guarantee> requested = [];
 
     /// <summary>When <see cref="Ask"/> is next due.</summary>
     public SimTime Deadline { get; private set; } = SimTime.Never;
@@ -60,17 +60,17 @@ internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose 
             return;
         }
 
-        NodeId one = guarantors[(int)KeyedRandom.Below(Mix64.Then(draw, 1), guarantors.Count)];
+        NodeId node = guarantors[(int)KeyedRandom.Below(Mix64.Then(draw, 1), guarantors.Count)];
         int kept = 0;
         for (int i = 0; i < needed.Count; i++)
         {
-            if (asked.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, one)) asked.Add(needed[i]);
+            if (requested.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, node)) requested.Add(needed[i]);
             else needed[kept++] = needed[i];
         }
 
         needed.RemoveRange(kept, needed.Count - kept);
-        fetcher.Want(now, asked, into, one);
-        asked.Clear();
+        fetcher.Want(now, requested, into, node);
+        requested.Clear();
     }
 
     /// <summary>Returns the next tick of the requester's periodic timer, which has a random phase per node.</summary>

@@ -34,10 +34,10 @@ internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predi
 
     public void Answered(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
     {
-        if (!open.Remove(response.Nonce, out Open? asked)) return;
-        asked.IsClosed = true;
-        if (response.State is null) AskNext(now, asked, into);
-        else Answer(asked.At, response.State, into);
+        if (!open.Remove(response.Nonce, out Open? requested)) return;
+        requested.IsClosed = true;
+        if (response.State is null) AskNext(now, requested, into);
+        else Answer(requested.At, response.State, into);
     }
 
     /// <summary>Retries timed-out scripts on the next execution node.</summary>
@@ -93,14 +93,14 @@ internal static class Recoveries
     /// <param name="planner">Builds the epoch service events; null in runs without contracts.</param>
     public static ContractCall? Prepare(ContractCall? call, CommittedState? state, EpochPlanner? planner)
     {
-        if (call is not ContractCall.Recover asked || planner is null
+        if (call is not ContractCall.Recover requested || planner is null
             || state is not KeyValueSnapshot { Epochs.Current: { Commit: { } keys } current }) return call;
-        ulong counter = current.Counter + 1 + asked.CounterAhead;
-        var first = new View(current.FinalView.Value + 1 + asked.FirstViewAhead);
+        ulong counter = current.Counter + 1 + requested.CounterAhead;
+        var first = new View(current.FinalView.Value + 1 + requested.FirstViewAhead);
         return new ContractCall.RecoverEpoch(planner.Recovery(
-            current.Setup, counter, first, keys, current.Timing.TargetEndTimeSeconds, current.Ejected, asked.Shape))
+            current.Setup, counter, first, keys, current.Timing.TargetEndTimeSeconds, current.Ejected, requested.Shape))
         {
-            KeepsSchedule = asked.KeepsSchedule,
+            KeepsSchedule = requested.KeepsSchedule,
         };
     }
 }

@@ -101,7 +101,7 @@ public abstract record ContractCall
             get
             {
                 ulong key = Mix64.Then(Mix64.Then(87, CounterAhead), FirstViewAhead);
-                if (Shape is { } own) key = own.Into(key);
+                if (Shape is { } shape) key = shape.Into(key);
                 return KeepsSchedule ? Mix64.Then(key, 1) : key;
             }
         }

@@ -75,7 +75,7 @@ internal sealed class Ledger(Archive archive)
     /// <summary>A finalized block; null when the node has not finalized it.</summary>
     public Message.Proposal? Find(BlockId id)
     {
-        Message.Proposal? found = archive.Find(id) ?? branch?.Find(own => own.Block.Id == id);
+        Message.Proposal? found = archive.Find(id) ?? branch?.Find(proposal => proposal.Block.Id == id);
         return found is not null && At(found.Block.Height)?.Block.Id == id ? found : null;
     }
 }

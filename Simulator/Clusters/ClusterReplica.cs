@@ -10,7 +10,7 @@ namespace FlowSim.Clusters;
 internal sealed class ClusterReplica
 {
     private readonly Replica replica;
-    private readonly SharedClusterState commons;
+    private readonly SharedClusterState shared;
     private readonly ClusterReplicaDisk start;
     private readonly NodeId self;
     private readonly Audience members;
@@ -23,22 +23,22 @@ internal sealed class ClusterReplica
     /// <param name="store">The node's stored collections.</param>
     /// <param name="disk">The node's persisted state of this chain.</param>
     /// <param name="isFirst">Whether the cluster starts with the run.</param>
-    public ClusterReplica(NodeId self, SharedClusterState commons, MainChain main, CollectionStore store, ClusterReplicaDisk disk,
+    public ClusterReplica(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store, ClusterReplicaDisk disk,
         bool isFirst)
     {
-        (this.self, this.commons) = (self, commons);
+        (this.self, this.shared) = (self, shared);
         (start, Cluster) = (disk, disk.Cluster);
-        Epoch = commons.Plan.EpochOf(disk.Cluster);
-        Chain = new ClusterChain(disk.Cluster, commons, main, store, disk);
+        Epoch = shared.Plan.EpochOf(disk.Cluster);
+        Chain = new ClusterChain(disk.Cluster, shared, main, store, disk);
         members = Audience.Of(disk.Cluster);
-        noticeCache = commons.NoticeCacheOf(disk.Cluster);
+        noticeCache = shared.NoticeCacheOf(disk.Cluster);
         meant = noticeCache.Meant;
         bool isEven = Epoch % 2 == 0;
         viewTimer = isEven ? TimerKind.EvenClusterView : TimerKind.OddClusterView;
         syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
-        replica = new Replica(new ReplicaStart(self, disk.Chain, commons.Plan.EpochsOf(disk.Cluster),
-            commons.Parameters, SafetyConstants.FlowGo, commons.Sync(disk.Cluster, self, disk.Ledger, isFirst), Chain,
-            Chain.Payloads, commons.HeedsEjections ? new ClusterEjections(main) : null)
+        replica = new Replica(new ReplicaStart(self, disk.Chain, shared.Plan.EpochsOf(disk.Cluster),
+            shared.Parameters, SafetyConstants.FlowGo, shared.Sync(disk.Cluster, self, disk.Ledger, isFirst), Chain,
+            Chain.Payloads, shared.HeedsEjections ? new ClusterEjections(main) : null)
         { DefersValidation = true });
     }
 
@@ -84,16 +84,16 @@ internal sealed class ClusterReplica
     {
         if (AreQuorum(running))
             return replica.HasBlockOf(running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!);
-        return start.Ledger.Height.Value + commons.IgnoredLag >= running.Max(seat => seat.start.Ledger.Height.Value);
+        return start.Ledger.Height.Value + shared.IgnoredLag >= running.Max(seat => seat.start.Ledger.Height.Value);
     }
 
-    private bool AreQuorum(ClusterReplica[] seats)
+    private bool AreQuorum(ClusterReplica[] replicas)
     {
-        Committee committee = commons.Plan.CommitteeOf(Cluster);
+        Committee committee = shared.Plan.CommitteeOf(Cluster);
         ulong weight = 0;
         foreach (NodeId member in committee.Members)
         {
-            if (Array.Exists(seats, seat => seat.self == member))
+            if (Array.Exists(replicas, seat => seat.self == member))
                 weight += committee.WeightOf(committee.IndexOf(member));
         }
 

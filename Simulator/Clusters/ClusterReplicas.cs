@@ -12,7 +12,7 @@ namespace FlowSim.Clusters;
 internal sealed class ClusterReplicas
 {
     private readonly NodeId self;
-    private readonly SharedClusterState commons;
+    private readonly SharedClusterState shared;
     private readonly MainChain main;
     private readonly CollectionStore store;
     private readonly List<ClusterReplica> open = new(2);
@@ -20,17 +20,17 @@ internal sealed class ClusterReplicas
     /// <param name="self">The node's signing identity.</param>
     /// <param name="store">The node's stored collections.</param>
     /// <param name="written">The replica states persisted before a restart; null if the node never ran.</param>
-    public ClusterReplicas(NodeId self, SharedClusterState commons, MainChain main, CollectionStore store,
+    public ClusterReplicas(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store,
         IReadOnlyList<ClusterReplicaDisk>? written)
     {
-        (this.self, this.commons, this.main, this.store) = (self, commons, main, store);
+        (this.self, this.shared, this.main, this.store) = (self, shared, main, store);
         if (written is null)
         {
             Open(main.Epoch, true);
             return;
         }
 
-        foreach (ClusterReplicaDisk disk in written) open.Add(new ClusterReplica(self, commons, main, store, disk, false));
+        foreach (ClusterReplicaDisk disk in written) open.Add(new ClusterReplica(self, shared, main, store, disk, false));
     }
 
     /// <summary>The running replicas, oldest first.</summary>
@@ -42,9 +42,9 @@ internal sealed class ClusterReplicas
     /// <summary>The replica for a cluster; null if the node runs none.</summary>
     public ClusterReplica? Find(ClusterId cluster)
     {
-        foreach (ClusterReplica seat in Current)
+        foreach (ClusterReplica replica in Current)
         {
-            if (seat.Cluster == cluster) return seat;
+            if (replica.Cluster == cluster) return replica;
         }
 
         return null;
@@ -53,9 +53,9 @@ internal sealed class ClusterReplicas
     /// <summary>Whether this node is permanently done with the clusters of the given epoch.</summary>
     public bool AreOver(int epoch)
     {
-        foreach (ClusterReplica seat in Current)
+        foreach (ClusterReplica replica in Current)
         {
-            if (seat.Epoch <= epoch) return false;
+            if (replica.Epoch <= epoch) return false;
         }
 
         return epoch <= main.Epoch;
@@ -73,7 +73,7 @@ internal sealed class ClusterReplicas
         }
 
         if (main.Epoch == before) return;
-        commons.Plan.Begin(main.Epoch, main.Finalized.State);
+        shared.Plan.Begin(main.Epoch, main.Finalized.State);
         if (Open(main.Epoch, false) is { } begun) begun.Start(now, into);
     }
 
@@ -83,14 +83,14 @@ internal sealed class ClusterReplicas
 
     private bool IsOver(int epoch) =>
         epoch < main.Epoch - 1
-        || StopHeight(main, epoch, commons.Spec.TransactionExpiry) is { } stop && main.Finalized.Height >= stop;
+        || StopHeight(main, epoch, shared.Spec.TransactionExpiry) is { } stop && main.Finalized.Height >= stop;
 
     private ClusterReplica? Open(int epoch, bool isFirst)
     {
-        if (commons.Plan.ClusterOf(self, epoch) is not { } cluster) return null;
-        var seat = new ClusterReplica(self, commons, main, store,
-            ClusterReplicaDisk.Of(cluster, commons.NewLedger(cluster)), isFirst);
-        open.Add(seat);
-        return seat;
+        if (shared.Plan.ClusterOf(self, epoch) is not { } cluster) return null;
+        var replica = new ClusterReplica(self, shared, main, store,
+            ClusterReplicaDisk.Of(cluster, shared.NewLedger(cluster)), isFirst);
+        open.Add(replica);
+        return replica;
     }
 }

@@ -33,9 +33,9 @@ internal sealed class SharedClusterState
         archives = new Archive?[plan.Members.Count];
         peers = new PeerTable?[plan.Members.Count];
         noticeCaches = new ClusterNoticeCache?[plan.Members.Count];
-        var luck = new KeyedRandom(seed);
-        peerDraws = luck.For("members of a cluster to synchronise with");
-        elapsed = luck.For("age of a cluster's synchronisation timer");
+        var random = new KeyedRandom(seed);
+        peerDraws = random.For("members of a cluster to synchronise with");
+        elapsed = random.For("age of a cluster's synchronisation timer");
         Parameters = ParametersOf(spec);
     }
 
@@ -62,11 +62,11 @@ internal sealed class SharedClusterState
 
     /// <summary>The same shared state, with one node's settings.</summary>
     /// <param name="live">The values of set-config, which change the copy's throttle; null for none.</param>
-    internal SharedClusterState With(ClusterSpec own, LiveConfig? live)
+    internal SharedClusterState With(ClusterSpec cluster, LiveConfig? live)
     {
-        if (ReferenceEquals(own, Spec) && live is null) return this;
+        if (ReferenceEquals(cluster, Spec) && live is null) return this;
         var copy = (SharedClusterState)MemberwiseClone();
-        (copy.Spec, copy.Parameters) = (own, ParametersOf(own));
+        (copy.Spec, copy.Parameters) = (cluster, ParametersOf(cluster));
         live?.Register(value => copy.Spec = copy.Spec with { Throttle = copy.Spec.Throttle.With(value) });
         return copy;
     }

@@ -86,7 +86,7 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     private static NodeId? Drawn(Head head, ulong draw) =>
         head.State.Active(Role.Access) is { Count: > 0 } nodes ? nodes[(int)KeyedRandom.Below(draw, nodes.Count)] : null;
 
-    private bool Serves(NodeId? node) => node is { } some && StateOf(some) == EndpointState.Serving;
+    private bool Serves(NodeId? node) => node is { } knownNode && StateOf(knownNode) == EndpointState.Serving;
 
     private EndpointState StateOf(NodeId node) => endpoints?.StateOf(node, self) ?? EndpointState.Serving;
 

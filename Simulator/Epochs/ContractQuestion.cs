@@ -11,11 +11,11 @@ namespace FlowSim.Epochs;
 /// lasts, as flow-go sets no deadline (module/dkg/client.go, ReadBroadcast).
 /// </remarks>
 /// <param name="backoff">The retry policy.</param>
-/// <param name="patience">The timeout for one execution node.</param>
+/// <param name="timeout">The timeout for one execution node.</param>
 /// <param name="chance">Picks the execution nodes.</param>
 /// <param name="access">The node's access nodes; null if the caller has already reached one.</param>
 internal sealed class ContractQuestion(
-    Backoff backoff, SimDuration patience, KeyedRandom.Purpose chance, AccessClients? access = null)
+    Backoff backoff, SimDuration timeout, KeyedRandom.Purpose chance, AccessClients? access = null)
 {
     private const int NodesPerAttempt = 3;
 
@@ -32,7 +32,7 @@ internal sealed class ContractQuestion(
     private ulong nonce;
     private int failures;
     private int tried;
-    private bool isAsked;
+    private bool isRequested;
 
     public bool IsOpen { get; private set; }
 
@@ -45,7 +45,7 @@ internal sealed class ContractQuestion(
 
     public void Begin(SimTime now, BlockId about)
     {
-        (block, failures, tried, isAsked, through) = (about, 0, 0, false, null);
+        (block, failures, tried, isRequested, through) = (about, 0, 0, false, null);
         (IsOpen, Contracts, Deadline) = (true, null, now);
     }
 
@@ -75,8 +75,8 @@ internal sealed class ContractQuestion(
     /// is due at once.</summary>
     public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
-        if (!IsOpen || !isAsked || answer.Nonce != nonce || answer.BlockId != block) return;
-        (Contracts, isAsked) = (answer.Contracts, false);
+        if (!IsOpen || !isRequested || answer.Nonce != nonce || answer.BlockId != block) return;
+        (Contracts, isRequested) = (answer.Contracts, false);
         if (Contracts is not null)
         {
             access?.Succeeded(through);
@@ -105,12 +105,12 @@ internal sealed class ContractQuestion(
         int pick = (int)KeyedRandom.Below(chance.Draw(nonce, 1), untried.Count);
         into.Send(untried[pick], new Message.Pipeline.ContractQuery(block, nonce));
         untried.RemoveAt(pick);
-        (tried, isAsked, Deadline) = (tried + 1, true, now + SimDuration.Min(patience, RequestTimeout));
+        (tried, isRequested, Deadline) = (tried + 1, true, now + SimDuration.Min(timeout, RequestTimeout));
     }
 
     private void BackOff(SimTime now)
     {
-        (tried, isAsked) = (0, false);
+        (tried, isRequested) = (0, false);
         failures++;
         through = access?.After(failures, through, known);
         if (!backoff.Allows(failures)) Close();

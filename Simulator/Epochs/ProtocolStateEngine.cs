@@ -16,7 +16,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     private readonly IPayloads? payloads;
     private readonly IEpochPart[] parts;
     private readonly KnownEpochs epochs;
-    private readonly TransitionCache evolutions;
+    private readonly TransitionCache transitions;
     private readonly VersionSupport support;
     private readonly VersionSupport? execution;
     private readonly IReadOnlyList<Parameters> parameters;
@@ -46,7 +46,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         execution = spec.Execution;
         foreach (IEpochPart part in parts) dkg ??= part as DkgPart;
         payloads = role as IPayloads;
-        (evolutions, committees) = (shared.Transitions, shared.Committees);
+        (transitions, committees) = (shared.Transitions, shared.Committees);
         (found, ledger) = (start.Disk, start.Ledger);
         states = new BlockStates(found);
         peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
@@ -142,9 +142,9 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         try
         {
             ulong signal = ((KeyValueSnapshot)before).Readiness is null ? 0 : support.NewestRead;
-            TransitionResult evolved = TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
+            TransitionResult transition = TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
             return new Payload.Main(
-                built.Guarantees, built.Receipts, built.Seals, built.LastSeal, evolved.Snapshot, signal);
+                built.Guarantees, built.Receipts, built.Seals, built.LastSeal, transition.Snapshot, signal);
         }
         catch (ProtocolStateException)
         {
@@ -183,16 +183,16 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     /// <summary>Whether a block commits to the state that the node computes. Exits on an unsupported version.</summary>
     private bool Commits(Block block, Effects into)
     {
-        if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } evolved)
+        if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } transition)
             return false;
-        KeyValueSnapshot own = evolved.Snapshot;
-        if (block.State is { } claimed && (ReferenceEquals(claimed, own) || claimed.Id == own.Id))
+        KeyValueSnapshot snapshot = transition.Snapshot;
+        if (block.State is { } claimed && (ReferenceEquals(claimed, snapshot) || claimed.Id == snapshot.Id))
         {
             states.Add(block);
             return true;
         }
 
-        into.Report(new Notice.StateMismatch(block, own.Id));
+        into.Report(new Notice.StateMismatch(block, snapshot.Id));
         return false;
     }
 
@@ -202,8 +202,8 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     {
         try
         {
-            TransitionResult evolved = evolutions.Get(block, parent, support);
-            return CanExecute(evolved.Snapshot, block.View, into) ? evolved : null;
+            TransitionResult transition = transitions.Get(block, parent, support);
+            return CanExecute(transition.Snapshot, block.View, into) ? transition : null;
         }
         catch (ProtocolStateException)
         {
@@ -282,8 +282,8 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
             if (!seal.Result.ServiceEvents.Items().IsEmpty) (events ??= []).AddRange(seal.Result.ServiceEvents);
         if (events is null) return;
         beacons.AddLastOf(block.Height, events);
-        if (EvolvedBy(block, before, into) is not { } evolved) return;
-        foreach (EventOutcome outcome in evolved.Outcomes)
+        if (EvolvedBy(block, before, into) is not { } transition) return;
+        foreach (EventOutcome outcome in transition.Outcomes)
             into.Report(new Notice.ServiceEventJudged(
                 block, events[outcome.Event], (byte)outcome.Verdict, (byte)outcome.Fault));
     }

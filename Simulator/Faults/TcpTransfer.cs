@@ -33,7 +33,7 @@ internal struct TcpTransfer
     // adds 0.6 packets. These three were fitted to the open-window rows of Scenarios/Data/tcp-delivery.csv.
     private const long MinWindowScale = 770, MaxWindowScale = 1_430, Growth = 600;
 
-    private readonly KeyedRandom.Purpose luck;
+    private readonly KeyedRandom.Purpose random;
     private readonly long chancePerMillion;
     private readonly ulong losingDraws;
     private readonly SimDuration roundTrip;
@@ -45,7 +45,7 @@ internal struct TcpTransfer
 
     private TcpTransfer(in LinkFaultInput message, long chancePerMillion)
     {
-        (luck, roundTrip, this.chancePerMillion) = (message.Chance, message.RoundTrip, chancePerMillion);
+        (random, roundTrip, this.chancePerMillion) = (message.Chance, message.RoundTrip, chancePerMillion);
         losingDraws = ulong.MaxValue / Million * (ulong)chancePerMillion;
         packetsLeft = Math.Max(1, (message.Bytes + PacketBytes - 1) / PacketBytes);
         window = packetsLeft == 1 ? Packet : FirstWindow();
@@ -104,13 +104,13 @@ internal struct TcpTransfer
     {
         (ulong first, long lost) = (draws, 0);
         draws += (ulong)packets;
-        for (ulong draw = first; draw < draws; draw++) lost += luck.DrawPrepared(draw) < losingDraws ? 1 : 0;
+        for (ulong draw = first; draw < draws; draw++) lost += random.DrawPrepared(draw) < losingDraws ? 1 : 0;
         return lost;
     }
 
     private long FirstWindow()
     {
-        long scale = MinWindowScale + KeyedRandom.Below(luck.DrawPrepared(draws++), MaxWindowScale - MinWindowScale);
+        long scale = MinWindowScale + KeyedRandom.Below(random.DrawPrepared(draws++), MaxWindowScale - MinWindowScale);
         return SquareRoot(scale * scale * Million / chancePerMillion);
     }
 

@@ -12,7 +12,7 @@ internal sealed class LeaderChoice
     private readonly KnownEpochs epochs;
     private readonly SafetyConstants constants;
     private readonly LeaderReputation? reputation;
-    private readonly GuardedRule<ILeaderRule>? own;
+    private readonly GuardedRule<ILeaderRule>? guardedRule;
     private readonly LeaderChoice? beforeActivation;
 
     /// <param name="rules">The node's rules, which need not have a leader rule.</param>
@@ -23,7 +23,7 @@ internal sealed class LeaderChoice
     {
         (this.rules, this.epochs, this.constants) = (rules, epochs, constants ?? SafetyConstants.FlowGo);
         if (rules.Activation is { Before: var before }) beforeActivation = new(before, epochs, node, constants);
-        if (rules.Leaders is { } rule) own = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
+        if (rules.Leaders is { } rule) guardedRule = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
         else if (rules.LeaderPenalty > 0) reputation = new(rules.LeaderPenalty, rules.PenaltyOutlastsVotes);
     }
 
@@ -68,11 +68,11 @@ internal sealed class LeaderChoice
     {
         if (epochs.Find(view) is not { } epoch) return null;
         var input = new LeaderInput(view, epoch, failed);
-        if (own is null) return epoch.Committee.Members[reputation?.Leader(input) ?? input.Draw(0)];
-        int member = own.Ask(view, input, static (rule, asked) => rule.Leader(asked));
+        if (guardedRule is null) return epoch.Committee.Members[reputation?.Leader(input) ?? input.Draw(0)];
+        int member = guardedRule.Ask(view, input, static (rule, requested) => rule.Leader(requested));
         return member >= 0 && member < epoch.Committee.Size
             ? epoch.Committee.Members[member]
-            : throw own.Error(view, FormattableString.Invariant(
+            : throw guardedRule.Error(view, FormattableString.Invariant(
                 $"it returned {member}, which is outside the committee; return 0 to {epoch.Committee.Size - 1}"));
     }
 }

@@ -13,8 +13,8 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
         for (int attempt = 0; attempt < MaxDraws; attempt++)
         {
             int member = input.Draw(attempt);
-            LeaderFailures own = input.FailuresOf(member);
-            if (!IsRecent(own, input) || (own.HasVotedSince && !(outlastsVotes && FitsInThird(own, input))))
+            LeaderFailures failures = input.FailuresOf(member);
+            if (!IsRecent(failures, input) || (failures.HasVotedSince && !(outlastsVotes && FitsInThird(failures, input))))
                 return member;
         }
 
@@ -29,14 +29,14 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
     /// </summary>
     /// <remarks>Without this cap, a period of asynchrony could leave only faulty nodes eligible. Their failures would
     /// never be finalized, so the chain would stall until the penalties expire.</remarks>
-    private bool FitsInThird(LeaderFailures own, LeaderInput input)
+    private bool FitsInThird(LeaderFailures ownFailures, LeaderInput input)
     {
         (ulong skipped, ulong total) = (0, 0);
         for (int member = 0; member < input.Weights.Count; member++)
         {
             LeaderFailures other = input.FailuresOf(member);
             total += input.Weights[member];
-            if (IsRecent(other, input) && (!other.HasVotedSince || other.LastView >= own.LastView))
+            if (IsRecent(other, input) && (!other.HasVotedSince || other.LastView >= ownFailures.LastView))
                 skipped += input.Weights[member];
         }
 

@@ -21,12 +21,12 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
     {
         var input = new TimeoutInput(change.ByTc, (now - enteredAt).TotalSeconds, change.Timeout.TotalSeconds, config);
         enteredAt = now;
-        double seconds = guarded.Seconds(change.To, input, static (own, asked) => own.Timeout(asked));
+        double seconds = guarded.Seconds(change.To, input, static (timeoutRule, asked) => timeoutRule.Timeout(asked));
 
         // Round to nanoseconds before truncating to milliseconds: as a double, 1.045 s is just below 1,045 ms.
-        var asked = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));
-        SimDuration limited = SimDuration.Min(SimDuration.Max(asked, config.MinTimeout), config.MaxTimeout);
-        LastClamp = asked.Nanoseconds.CompareTo(limited.Nanoseconds);
+        var requested = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));
+        SimDuration limited = SimDuration.Min(SimDuration.Max(requested, config.MinTimeout), config.MaxTimeout);
+        LastClamp = requested.Nanoseconds.CompareTo(limited.Nanoseconds);
         return SimDuration.FromMilliseconds(limited.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
     }
 }

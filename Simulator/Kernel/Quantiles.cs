@@ -39,9 +39,9 @@ internal sealed class Quantiles : IEquatable<Quantiles>
         p <= 0 ? 0 : median * DeterministicMath.Exp(sigma * DeterministicMath.NormalQuantile(p)));
 
     /// <summary>The distribution scaled by a factor in millionths, capped at a maximum.</summary>
-    public Quantiles Times(long perMillion, long most)
+    public Quantiles Times(long perMillion, long max)
     {
-        long Scaled(long value) => (long)Int128.Min((Int128)value * perMillion / 1_000_000, most);
+        long Scaled(long value) => (long)Int128.Min((Int128)value * perMillion / 1_000_000, max);
         return new Quantiles(Array.ConvertAll(body, Scaled), Array.ConvertAll(tail, Scaled));
     }
 

@@ -20,8 +20,8 @@ internal abstract partial record ByzantineBehaviour
 
         /// <summary>Delays the honest core's proposals.</summary>
         /// <param name="honest">The wrapped honest core.</param>
-        /// <param name="patience">The minimum timeout less the margin.</param>
-        private sealed class Core(ICore honest, SimDuration patience) : ByzantineCore(honest)
+        /// <param name="timeout">The minimum timeout less the margin.</param>
+        private sealed class Core(ICore honest, SimDuration timeout) : ByzantineCore(honest)
         {
             private View othersView = honest.Disk!.Liveness.CurrentView;
             private SimTime enteredAt;
@@ -32,12 +32,12 @@ internal abstract partial record ByzantineBehaviour
                 if (!isUp) (isUp, enteredAt) = (true, now);
                 if (effect.Payload is Notice.Incorporated(var block)) OthersEntered(block.View, now);
                 if (effect.Payload is Notice.EnteredView { ByTc: true } entered) OthersEntered(entered.View, now);
-                SimTime target = SimTime.Max(effect.At, enteredAt + patience);
+                SimTime target = SimTime.Max(effect.At, enteredAt + timeout);
                 into.Add(effect switch
                 {
                     { Kind: EffectKind.Publish } => effect with { At = target },
-                    { Payload: Notice.Built(var own, var meant) } =>
-                        effect with { Payload = new Notice.Built(own, SimTime.Max(meant, target)) },
+                    { Payload: Notice.Built(var ownBlock, var meant) } =>
+                        effect with { Payload = new Notice.Built(ownBlock, SimTime.Max(meant, target)) },
                     _ => effect,
                 });
             }

@@ -12,10 +12,10 @@ internal abstract partial record ByzantineBehaviour
         public override bool WithholdsBlocks => true;
 
         /// <summary>For each node, the only peers to which it publishes; null for an honest node.</summary>
-        internal static NodeSet?[] FirstHops(IReadOnlyList<ByzantineBehaviour> liars, int nodes)
+        internal static NodeSet?[] FirstHops(IReadOnlyList<ByzantineBehaviour> behaviours, int nodes)
         {
             var firstHops = new NodeSet?[nodes];
-            foreach (SelectiveSender sender in liars.OfType<SelectiveSender>())
+            foreach (SelectiveSender sender in behaviours.OfType<SelectiveSender>())
                 foreach (int node in sender.Nodes.Members) firstHops[node] ??= sender.Favoured;
             return firstHops;
         }

@@ -23,10 +23,10 @@ internal abstract partial record ByzantineBehaviour(NodeSet Nodes)
 
 /// <summary>Wraps a node's state machine in each of its Byzantine behaviours, in the configured order.</summary>
 /// <param name="identities">The identity under which each node signs.</param>
-/// <param name="liars">The run's Byzantine behaviours.</param>
+/// <param name="behaviours">The run's Byzantine behaviours.</param>
 /// <param name="minTimeout">The minimum view timeout of every node.</param>
 internal sealed class ByzantineFactory(
-    IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> identities, IReadOnlyList<ByzantineBehaviour> liars, SimDuration minTimeout)
+    IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> identities, IReadOnlyList<ByzantineBehaviour> behaviours, SimDuration minTimeout)
 {
     public IReadOnlyList<NodeSpec> Nodes => nodes;
 
@@ -40,9 +40,9 @@ internal sealed class ByzantineFactory(
     public ICore Disguised(int node, ICore core)
     {
         if (nodes[node].TwinOf is not null) core = new Twin(core, Mix64.OfText(nodes[node].Name));
-        foreach (ByzantineBehaviour liar in liars)
+        foreach (ByzantineBehaviour behaviour in behaviours)
         {
-            if (liar.Nodes.Contains(node)) core = liar.Around(core, node, this);
+            if (behaviour.Nodes.Contains(node)) core = behaviour.Around(core, node, this);
         }
 
         return core;
@@ -55,7 +55,7 @@ internal sealed class ByzantineFactory(
 internal sealed class Twin(ICore honest, ulong salt) : ByzantineCore(honest)
 {
     public override Disk? Disk => base.Disk is { } disk
-        ? disk with { Unpublished = [.. disk.Unpublished.Select(own => own with { Block = own.Block.Version(salt) })] }
+        ? disk with { Unpublished = [.. disk.Unpublished.Select(proposal => proposal with { Block = proposal.Block.Version(salt) })] }
         : null;
 
     protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into) =>

@@ -13,13 +13,13 @@ internal sealed class ActiveLinkFaults
     /// <summary>The faults that change the round trip of a loss; empty in a run without losses.</summary>
     private readonly LinkFault.Slow[] slowLinks;
 
-    public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] keys, KeyedRandom luck)
+    public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] keys, KeyedRandom random)
     {
         bool hasLosses = faults.Any(fault => fault is LinkFault.Loss or LinkFault.PacketLoss);
         this.faults = hasLosses ? [.. faults.OrderBy(RankAmongLosses)] : [.. faults];
         slowLinks = hasLosses ? [.. faults.OfType<LinkFault.Slow>()] : [];
         this.keys = keys;
-        draws = [.. this.faults.Select(fault => luck.For(fault.Draws))];
+        draws = [.. this.faults.Select(fault => random.For(fault.Draws))];
     }
 
     /// <summary>Whether the run has no link faults.</summary>
@@ -47,7 +47,7 @@ internal sealed class ActiveLinkFaults
     }
 
     /// <summary>Applies the faults to one copy on one link.</summary>
-    internal Copies Strike(SimTime departure, int from, int to, SimTime arrival, ulong occasion, long bytes)
+    internal Copies Strike(SimTime departure, int from, int to, SimTime arrival, ulong randomKey, long bytes)
     {
         var copies = new Copies(arrival, SimTime.Never);
         SimDuration latency = arrival - departure;
@@ -58,7 +58,7 @@ internal sealed class ActiveLinkFaults
             LinkFault fault = faults[i];
             if (!fault.Exposes(departure, from, to)) continue;
             if (fault is LinkFault.PacketLoss loss) fault = WithFollowing(loss, ref i, departure, from, to);
-            KeyedRandom.Purpose chance = draws[i].About(keys[from]).About(keys[to]).About(occasion);
+            KeyedRandom.Purpose chance = draws[i].About(keys[from]).About(keys[to]).About(randomKey);
             LinkFaultInput message = new(departure, latency, chance) { Bytes = bytes, Slowdown = slowdown };
             copies = fault.Strike(message, copies);
         }

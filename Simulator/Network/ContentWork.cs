@@ -7,16 +7,16 @@ namespace FlowSim.Network;
 /// cluster and view. So forks, competing results and parameter sets with one seed meet the same work. Images with
 /// different distributions draw the same quantile.
 /// </remarks>
-internal sealed class ContentWork(KeyedRandom luck)
+internal sealed class ContentWork(KeyedRandom random)
 {
-    private readonly KeyedRandom.Purpose blocks = luck.For("work in a block");
-    private readonly KeyedRandom.Purpose transactions = luck.For("work in a transaction");
-    private readonly KeyedRandom.Purpose chunks = luck.For("work in a chunk");
-    private readonly KeyedRandom.Purpose collections = luck.For("work in a collection");
-    private readonly KeyedRandom.Purpose hashes = luck.For("work in a scan for duplicates");
+    private readonly KeyedRandom.Purpose blocks = random.For("work in a block");
+    private readonly KeyedRandom.Purpose transactions = random.For("work in a transaction");
+    private readonly KeyedRandom.Purpose chunks = random.For("work in a chunk");
+    private readonly KeyedRandom.Purpose collections = random.For("work in a collection");
+    private readonly KeyedRandom.Purpose hashes = random.For("work in a scan for duplicates");
 
-    public static SimDuration Drawn(Quantiles cost, KeyedRandom.Purpose purpose, ulong occasion) =>
-        new(cost.IsConstant ? cost.Min : cost.Value(purpose.Draw(occasion)));
+    public static SimDuration Drawn(Quantiles cost, KeyedRandom.Purpose purpose, ulong randomKey) =>
+        new(cost.IsConstant ? cost.Min : cost.Value(purpose.Draw(randomKey)));
 
     public SimDuration Execution(ProcessingSpec spec, Job.Execute job)
     {

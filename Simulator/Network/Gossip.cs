@@ -45,16 +45,16 @@ internal sealed class Gossip
     /// messages.</param>
     /// <param name="takesShortcuts">Whether outdated routes may be repaired, and their arrays reused.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
-        NodeSet?[] firstHops, Audiences audiences, Links links, ActiveLinkFaults weather, ulong[] keys, KeyedRandom luck,
+        NodeSet?[] firstHops, Audiences audiences, Links links, ActiveLinkFaults linkFaults, ulong[] keys, KeyedRandom random,
         Action<int, Notice> report, bool takesShortcuts)
     {
         (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);
         this.report = report;
         roles = [.. nodes.Select(node => node.Role)];
-        peers = new PeerStates(spec, keys, luck, weather, faults);
-        finder = new RouteFinder(spec, links, weather, peers, luck);
-        if (takesShortcuts) repair = new RouteRepair(spec, weather, peers);
-        meshes = luck.For("gossip mesh");
+        peers = new PeerStates(spec, keys, random, linkFaults, faults);
+        finder = new RouteFinder(spec, links, linkFaults, peers, random);
+        if (takesShortcuts) repair = new RouteRepair(spec, linkFaults, peers);
+        meshes = random.For("gossip mesh");
     }
 
     /// <summary>Counts what the nodes relay; null if nothing does.</summary>
@@ -88,11 +88,11 @@ internal sealed class Gossip
         if (mesh.PositionOf(from) < 0 || mesh.PositionOf(targets[0]) < 0) return false;
         mesh.Advance(now);
 
-        ulong occasion = Mix64.Then(message.RandomKey, peers.Keys[from]);
-        if (last.Query.Mesh != mesh || last.Query.RandomKey != occasion || last.At != at)
+        ulong randomKey = Mix64.Then(message.RandomKey, peers.Keys[from]);
+        if (last.Query.Mesh != mesh || last.Query.RandomKey != randomKey || last.At != at)
         {
             RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
-                occasion, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
+                randomKey, message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate
                     ? firstHops[from]
                     : null, sending.Bytes);
             bool isRefused = Refuses(from, message, sending.Bytes);

@@ -22,14 +22,14 @@ internal sealed class Mailboxes
     /// <summary>The longest span of arrival times that fits into a sort key, nanoseconds.</summary>
     private const long LongestSpan = long.MaxValue >> IndexBits;
 
-    private readonly EventScheduler agenda;
+    private readonly EventScheduler scheduler;
     private readonly Box[] boxes;
     private long[] keys = new long[64];
     private QueuedCopy[] taken = new QueuedCopy[64];
 
-    public Mailboxes(EventScheduler agenda, int nodes)
+    public Mailboxes(EventScheduler scheduler, int nodes)
     {
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         boxes = new Box[nodes];
         Array.Fill(boxes, new Box { Mail = [], Earliest = SimTime.Never });
     }
@@ -54,9 +54,9 @@ internal sealed class Mailboxes
     public bool TryAdd(SimTime at, int node, int from, Message message, Height height)
     {
         ref Box box = ref boxes[node];
-        if (height >= box.Limit || box.Count == Capacity || at <= agenda.Now) return false;
+        if (height >= box.Limit || box.Count == Capacity || at <= scheduler.Now) return false;
         if (box.Count == box.Mail.Length) Array.Resize(ref box.Mail, Math.Max(16, 2 * box.Count));
-        box.Mail[box.Count++] = new QueuedCopy(at, agenda.Reserve(1), from, message);
+        box.Mail[box.Count++] = new QueuedCopy(at, scheduler.Reserve(1), from, message);
         box.Earliest = SimTime.Min(box.Earliest, at);
         return true;
     }
@@ -77,10 +77,10 @@ internal sealed class Mailboxes
     private void Release(ref Box box, int node)
     {
         int kept = 0;
-        foreach (ref readonly QueuedCopy mail in box.Mail.AsSpan(0, box.Count))
+        foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
-            if (HeightOf(mail.Message) < box.Limit) box.Mail[kept++] = mail;
-            else agenda.PutBack(mail.ArrivalAt(node));
+            if (HeightOf(copy.Message) < box.Limit) box.Mail[kept++] = copy;
+            else scheduler.PutBack(copy.ArrivalAt(node));
         }
 
         box.Truncate(kept);
@@ -95,19 +95,19 @@ internal sealed class Mailboxes
         if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new QueuedCopy[2 * box.Count]);
         (SimTime first, int count, int kept) = (box.Earliest, 0, 0);
         box.Earliest = SimTime.Never;
-        foreach (ref readonly QueuedCopy mail in box.Mail.AsSpan(0, box.Count))
+        foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
-            long offset = (mail.At - first).Nanoseconds;
-            if (offset <= LongestSpan && until.FollowsArrival(mail.At, mail.Sequence))
+            long offset = (copy.At - first).Nanoseconds;
+            if (offset <= LongestSpan && until.FollowsArrival(copy.At, copy.Sequence))
             {
                 // Mail is stored by sequence number, so the index breaks ties.
                 keys[count] = (offset << IndexBits) | (uint)count;
-                taken[count++] = mail;
+                taken[count++] = copy;
                 continue;
             }
 
-            box.Earliest = SimTime.Min(box.Earliest, mail.At);
-            box.Mail[kept++] = mail;
+            box.Earliest = SimTime.Min(box.Earliest, copy.At);
+            box.Mail[kept++] = copy;
         }
 
         box.Truncate(kept);

@@ -9,7 +9,7 @@ namespace FlowSim.Network;
 internal sealed class PeerStates
 {
     private readonly long heartbeat;
-    private readonly ActiveLinkFaults weather;
+    private readonly ActiveLinkFaults linkFaults;
     private readonly NodeFault[] pauses;
     private readonly SimTime[] boundaries;
     private readonly long[] phases;
@@ -18,17 +18,17 @@ internal sealed class PeerStates
     private int nextBoundary;
     private SimTime periodStart;
 
-    public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom luck, ActiveLinkFaults weather, IReadOnlyList<NodeFault> faults)
+    public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom random, ActiveLinkFaults linkFaults, IReadOnlyList<NodeFault> faults)
     {
-        (Keys, this.weather, heartbeat) = (keys, weather, spec.Heartbeat.Nanoseconds);
-        KeyedRandom.Purpose phase = luck.For("gossip heartbeat");
+        (Keys, this.linkFaults, heartbeat) = (keys, linkFaults, spec.Heartbeat.Nanoseconds);
+        KeyedRandom.Purpose phase = random.For("gossip heartbeat");
         phases = Array.ConvertAll(keys, key => KeyedRandom.Below(phase.Draw(key), heartbeat));
         isOnline = new bool[keys.Length];
         resumes = new SimTime[keys.Length];
         pauses = [.. faults.Where(fault => fault.Effect.IsFrozen)];
         boundaries =
         [
-            .. weather.Windows.Concat(pauses.Select(pause => pause.During))
+            .. linkFaults.Windows.Concat(pauses.Select(pause => pause.During))
                 .SelectMany(window => (SimTime[])[window.From, window.Until]).Append(SimTime.Never)
                 .Distinct().OrderBy(at => at.Nanoseconds),
         ];
@@ -59,13 +59,13 @@ internal sealed class PeerStates
     public SimTime ResumesAt(int node) => resumes[node];
 
     /// <summary>Whether all messages from one node to another are lost in this period.</summary>
-    public bool IsCut(int from, int to) => HasCuts && weather.Cuts(periodStart, from, to);
+    public bool IsCut(int from, int to) => HasCuts && linkFaults.Cuts(periodStart, from, to);
 
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
 
     /// <summary>Whether at least one direction between two nodes worked at the given time.</summary>
-    public bool WereConnected(SimTime at, int a, int b) => !(weather.Cuts(at, a, b) && weather.Cuts(at, b, a));
+    public bool WereConnected(SimTime at, int a, int b) => !(linkFaults.Cuts(at, a, b) && linkFaults.Cuts(at, b, a));
 
     /// <summary>A node's first heartbeat after an instant.</summary>
     public SimTime HeartbeatAfter(int node, SimTime at) =>
@@ -74,8 +74,8 @@ internal sealed class PeerStates
     public void BeginNextPeriod()
     {
         periodStart = boundaries[nextBoundary++];
-        HasCuts = weather.HasCuts(periodStart);
-        HasRandomFaults = weather.HasRandomDelays(periodStart);
+        HasCuts = linkFaults.HasCuts(periodStart);
+        HasRandomFaults = linkFaults.HasRandomDelays(periodStart);
         HasPauses = false;
         Array.Clear(resumes);
         foreach (NodeFault pause in pauses)

@@ -18,7 +18,7 @@ internal enum ReceiptUse : byte
 /// <summary>Counts the copies of receipts that cannot change their receiver, without delivering them.</summary>
 /// <remarks>Such a copy is kept until its arrival time. If its receiver stops or pauses before then, the copy becomes
 /// an ordinary event, as it may now be lost, or be the first that a new process gets.</remarks>
-internal sealed class RedundantReceipts(EventScheduler agenda, int nodes)
+internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
 {
     /// <summary>For how many consecutive heights the earliest copies are remembered.</summary>
     private const int Heights = 16;
@@ -35,7 +35,7 @@ internal sealed class RedundantReceipts(EventScheduler agenda, int nodes)
     /// <summary>Starts recording the skipped copies of one multicast.</summary>
     public Multicast Begin(Message.Pipeline.Receipt receipt, int from, int audienceSize)
     {
-        while (inFlight.TryPeek(out Multicast? oldest) && oldest.LastArrival < agenda.Now)
+        while (inFlight.TryPeek(out Multicast? oldest) && oldest.LastArrival < scheduler.Now)
             pool.Push(inFlight.Dequeue());
         Multicast multicast = pool.TryPop(out Multicast? unused) ? unused : new Multicast();
         multicast.Reset(receipt, from, audienceSize);
@@ -48,11 +48,11 @@ internal sealed class RedundantReceipts(EventScheduler agenda, int nodes)
     public bool TrySkip(Multicast multicast, int node, SimTime arrival)
     {
         (ReceiptUse use, SimTime from) = receivers[node];
-        SimTime now = agenda.Now;
+        SimTime now = scheduler.Now;
         if (use == ReceiptUse.All || now < from) return false;
         if (arrival <= now || arrival - now > LongestFlight) return false;
         if (use == ReceiptUse.FirstOfBlock && TakesLead(multicast, node, arrival)) return false;
-        multicast.Add(new Copy(arrival, agenda.Reserve(1), node));
+        multicast.Add(new Copy(arrival, scheduler.Reserve(1), node));
         skipped++;
         return true;
     }
@@ -95,8 +95,8 @@ internal sealed class RedundantReceipts(EventScheduler agenda, int nodes)
     {
         foreach (Multicast multicast in inFlight)
         {
-            if (multicast.TakeCopyAfter(now) is not { } mail) continue;
-            agenda.PutBack(mail.ArrivalAt(now.Node));
+            if (multicast.TakeCopyAfter(now) is not { } copy) continue;
+            scheduler.PutBack(copy.ArrivalAt(now.Node));
             skipped--;
         }
     }

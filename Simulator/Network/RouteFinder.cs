@@ -18,7 +18,7 @@ internal readonly record struct RouteQuery(
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
 /// and the per-hop cost. The mesh and the online nodes are those at publication time.</remarks>
-internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults weather, PeerStates peers, KeyedRandom luck)
+internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults linkFaults, PeerStates peers, KeyedRandom random)
 {
     private const long Million = 1_000_000;
     private const long Unreached = long.MaxValue;
@@ -27,7 +27,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// <summary>An IHAVE or IWANT, of which it only matters that it fits one packet.</summary>
     private const long ControlBytes = 100;
 
-    private readonly KeyedRandom.Purpose announcements = luck.For("gossip announcement");
+    private readonly KeyedRandom.Purpose announcements = random.For("gossip announcement");
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
     private readonly long[] times = new long[peers.Keys.Length];
@@ -49,7 +49,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         (routes[query.Origin], times[query.Origin]) = (new Route(0, 0, 0, query.Origin), 0);
         isSettled[query.Origin] = true;
         int copies = Forward(query.Origin, 0);
-        (TopicMesh mesh, bool isCalm) = (query.Mesh, weather.HasNoFaults);
+        (TopicMesh mesh, bool isCalm) = (query.Mesh, linkFaults.HasNoFaults);
         long[][] latencies = mesh.Latencies ??= links.BaseLatenciesAmong(mesh.Members);
         while (TrySettle(out int member))
         {
@@ -233,9 +233,9 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// <summary>When a copy arrives over one link, counted from publication.</summary>
     private long Cross(int from, int to, long departure, long latency, ulong attempt, long bytes)
     {
-        if (weather.HasNoFaults) return departure + latency;
+        if (linkFaults.HasNoFaults) return departure + latency;
         SimTime leaves = query.Begin + new SimDuration(departure) ?? peers.PeriodStart;
-        SimTime arrives = weather.Strike(leaves, from, to, leaves + new SimDuration(latency),
+        SimTime arrives = linkFaults.Strike(leaves, from, to, leaves + new SimDuration(latency),
             unchecked(query.RandomKey + attempt), bytes).First;
         return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;
     }

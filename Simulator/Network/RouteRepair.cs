@@ -7,7 +7,7 @@ namespace FlowSim.Network;
 /// <remarks>Without faults and transmission times, a member's route comes from the peer with the earliest offer. Among
 /// equal offers, it comes from the peer that <see cref="RouteFinder"/> settles first: by time, then by position. That
 /// order needs a positive cost per hop.</remarks>
-internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults weather, PeerStates peers)
+internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, PeerStates peers)
 {
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
@@ -21,7 +21,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults weather, Pee
 
     public bool CanRepair(Routes old, in RouteQuery query)
     {
-        if (!weather.HasNoFaults || peers.HasPauses || query.FirstHop is not null) return false;
+        if (!linkFaults.HasNoFaults || peers.HasPauses || query.FirstHop is not null) return false;
         if (query.Wire != 0 || hopCost == 0) return false;
         return old.Origin == query.Origin && old.Mesh.Changes.ReachesBackTo(old.ChangesSeen);
     }

@@ -202,9 +202,9 @@ internal sealed class TopicMesh
     }
 
     /// <summary>Grafts or prunes random peers until a member has the target degree.</summary>
-    private void Repair(int member, ulong occasion)
+    private void Repair(int member, ulong randomKey)
     {
-        KeyedRandom.Purpose rank = draws.About(KeyOf(member)).About(occasion);
+        KeyedRandom.Purpose rank = draws.About(KeyOf(member)).About(randomKey);
         for (int degree = DegreeOf(member); degree != spec.Degree; degree += Math.Sign(spec.Degree - degree))
         {
             bool grafts = degree < spec.Degree;
@@ -223,12 +223,12 @@ internal sealed class TopicMesh
 
     private int FirstCandidate(int member, KeyedRandom.Purpose rank, bool grafts)
     {
-        (int first, ulong least) = (-1, ulong.MaxValue);
+        (int first, ulong min) = (-1, ulong.MaxValue);
         for (int peer = 0; peer < Members.Length; peer++)
         {
             ulong draw = rank.DrawPrepared(preparedKeys[peer]);
-            if (draw <= least && peer != member && peers.IsOnline(Members[peer]) && AreConnected(member, peer)
-                && edges[member].Contains(peer) != grafts) (first, least) = (peer, draw);
+            if (draw <= min && peer != member && peers.IsOnline(Members[peer]) && AreConnected(member, peer)
+                && edges[member].Contains(peer) != grafts) (first, min) = (peer, draw);
         }
 
         return first;

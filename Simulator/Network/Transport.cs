@@ -31,10 +31,10 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 /// <remarks>Most timeout objects arrive after the receiver has left their view, and many are already stale when sent.
 /// Those copies occupy the sender's uplink but are not delivered, which changes nothing observable.</remarks>
 internal sealed class Transport(
-    EventScheduler agenda, Links links, OutboundQueues queues, ActiveLinkFaults weather, Audiences audiences, BroadcastOrder order,
+    EventScheduler scheduler, Links links, OutboundQueues queues, ActiveLinkFaults linkFaults, Audiences audiences, BroadcastOrder order,
     StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
-    private readonly bool isQuiet = weather.HasNoFaults && schedule is null && listener is null;
+    private readonly bool isQuiet = linkFaults.HasNoFaults && schedule is null && listener is null;
 
     /// <summary>The number of copies that were already stale when sent.</summary>
     public long StaleCopies { get; private set; }
@@ -97,7 +97,7 @@ internal sealed class Transport(
         {
             SimTime begin = isPublished ? published.Begin : sending.Depart(at, audience.Length - 1);
             StaleCopies += gatherer.Gather(
-                new Broadcast(timeout, sending, from, next, audience, begin, agenda.Reserve(audience.Length))
+                new Broadcast(timeout, sending, from, next, audience, begin, scheduler.Reserve(audience.Length))
                 {
                     Routes = published.Routes,
                 });
@@ -116,7 +116,7 @@ internal sealed class Transport(
                 SimTime arrival = isPublished ? published.Arrival(sending, to) : sending.Arrival(at, to, out _);
                 if (skipped is not null && Redundant!.TrySkip(skipped, to, arrival)) continue;
                 if (!mailboxes.TryAdd(arrival, to, from, message, height))
-                    agenda.PushArrival(arrival, to, from, message);
+                    scheduler.PushArrival(arrival, to, from, message);
             }
 
             return;
@@ -146,7 +146,7 @@ internal sealed class Transport(
         SimTime at, int from, int[] targets, Message message, in Links.Sending sending, out Published published)
     {
         published = default;
-        return gossip is not null && gossip.TryPublish(agenda.Now, at, from, targets, message, sending, out published);
+        return gossip is not null && gossip.TryPublish(scheduler.Now, at, from, targets, message, sending, out published);
     }
 
     /// <summary>Delivers a published message to one target. Link faults are part of its route.</summary>
@@ -161,7 +161,7 @@ internal sealed class Transport(
 
         SimTime arrival = published.Arrival(sending, to);
         if (schedule is not null) arrival = schedule(new Delivery(published.Begin, from, to, message, arrival));
-        if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
+        if (arrival != SimTime.Never) scheduler.PushArrival(arrival, to, from, message);
         if (listener is not null)
             Notify(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
     }
@@ -173,12 +173,12 @@ internal sealed class Transport(
     }
 
     private void Hand(SimTime at, int node, Message message) =>
-        agenda.PushChecked(at, node, node, message);
+        scheduler.PushChecked(at, node, node, message);
 
     private void Dispatch(SimTime at, ref Links.Sending sending, int from, int to, Message message)
     {
         SimTime arrival = sending.Arrival(at, to, out SimTime departure);
-        if (isQuiet) agenda.PushArrival(arrival, to, from, message);
+        if (isQuiet) scheduler.PushArrival(arrival, to, from, message);
         else Deliver(new Delivery(departure, from, to, message, arrival) { Bytes = sending.Bytes });
     }
 
@@ -186,10 +186,10 @@ internal sealed class Transport(
     private void Deliver(in Delivery delivery)
     {
         (int from, int to, Message message) = (delivery.From, delivery.To, delivery.Message);
-        (SimTime arrival, SimTime second) = weather.Strike(delivery);
+        (SimTime arrival, SimTime second) = linkFaults.Strike(delivery);
         if (schedule is not null) arrival = schedule(delivery with { Arrival = arrival });
-        if (arrival != SimTime.Never) agenda.PushArrival(arrival, to, from, message);
-        if (second != SimTime.Never) agenda.PushArrival(second, to, from, message);
+        if (arrival != SimTime.Never) scheduler.PushArrival(arrival, to, from, message);
+        if (second != SimTime.Never) scheduler.PushArrival(second, to, from, message);
         if (listener is null) return;
         Notify(delivery with { Arrival = arrival });
         if (second != SimTime.Never) Notify(delivery with { Arrival = second });
@@ -209,9 +209,9 @@ internal sealed class Transport(
 /// <summary>The order in which the copies of a broadcast are sent.</summary>
 /// <remarks>Copies are transmitted sequentially, so the order matters when bandwidth is limited. It starts at a random
 /// index in the audience and wraps around, so no node is always last.</remarks>
-internal sealed class BroadcastOrder(ulong[] keys, KeyedRandom luck)
+internal sealed class BroadcastOrder(ulong[] keys, KeyedRandom random)
 {
-    private readonly KeyedRandom.Purpose order = luck.For("broadcast order");
+    private readonly KeyedRandom.Purpose order = random.For("broadcast order");
 
     /// <summary>The audience index at which a broadcast starts.</summary>
     public int First(int from, int[] audience, Message message) =>

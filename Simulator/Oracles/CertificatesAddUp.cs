@@ -8,12 +8,12 @@ namespace FlowSim.Oracles;
 /// newest QC must be at least as new as any signer's, and not newer than the TC's view. Since a signer is one bit, a
 /// matching weight also shows that no vote was counted twice.
 /// </summary>
-internal sealed class CertificatesAddUp(CheckedNodes cast) : Oracle(
-    "The signers of a certificate are members of its view's committee and have the weight of a quorum.", cast)
+internal sealed class CertificatesAddUp(CheckedNodes checkedNodes) : Oracle(
+    "The signers of a certificate are members of its view's committee and have the weight of a quorum.", checkedNodes)
 {
     private QuorumCertificate? lastQc;
     private TimeoutCertificate? lastTc;
-    private readonly HashSet<BlockId> trusted = [cast.Root.Id];
+    private readonly HashSet<BlockId> trusted = [checkedNodes.Root.Id];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [

@@ -136,9 +136,9 @@ internal sealed class CheckedNodes : NodeDirectory
             foreach (int node in fault.Nodes.Members) honest[node] = false;
         }
 
-        foreach (ByzantineBehaviour liar in Spec.Liars)
+        foreach (ByzantineBehaviour behaviour in Spec.Liars)
         {
-            foreach (int node in liar.Nodes.Members) honest[node] = false;
+            foreach (int node in behaviour.Nodes.Members) honest[node] = false;
         }
 
         for (int node = 0; node < honest.Length; node++)
@@ -168,9 +168,9 @@ internal sealed class CheckedNodes : NodeDirectory
 }
 
 /// <summary>Records each consensus node's current parameters. Checks nothing.</summary>
-internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast)
+internal sealed class ParameterRegister(CheckedNodes checkedNodes) : NoticeObserver(checkedNodes)
 {
-    private readonly NodeSettings settings = new(cast.Spec);
+    private readonly NodeSettings settings = new(checkedNodes.Spec);
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Runs), typeof(Notice.ParametersAgreed), typeof(Notice.ConfigSet), typeof(Notice.Stopped)];
@@ -197,10 +197,10 @@ internal sealed class ParameterRegister(CheckedNodes cast) : NoticeObserver(cast
 /// This tracker checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
 /// process.
 /// </remarks>
-internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : NoticeObserver(cast)
+internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stabilization) : NoticeObserver(checkedNodes)
 {
     public override IReadOnlyList<Type> ObservedNotices { get; } =
-        cast.Spec is { Pipeline: null, Upgrade: null, Outages: null }
+        checkedNodes.Spec is { Pipeline: null, Upgrade: null, Outages: null }
             ? []
             : [typeof(Notice.Stopped), typeof(Notice.Sporked)];
 
@@ -210,7 +210,7 @@ internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : Noti
     {
         if (entry.Notice is Notice.Sporked)
         {
-            calm.BeginAnew(entry.At);
+            stabilization.BeginAnew(entry.At);
             return;
         }
 
@@ -221,6 +221,6 @@ internal sealed class ProcessExits(CheckedNodes cast, Stabilization calm) : Noti
                 return;
         }
 
-        calm.Lose(entry.Node);
+        stabilization.Lose(entry.Node);
     }
 }

@@ -8,13 +8,13 @@ namespace FlowSim.Oracles;
 /// member's finalized main-chain height. Agreement is not required of a cluster with so much faulty weight that two
 /// quorums may share no honest member.
 /// </summary>
-internal sealed class ClusterChains(CheckedNodes cast) : Oracle(
-    "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", cast)
+internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
+    "The members of a cluster finalize one chain, and run it only during its epoch and shortly after.", checkedNodes)
 {
-    private readonly ClusterPlan plan = cast.Spec.PlanClusters();
-    private readonly ulong expiry = cast.Spec.Pipeline!.Clusters.TransactionExpiry;
-    private readonly ulong[] final = new ulong[cast.Nodes];
-    private readonly ulong?[] firstHeights = new ulong?[cast.Spec.MaxEpochs()];
+    private readonly ClusterPlan plan = checkedNodes.Spec.PlanClusters();
+    private readonly ulong expiry = checkedNodes.Spec.Pipeline!.Clusters.TransactionExpiry;
+    private readonly ulong[] final = new ulong[checkedNodes.Nodes];
+    private readonly ulong?[] firstHeights = new ulong?[checkedNodes.Spec.MaxEpochs()];
     private readonly Dictionary<int, SharedChain> chains = [];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =

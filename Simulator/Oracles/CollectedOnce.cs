@@ -5,10 +5,10 @@ namespace FlowSim.Oracles;
 /// entries twice as old are pruned. Transactions are checked per cluster: clusters of two epochs may both accept one,
 /// and its reference block decides which is responsible.
 /// </summary>
-internal sealed class CollectedOnce(CheckedNodes cast) : Oracle(
-    "No fork includes a collection twice, and no cluster finalizes a transaction twice.", cast)
+internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
+    "No fork includes a collection twice, and no cluster finalizes a transaction twice.", checkedNodes)
 {
-    private readonly ulong kept = 2 * cast.Spec.Pipeline!.Clusters.TransactionExpiry;
+    private readonly ulong kept = 2 * checkedNodes.Spec.Pipeline!.Clusters.TransactionExpiry;
     private readonly Dictionary<CollectionId, List<Block>> orderedIn = [];
     private readonly Dictionary<BlockId, Block> blocks = [];
     private readonly Queue<Block> byAge = new();
@@ -60,9 +60,9 @@ internal sealed class CollectedOnce(CheckedNodes cast) : Oracle(
     }
 
     /// <summary>Whether a block is another's ancestor, or the same.</summary>
-    private bool IsAncestor(Block block, Block of)
+    private bool IsAncestor(Block block, Block sourceBlock)
     {
-        Block? at = of;
+        Block? at = sourceBlock;
         while (at is not null && at.Height > block.Height) at = blocks.GetValueOrDefault(at.ParentId);
         return at?.Id == block.Id;
     }

@@ -8,8 +8,8 @@ namespace FlowSim.Oracles;
 /// invariants: a small committee runs ahead if blocks are observed at construction, as in an earlier flow-go, and
 /// flow-go's default gains oscillate across distant regions.
 /// </summary>
-internal sealed class ControllerStaysInLimits(CheckedNodes cast) : Oracle(
-    "The cruise controller's target is its output, clamped to the configured limits.", cast)
+internal sealed class ControllerStaysInLimits(CheckedNodes checkedNodes) : Oracle(
+    "The cruise controller's target is its output, clamped to the configured limits.", checkedNodes)
 {
     public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.ControllerUpdated)];
 
@@ -32,12 +32,12 @@ internal sealed class ControllerStaysInLimits(CheckedNodes cast) : Oracle(
 /// so two consecutive timeouts are one error to correct. Whether the correction oscillates is a metric, not an
 /// invariant.
 /// </summary>
-internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
-    "The cruise controller observes strictly increasing views.", cast)
+internal sealed class ControllerObservesOnce(CheckedNodes checkedNodes) : Oracle(
+    "The cruise controller observes strictly increasing views.", checkedNodes)
 {
-    private readonly View[] observed = new View[cast.Nodes];
-    private readonly View[] taken = new View[cast.Nodes];
-    private readonly View[] built = new View[cast.Nodes];
+    private readonly View[] observed = new View[checkedNodes.Nodes];
+    private readonly View[] taken = new View[checkedNodes.Nodes];
+    private readonly View[] built = new View[checkedNodes.Nodes];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -88,14 +88,14 @@ internal sealed class ControllerObservesOnce(CheckedNodes cast) : Oracle(
 /// just after its node does, so the schedules of the node's last few protocol states are accepted too. Nodes restored
 /// from an old disk are not checked.
 /// </summary>
-internal sealed class ControllersAimAtPlans(CheckedNodes cast) : Oracle(
-    "The controller error is the planned duration of the epoch's remaining views minus the time left.", cast)
+internal sealed class ControllersAimAtPlans(CheckedNodes checkedNodes) : Oracle(
+    "The controller error is the planned duration of the epoch's remaining views minus the time left.", checkedNodes)
 {
     private const int Kept = 4;
     private const double Rounding = 1e-6;
 
-    private readonly Queue<EpochState>?[] known = new Queue<EpochState>?[cast.Nodes];
-    private readonly bool[] isExempt = new bool[cast.Nodes];
+    private readonly Queue<EpochState>?[] known = new Queue<EpochState>?[checkedNodes.Nodes];
+    private readonly bool[] isExempt = new bool[checkedNodes.Nodes];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [

@@ -62,16 +62,16 @@ internal sealed class EpochsFollowEachOther(CheckedNodes cast) : FinalizedStates
 /// scenario expectation, not an oracle, checks the mean view time.</para>
 /// <para>An epoch ends when the first node incorporates a block of the next.</para>
 /// </remarks>
-internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : Oracle(
+internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization stabilization) : Oracle(
     "Without faults, and if the controller's limits allow it, an epoch ends within 1 s of its target end time.",
-    cast)
+    checkedNodes)
 {
     private const ulong MinViews = 200;
     private const int MinMembers = 4;
     private static readonly SimDuration ShortDelay = SimDuration.FromMilliseconds(40);
     private static readonly SimDuration Margin = SimDuration.FromMilliseconds(50);
 
-    private readonly bool isUndisturbed = IsUndisturbed(cast, calm);
+    private readonly bool isUndisturbed = IsUndisturbed(checkedNodes, stabilization);
     private int epoch;
     private SimTime previousEnd;
 
@@ -81,7 +81,7 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
 
     public override void On(in TraceEvent entry)
     {
-        if (!isUndisturbed || calm.HasLost) return;
+        if (!isUndisturbed || stabilization.HasLost) return;
         View view = ((Notice.Incorporated)entry.Notice).Block.View;
         CommittedEpoch ending = CheckedNodes.Epochs.All[epoch];
         EpochTiming current = ending.Timing;
@@ -95,12 +95,12 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
                 $"its target is {current.TargetEnd} s");
     }
 
-    private static bool IsUndisturbed(CheckedNodes cast, Stabilization calm)
+    private static bool IsUndisturbed(CheckedNodes checkedNodes, Stabilization stabilization)
     {
-        RunSpec spec = cast.Spec;
+        RunSpec spec = checkedNodes.Spec;
         if (spec.LinkFaults.Count + spec.NodeFaults.Count + spec.Liars.Count > 0) return false;
         if (!spec.HasOneSetting || spec.Parameters.CruiseControl != CruiseControlConfig.Default) return false;
-        if (calm.LongestDelay > ShortDelay || spec.Parameters.Rules is { HasUserRule: true }) return false;
+        if (stabilization.LongestDelay > ShortDelay || spec.Parameters.Rules is { HasUserRule: true }) return false;
         foreach (NodeSpec node in spec.Nodes)
         {
             if (node.TwinOf is not null || !node.HasBeaconKey || node.Weight != spec.Nodes[0].Weight) return false;
@@ -118,7 +118,7 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
         var view = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
         CruiseControlConfig config = CheckedNodes.Spec.Parameters.CruiseControl;
         return timing.Views >= MinViews
-            && view > config.MinViewDuration + Margin + calm.LongestDelay + calm.LongestDelay
+            && view > config.MinViewDuration + Margin + stabilization.LongestDelay + stabilization.LongestDelay
             && view < config.MaxViewDuration - Margin
             && timing.TargetEnd - began == (long)timing.TargetDurationSeconds;
     }
@@ -128,10 +128,10 @@ internal sealed class EpochEndsOnTime(CheckedNodes cast, Stabilization calm) : O
 /// Checks that every block lies within an epoch. With on-chain epochs, that must be the epoch in the block's own
 /// protocol state. The last block's QC may move nodes to a view beyond the last epoch; that view has no leader.
 /// </summary>
-internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
-    "Epochs follow each other without gap or overlap, and every block lies within one.", cast)
+internal sealed class BlocksWithinEpochs(CheckedNodes checkedNodes) : Oracle(
+    "Epochs follow each other without gap or overlap, and every block lies within one.", checkedNodes)
 {
-    private readonly View first = cast.Spec.Epochs[0].FirstView;
+    private readonly View first = checkedNodes.Spec.Epochs[0].FirstView;
     private bool isChecked;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -161,14 +161,14 @@ internal sealed class BlocksWithinEpochs(CheckedNodes cast) : Oracle(
         View final = CheckedNodes.Epochs.Newest.Timing.FinalView;
         if (view < first || view > final)
             throw Broken(entry, view, "there is a block", $"the epochs cover views {first} to {final}");
-        if (block.State is KeyValueSnapshot { Epochs.Current: var own }) JudgeOwn(entry, view, own);
+        if (block.State is KeyValueSnapshot { Epochs.Current: var epochEntry }) JudgeOwn(entry, view, epochEntry);
     }
 
-    private void JudgeOwn(in TraceEvent entry, View view, EpochEntry own)
+    private void JudgeOwn(in TraceEvent entry, View view, EpochEntry epochEntry)
     {
-        if (view < own.FirstView || view > own.FinalView)
+        if (view < epochEntry.FirstView || view > epochEntry.FinalView)
             throw Broken(entry, view, "there is a block",
-                $"the epoch in its own state covers views {own.FirstView} to {own.FinalView}");
+                $"the epoch in its own state covers views {epochEntry.FirstView} to {epochEntry.FinalView}");
     }
 
     private void JudgeEpochs(in TraceEvent entry)
@@ -234,11 +234,11 @@ internal sealed class FallbackEndsByRecovery(CheckedNodes cast) : FinalizedState
 /// <summary>
 /// Checks notifications of protocol state changes. The first block after a root or a restored disk is not checked.
 /// </summary>
-internal sealed class NodesHearAtFinality(CheckedNodes cast) : Oracle(
-    "A node is notified of each protocol state change exactly once, when it finalizes the block.", cast)
+internal sealed class NodesHearAtFinality(CheckedNodes checkedNodes) : Oracle(
+    "A node is notified of each protocol state change exactly once, when it finalizes the block.", checkedNodes)
 {
-    private readonly Block?[] finalized = new Block?[cast.Nodes];
-    private readonly bool?[] isOwed = new bool?[cast.Nodes];
+    private readonly Block?[] finalized = new Block?[checkedNodes.Nodes];
+    private readonly bool?[] isOwed = new bool?[checkedNodes.Nodes];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [

@@ -15,15 +15,15 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     private readonly HashSet<BlockId> withQc = [];
     private Block? last;
 
-    public ExecutionFollowsTheChain(CheckedNodes cast)
+    public ExecutionFollowsTheChain(CheckedNodes checkedNodes)
         : base(
-    "A node executes only certified blocks, each after its parent and from its own result for the parent.", cast)
+    "A node executes only certified blocks, each after its parent and from its own result for the parent.", checkedNodes)
     {
-        if (cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
-        records = new Record?[cast.Nodes];
+        if (checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
+        records = new Record?[checkedNodes.Nodes];
         for (int node = 0; node < records.Length; node++)
         {
-            if (cast.Spec.Nodes[node].Role == Role.Execution) records[node] = new Record(cast.Root);
+            if (checkedNodes.Spec.Nodes[node].Role == Role.Execution) records[node] = new Record(checkedNodes.Root);
         }
     }
 
@@ -52,8 +52,8 @@ internal sealed class ExecutionFollowsTheChain : Oracle
             case Notice.Bootstrapped { Head: { Payload: Payload.Main { LastSeal: var seal } } head }:
                 records[entry.Node.Index]?.Begin(head, seal);
                 break;
-            case Notice.BackedUp { Backup: var backup } when records[entry.Node.Index] is { } own:
-                (backups[(entry.Node, backup)] = new Record(CheckedNodes.Root)).Copy(own);
+            case Notice.BackedUp { Backup: var backup } when records[entry.Node.Index] is { } ownRecord:
+                (backups[(entry.Node, backup)] = new Record(CheckedNodes.Root)).Copy(ownRecord);
                 break;
             case Notice.Restored { Backup: { } backup } when backups.Remove((entry.Node, backup), out Record? saved):
                 records[entry.Node.Index] = saved;

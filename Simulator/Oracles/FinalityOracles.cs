@@ -7,12 +7,12 @@ namespace FlowSim.Oracles;
 /// snapshot or restored disk. Stores eight bytes per height of the whole run, since a node may lag arbitrarily.
 /// Agreement is not required if two quorums may share no honest member: flow-go's nodes then stop.
 /// </summary>
-internal sealed class Agreement(CheckedNodes cast) : Oracle(
-    "All nodes finalize one chain, block by block without a gap.", cast)
+internal sealed class Agreement(CheckedNodes checkedNodes) : Oracle(
+    "All nodes finalize one chain, block by block without a gap.", checkedNodes)
 {
-    private readonly List<BlockId> chain = [cast.Root.Id];
-    private readonly int[] length = new int[cast.Nodes];
-    private View tip = cast.Root.View;
+    private readonly List<BlockId> chain = [checkedNodes.Root.Id];
+    private readonly int[] length = new int[checkedNodes.Nodes];
+    private View tip = checkedNodes.Root.View;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Restored)];
@@ -63,8 +63,8 @@ internal sealed class Agreement(CheckedNodes cast) : Oracle(
 /// the same block. A child is certified by the QC in any known block or, if nodes finalize on QCs, by any assembled QC.
 /// A block without its own proof passes if a descendant with one is finalized in the same step.
 /// </summary>
-internal sealed class FinalityHasProof(CheckedNodes cast, KnownBlocks blocks) : Oracle(
-    "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", cast)
+internal sealed class FinalityHasProof(CheckedNodes checkedNodes, KnownBlocks blocks) : Oracle(
+    "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", checkedNodes)
 {
     private readonly ByView<BlockId> proven = new();
     private ulong highest;
@@ -74,7 +74,7 @@ internal sealed class FinalityHasProof(CheckedNodes cast, KnownBlocks blocks) : 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
         typeof(Notice.Built), typeof(Notice.Incorporated), typeof(Notice.Finalized), typeof(Notice.EnteredView),
-        .. cast.Spec.AllRules.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
+        .. checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc) ? [typeof(Notice.QcAssembled)] : (Type[])[],
     ];
 
     public override bool ObservesByzantine => true;
@@ -139,23 +139,23 @@ internal sealed class FinalizationAdvances : Oracle
     private const ulong LeadersInARow = 4;
     private const int ChanceRuns = 200;
 
-    private readonly Stabilization calm;
+    private readonly Stabilization stabilization;
     private readonly bool isOwed;
     private readonly double patience;
     private View highest;
     private View finalized;
     private int chances;
 
-    public FinalizationAdvances(CheckedNodes cast, Stabilization calm)
+    public FinalizationAdvances(CheckedNodes checkedNodes, Stabilization stabilization)
         : base(
-    "Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.", cast)
+    "Once the network is stable, blocks are finalized when enough consecutive leaders are healthy.", checkedNodes)
     {
-        this.calm = calm;
-        (PacemakerConfig pacemaker, CruiseControlConfig cruise) = cast.Spec.Parameters;
+        this.stabilization = stabilization;
+        (PacemakerConfig pacemaker, CruiseControlConfig cruise) = checkedNodes.Spec.Parameters;
         var steps = new TimeoutController(pacemaker);
         patience = ChanceRuns + 2 * Math.Floor(steps.MaxExponent + pacemaker.HappyPathMaxRoundFailures + 1);
-        SimDuration network = calm.LongestDelay + calm.LongestDelay;
-        isOwed = calm.IsLivenessOwed && cruise.MaxViewDuration + network + network < pacemaker.MaxTimeout;
+        SimDuration network = stabilization.LongestDelay + stabilization.LongestDelay;
+        isOwed = stabilization.IsLivenessOwed && cruise.MaxViewDuration + network + network < pacemaker.MaxTimeout;
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
@@ -165,7 +165,7 @@ internal sealed class FinalizationAdvances : Oracle
     public override void On(in TraceEvent entry)
     {
         if (!isOwed) return;
-        if (!calm.IsLivenessOwed)
+        if (!stabilization.IsLivenessOwed)
         {
             (highest, chances) = (entry.Notice is Notice.EnteredView entered ? entered.View : highest, 0);
             return;
@@ -183,7 +183,7 @@ internal sealed class FinalizationAdvances : Oracle
     {
         for (; highest < view; highest = highest.Next)
         {
-            if (entry.At >= calm.OwedFrom && IsChance(highest, entry.At)) chances++;
+            if (entry.At >= stabilization.OwedFrom && IsChance(highest, entry.At)) chances++;
         }
 
         if (chances > patience)
@@ -197,7 +197,7 @@ internal sealed class FinalizationAdvances : Oracle
         if (last.Value < CheckedNodes.Root.View.Value + LeadersInARow) return false;
         for (ulong back = 0; back < LeadersInARow; back++)
         {
-            if (!calm.IsLedByFit(new View(last.Value - back), at)) return false;
+            if (!stabilization.IsLedByFit(new View(last.Value - back), at)) return false;
         }
 
         return true;
@@ -210,9 +210,9 @@ internal sealed class FinalizationAdvances : Oracle
 /// that healthy leaders lose to a timeout that is too short does not count, and neither do the two that it keeps from
 /// being finalized: the protocol promises nothing until the timeout has backed off.
 /// </summary>
-internal sealed class FinalizationGap(CheckedNodes cast, Stabilization calm) : Oracle(
+internal sealed class FinalizationGap(CheckedNodes checkedNodes, Stabilization stabilization) : Oracle(
     "Once the network is stable, finalization stays within the safety threshold of the highest view, not counting "
-    + "views lost to a timeout that is too short.", cast)
+    + "views lost to a timeout that is too short.", checkedNodes)
 {
     /// <summary>Mainnet's finalization safety threshold, in views.</summary>
     public const ulong SafetyThreshold = 1000;
@@ -220,9 +220,9 @@ internal sealed class FinalizationGap(CheckedNodes cast, Stabilization calm) : O
     /// <summary>How many views one timeout keeps from being finalized, under the 2-chain rule.</summary>
     private const ulong SpoiledViews = 3;
 
-    private readonly SimDuration ample = Stabilization.AmpleTimeout(cast.Spec);
-    private View reference = cast.Root.View;
-    private View highest = cast.Root.View;
+    private readonly SimDuration ample = Stabilization.AmpleTimeout(checkedNodes.Spec);
+    private View reference = checkedNodes.Root.View;
+    private View highest = checkedNodes.Root.View;
     private SimDuration timeout;
     private ulong excused;
 
@@ -238,11 +238,11 @@ internal sealed class FinalizationGap(CheckedNodes cast, Stabilization calm) : O
                 if (block.View > reference) (reference, excused) = (block.View, 0);
                 break;
             case Notice.EnteredView { View: var view } entered when view > highest:
-                if (entered.ByTc && timeout < ample && calm.IsLedByFit(highest, entry.At)
-                    && calm.IsLedByFit(view, entry.At))
+                if (entered.ByTc && timeout < ample && stabilization.IsLedByFit(highest, entry.At)
+                    && stabilization.IsLedByFit(view, entry.At))
                     excused = ulong.Min(excused + SpoiledViews, view.Value - reference.Value);
                 (highest, timeout) = (view, entered.Timeout);
-                if (entry.At < calm.OwedFrom) (reference, excused) = (view, 0);
+                if (entry.At < stabilization.OwedFrom) (reference, excused) = (view, 0);
                 else if (view.Value - reference.Value > SafetyThreshold + excused)
                     throw Broken(entry, view, $"no block was finalized since view {reference}",
                         $"the limit is {SafetyThreshold} views");

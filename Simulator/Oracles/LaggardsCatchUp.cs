@@ -8,16 +8,16 @@ namespace FlowSim.Oracles;
 /// but its proposals are rejected, so the others may lack the QC. A node is checked only for blocks whose epoch it knew
 /// when they were finalized.
 /// </summary>
-internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : Oracle(
-    "Once the network is stable, every healthy node soon finalizes what one node has finalized.", cast)
+internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization stabilization) : Oracle(
+    "Once the network is stable, every healthy node soon finalizes what one node has finalized.", checkedNodes)
 {
     private const ulong HeightsBetween = 16;
 
-    private readonly Block[] finalized = Repeated(cast.Root, cast.Nodes);
-    private readonly SimTime[] joined = new SimTime[cast.Nodes];
+    private readonly Block[] finalized = Repeated(checkedNodes.Root, checkedNodes.Nodes);
+    private readonly SimTime[] joined = new SimTime[checkedNodes.Nodes];
     private readonly Queue<(Block Block, SimTime Made, SimTime By)> promises = new();
     private readonly Queue<(Block Block, SimTime Made, SimTime By)> latePromises = new();
-    private readonly ulong tolerance = (ulong)(cast.Spec.Sync?.Tolerance ?? 0);
+    private readonly ulong tolerance = (ulong)(checkedNodes.Spec.Sync?.Tolerance ?? 0);
     private ulong promised;
     private SimTime owedFrom;
 
@@ -36,9 +36,9 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
         }
 
         Block block = ((Notice.Finalized)entry.Notice).Block;
-        bool isLater = calm.OwedFrom > owedFrom;
-        owedFrom = calm.OwedFrom;
-        if (!calm.IsLivenessOwed || isLater)
+        bool isLater = stabilization.OwedFrom > owedFrom;
+        owedFrom = stabilization.OwedFrom;
+        if (!stabilization.IsLivenessOwed || isLater)
         {
             finalized[entry.Node.Index] = block;
             promises.Clear();
@@ -50,9 +50,9 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
         finalized[entry.Node.Index] = block;
         if (block.Height.Value < promised + HeightsBetween || !IsHeard(entry.Node)) return;
         promised = block.Height.Value;
-        SimTime from = SimTime.Max(entry.At, calm.OwedFrom);
-        promises.Enqueue((block, entry.At, from + calm.LongestView));
-        if (calm.CatchUp is { } catchUp)
+        SimTime from = SimTime.Max(entry.At, stabilization.OwedFrom);
+        promises.Enqueue((block, entry.At, from + stabilization.LongestView));
+        if (stabilization.CatchUp is { } catchUp)
             latePromises.Enqueue((block, entry.At, from + catchUp.Longest(block.Height.Value - MinOfAway())));
     }
 
@@ -65,7 +65,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
             (Block block, SimTime made, _) = promises.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (calm.WasThere(new NodeId(node)) && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
+                if (stabilization.WasThere(new NodeId(node)) && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
                     && finalized[node].View < block.View) throw Behind(at, node, block);
             }
         }
@@ -75,7 +75,7 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
             (Block block, SimTime made, _) = latePromises.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (!calm.WasAway(new NodeId(node)) || joined[node] > made
+                if (!stabilization.WasAway(new NodeId(node)) || joined[node] > made
                     || CheckedNodes.KnownSince(new NodeId(node), block.View) > made) continue;
                 JudgedAfterAbsence++;
                 if (finalized[node].Height.Value + tolerance < block.Height.Value) throw Behind(at, node, block);
@@ -83,20 +83,20 @@ internal sealed class LaggardsCatchUp(CheckedNodes cast, Stabilization calm) : O
         }
     }
 
-    private bool IsHeard(NodeId node) => calm.WasThere(node) || calm.WasAway(node);
+    private bool IsHeard(NodeId node) => stabilization.WasThere(node) || stabilization.WasAway(node);
 
     /// <summary>
     /// The lowest finalized height among lagging nodes, capped at the latest height that has a deadline.
     /// </summary>
     private ulong MinOfAway()
     {
-        ulong least = promised;
+        ulong min = promised;
         for (int node = 0; node < finalized.Length; node++)
         {
-            if (calm.WasAway(new NodeId(node))) least = ulong.Min(least, finalized[node].Height.Value);
+            if (stabilization.WasAway(new NodeId(node))) min = ulong.Min(min, finalized[node].Height.Value);
         }
 
-        return least;
+        return min;
     }
 
     private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at, CheckedNodes.NameOf(new NodeId(node)),

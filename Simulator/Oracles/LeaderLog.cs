@@ -76,7 +76,7 @@ internal sealed class LeaderLog
 
 /// <summary>Forwards the events that determine leaders to the <see cref="LeaderLog"/>. It checks no invariant.
 /// </summary>
-internal sealed class LeaderRegister(CheckedNodes cast) : NoticeObserver(cast)
+internal sealed class LeaderRegister(CheckedNodes checkedNodes) : NoticeObserver(checkedNodes)
 {
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [

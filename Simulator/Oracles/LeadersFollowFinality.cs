@@ -4,12 +4,12 @@ namespace FlowSim.Oracles;
 /// Checks that leader selection uses only finalized blocks, at each node that builds or incorporates a block. Only runs
 /// with a leader rule need it: flow-go's leaders depend on no block.
 /// </summary>
-internal sealed class LeadersFollowFinality(CheckedNodes cast) : Oracle(
-    "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", cast)
+internal sealed class LeadersFollowFinality(CheckedNodes checkedNodes) : Oracle(
+    "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", checkedNodes)
 {
-    private readonly Height[] finalized = new Height[cast.Nodes];
+    private readonly Height[] finalized = new Height[checkedNodes.Nodes];
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = cast.Leaders is null
+    public override IReadOnlyList<Type> ObservedNotices { get; } = checkedNodes.Leaders is null
         ? []
         :
         [

@@ -7,17 +7,17 @@ namespace FlowSim.Oracles;
 /// may be refused, replaced or not yet known to a node. So an image counts as too new for a height only if it exceeds
 /// both the initial maximum and every maximum that governance requests at or below that height.
 /// </summary>
-internal sealed class MaximumVersionHolds(CheckedNodes cast) : Oracle(
+internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
     "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",
-    cast)
+    checkedNodes)
 {
-    private readonly Image?[] running = new Image?[cast.Nodes];
+    private readonly Image?[] running = new Image?[checkedNodes.Nodes];
 
     /// <summary>The heights of the blocks for which some image exceeds the maximum version.</summary>
     private readonly Dictionary<BlockId, Height> capped = [];
 
-    private readonly VersionBoundary[] ranges = cast.Spec.Upgrade?.Strategy.InitialRange is { } initial
-        ? [initial, .. (cast.Spec.Protocol?.Governance ?? []).Select(act => act.Call)
+    private readonly VersionBoundary[] ranges = checkedNodes.Spec.Upgrade?.Strategy.InitialRange is { } initial
+        ? [initial, .. (checkedNodes.Spec.Protocol?.Governance ?? []).Select(act => act.Call)
             .OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)]
         : [];
 

@@ -5,16 +5,16 @@ namespace FlowSim.Oracles;
 
 /// <summary>The controller settings that live changes replaced, each with the network's highest view at the time.
 /// </summary>
-internal sealed class ReplacedTimings(CheckedNodes cast)
+internal sealed class ReplacedTimings(CheckedNodes checkedNodes)
 {
     public static readonly Type[] ObservedNotices =
         [typeof(Notice.ConfigSet), typeof(Notice.Runs), typeof(Notice.Stopped), typeof(Notice.EnteredView)];
 
-    private readonly NodeSettings settings = new(cast.Spec);
+    private readonly NodeSettings settings = new(checkedNodes.Spec);
     private readonly List<(View At, CruiseControlConfig Config)>?[] replaced =
-        new List<(View, CruiseControlConfig)>?[cast.Nodes];
+        new List<(View, CruiseControlConfig)>?[checkedNodes.Nodes];
 
-    private View highest = cast.FirstView;
+    private View highest = checkedNodes.FirstView;
 
     public void On(in TraceEvent entry)
     {
@@ -26,7 +26,7 @@ internal sealed class ReplacedTimings(CheckedNodes cast)
     }
 
     /// <summary>A node's settings that were replaced in a view or later.</summary>
-    public CruiseControlConfig[] Since(NodeId node, View view) => replaced[node.Index] is { } own
-        ? [.. own.Where(one => one.At >= view).Select(one => one.Config)]
+    public CruiseControlConfig[] Since(NodeId node, View view) => replaced[node.Index] is { } entries
+        ? [.. entries.Where(entry => entry.At >= view).Select(entry => entry.Config)]
         : [];
 }

@@ -5,13 +5,13 @@ internal sealed class SealedBelowFinal : Oracle
     private readonly Seal ofRoot;
     private readonly Height[] lastSealed;
 
-    public SealedBelowFinal(CheckedNodes cast)
+    public SealedBelowFinal(CheckedNodes checkedNodes)
         : base(
-    "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.", cast)
+    "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.", checkedNodes)
     {
-        ofRoot = Seal.OfRoot(cast.Root);
-        lastSealed = new Height[cast.Nodes];
-        Array.Fill(lastSealed, cast.Root.Height);
+        ofRoot = Seal.OfRoot(checkedNodes.Root);
+        lastSealed = new Height[checkedNodes.Nodes];
+        Array.Fill(lastSealed, checkedNodes.Root.Height);
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Finalized), typeof(Notice.Restored)];

@@ -31,17 +31,17 @@ internal sealed class SealsAreEarned : Oracle
     private Block final;
     private Height lastSealed;
 
-    public SealsAreEarned(CheckedNodes cast)
+    public SealsAreEarned(CheckedNodes checkedNodes)
         : base(
-    "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", cast)
+    "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", checkedNodes)
     {
-        ofRoot = Seal.OfRoot(cast.Root);
-        blocks.At(cast.Root.Id.Value) = cast.Root;
-        final = cast.Root;
-        settings = new NodeSettings(cast.Spec);
-        haveOwnSettings = cast.Spec.Pipeline!.OfNodes.Count + cast.Spec.LiveChanges.Count > 0;
-        assignments = new ChunkAssignments(new Roster(cast.Spec.Nodes, NodeSpec.Keys(cast.Spec.Nodes)),
-            cast.Spec.Pipeline.Verification.PerChunk);
+        ofRoot = Seal.OfRoot(checkedNodes.Root);
+        blocks.At(checkedNodes.Root.Id.Value) = checkedNodes.Root;
+        final = checkedNodes.Root;
+        settings = new NodeSettings(checkedNodes.Spec);
+        haveOwnSettings = checkedNodes.Spec.Pipeline!.OfNodes.Count + checkedNodes.Spec.LiveChanges.Count > 0;
+        assignments = new ChunkAssignments(new Roster(checkedNodes.Spec.Nodes, NodeSpec.Keys(checkedNodes.Spec.Nodes)),
+            checkedNodes.Spec.Pipeline.Verification.PerChunk);
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =

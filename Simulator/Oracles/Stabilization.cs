@@ -28,7 +28,7 @@ internal sealed class Stabilization
     /// required.</summary>
     private const ulong MaxReserve = 10;
 
-    private readonly CheckedNodes cast;
+    private readonly CheckedNodes checkedNodes;
     private readonly Attendance[] attendance;
     private readonly bool isTimely;
     private readonly Attendance[] atBest;
@@ -40,37 +40,37 @@ internal sealed class Stabilization
     private View horizon;
     private bool wasQuorumThere = true;
 
-    public Stabilization(CheckedNodes cast)
+    public Stabilization(CheckedNodes checkedNodes)
     {
-        this.cast = cast;
-        attendance = new Attendance[cast.Nodes];
-        isBorn = new bool[cast.Nodes];
+        this.checkedNodes = checkedNodes;
+        attendance = new Attendance[checkedNodes.Nodes];
+        isBorn = new bool[checkedNodes.Nodes];
         for (int node = 0; node < isBorn.Length; node++)
-            isBorn[node] = cast.Spec.Protocol is null || cast.Spec.Nodes[node].FirstEpoch == 0;
-        reserve = ulong.Min(MaxReserve, (cast.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
+            isBorn[node] = checkedNodes.Spec.Protocol is null || checkedNodes.Spec.Nodes[node].FirstEpoch == 0;
+        reserve = ulong.Min(MaxReserve, (checkedNodes.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
         for (int node = 0; node < attendance.Length; node++)
-            attendance[node] = cast.IsHonest(new NodeId(node)) ? Attendance.There : Attendance.Lost;
-        foreach (LinkFault fault in cast.Spec.LinkFaults) Note(fault);
-        foreach (NodeFault fault in cast.Spec.NodeFaults) Note(fault);
-        foreach (ByzantineBehaviour liar in cast.Spec.Liars)
+            attendance[node] = checkedNodes.IsHonest(new NodeId(node)) ? Attendance.There : Attendance.Lost;
+        foreach (LinkFault fault in checkedNodes.Spec.LinkFaults) Note(fault);
+        foreach (NodeFault fault in checkedNodes.Spec.NodeFaults) Note(fault);
+        foreach (ByzantineBehaviour behaviour in checkedNodes.Spec.Liars)
         {
-            if (liar is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) From = SimTime.Never;
+            if (behaviour is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) From = SimTime.Never;
         }
 
-        if (cast.Spec.Network is { Gossip: not null, Sizes: var sizes }
+        if (checkedNodes.Spec.Network is { Gossip: not null, Sizes: var sizes }
             && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) From = SimTime.Never;
-        if (cast.Spec.Network.Gossip is { } gossip && From > SimTime.Zero && From != SimTime.Never)
+        if (checkedNodes.Spec.Network.Gossip is { } gossip && From > SimTime.Zero && From != SimTime.Never)
             From += gossip.Settling;
         atBest = [.. attendance];
-        LongestDelay = Longest(cast.Spec);
-        PacemakerConfig patience = cast.Spec.Parameters.Pacemaker;
+        LongestDelay = Longest(checkedNodes.Spec);
+        PacemakerConfig patience = checkedNodes.Spec.Parameters.Pacemaker;
         SimDuration round = patience.MaxTimeout + patience.MaxRebroadcastInterval + LongestDelay + LongestDelay;
         LongestView = round + round;
-        SimDuration broadcast = Links.WithoutNodes(cast.Spec.Network).LongestBroadcast(cast.Spec.Nodes.Count);
-        isTimely = cast.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
-            && broadcast < cast.Spec.Parameters.CruiseControl.MinViewDuration
-            && cast.Spec.Parameters.Rules is not { HasUserRule: true };
-        committee = cast.Epochs.All[0].Committee;
+        SimDuration broadcast = Links.WithoutNodes(checkedNodes.Spec.Network).LongestBroadcast(checkedNodes.Spec.Nodes.Count);
+        isTimely = checkedNodes.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
+            && broadcast < checkedNodes.Spec.Parameters.CruiseControl.MinViewDuration
+            && checkedNodes.Spec.Parameters.Rules is not { HasUserRule: true };
+        committee = checkedNodes.Epochs.All[0].Committee;
         Review(SimTime.Zero);
     }
 
@@ -117,11 +117,11 @@ internal sealed class Stabilization
     /// <summary>A timeout that no view with healthy leaders outlasts in a network without faults.</summary>
     internal static SimDuration AmpleTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
         + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters).SelectMany(spec.WithLiveExtremes)
-            .Max(one => SimDuration.Max(one.CruiseControl.MaxViewDuration, one.CruiseControl.FallbackProposalDelay));
+            .Max(parameters => SimDuration.Max(parameters.CruiseControl.MaxViewDuration, parameters.CruiseControl.FallbackProposalDelay));
 
     /// <summary>The same for the views of a cluster.</summary>
     internal static SimDuration AmpleClusterTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
-        + spec.Pipeline!.OfNodes.Select(own => own.Spec).Append(spec.Pipeline).Max(one => one.Clusters.ProposalDelay);
+        + spec.Pipeline!.OfNodes.Select(switches => switches.Spec).Append(spec.Pipeline).Max(pipeline => pipeline.Clusters.ProposalDelay);
 
     /// <summary>Whether no fault could have made a node miss a message.</summary>
     public bool WasThere(NodeId node) => Get(node) == Attendance.There;
@@ -130,7 +130,7 @@ internal sealed class Stabilization
     public bool WasAway(NodeId node) => Get(node) == Attendance.Away;
 
     /// <summary>Whether a view's leader is healthy at a given time.</summary>
-    public bool IsLedByFit(View view, SimTime at) => cast.LeaderOf(view) is { } leader
+    public bool IsLedByFit(View view, SimTime at) => checkedNodes.LeaderOf(view) is { } leader
         && (WasThere(leader) || (WasAway(leader) && at >= BackFrom));
 
     /// <summary>Records a node's exit; liveness checks then ignore the node, even after a restart.</summary>
@@ -191,7 +191,7 @@ internal sealed class Stabilization
     {
         wasQuorumThere &= HasQuorum(Attendance.There, default);
         if (From != SimTime.Never)
-            CatchUp = CatchUp.Of(cast.Spec, From, LongestView, LongestDelay, wasQuorumThere);
+            CatchUp = CatchUp.Of(checkedNodes.Spec, From, LongestView, LongestDelay, wasQuorumThere);
         BackFrom = CatchUp is null ? SimTime.Never
             : SimTime.Max(From, lastBirth) + CatchUp.Longest(CatchUp.MaxHeights);
         SimTime owed = Owed();
@@ -213,7 +213,7 @@ internal sealed class Stabilization
         foreach (int node in fault.Receivers.Members) Note(node, Attendance.Away);
 
         // With gossip, any node may miss messages that are relayed over the faulty link.
-        if (cast.Spec.Network.Gossip is null) return;
+        if (checkedNodes.Spec.Network.Gossip is null) return;
         for (int node = 0; node < attendance.Length; node++) Note(node, Attendance.Away);
     }
 
@@ -223,12 +223,12 @@ internal sealed class Stabilization
         bool isForever = fault.During.Until == SimTime.Never;
         bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.NormalCost;
         From = SimTime.Max(From, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
-        if (effect.IsDown && !isForever && cast.Spec.Upgrade is { } upgrade)
+        if (effect.IsDown && !isForever && checkedNodes.Spec.Upgrade is { } upgrade)
             From = SimTime.Max(From, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
         foreach (int node in fault.Nodes.Members)
         {
             if (effect.IsDown) Note(node, isForever ? Attendance.Lost : Attendance.Away);
-            else if (isLate && !cast.IsParticipant(new NodeId(node))) Note(node, Attendance.Away);
+            else if (isLate && !checkedNodes.IsParticipant(new NodeId(node))) Note(node, Attendance.Away);
         }
     }
 
@@ -248,9 +248,9 @@ internal sealed class Stabilization
         for (int member = 0; member < committee.Size; member++)
         {
             NodeId node = committee.Members[member];
-            if (Get(node) > atMost || !cast.Knows(node, known)) continue;
+            if (Get(node) > atMost || !checkedNodes.Knows(node, known)) continue;
             weight += committee.WeightOf(member);
-            if (cast.HoldsKey(committee, member)) keys++;
+            if (checkedNodes.HoldsKey(committee, member)) keys++;
         }
 
         return weight >= committee.WeightToCertify && keys >= committee.BeaconSharesNeeded;
@@ -271,12 +271,12 @@ internal sealed class Stabilization
 
 /// <summary>Tracks committee changes, joins and ejections, which decide whether healthy nodes form a quorum.</summary>
 /// <remarks>This tracker checks nothing and runs before the oracles.</remarks>
-internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : NoticeObserver(cast)
+internal sealed class CommitteeChanges(CheckedNodes checkedNodes, Stabilization stabilization) : NoticeObserver(checkedNodes)
 {
     private readonly HashSet<NodeId> ejected = [];
     private View highest;
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = cast.Spec.Protocol is null
+    public override IReadOnlyList<Type> ObservedNotices { get; } = checkedNodes.Spec.Protocol is null
         ? [typeof(Notice.EnteredView)]
         :
         [
@@ -292,21 +292,21 @@ internal sealed class CommitteeChanges(CheckedNodes cast, Stabilization calm) : 
         {
             case Notice.EnteredView { View: var view }:
                 highest = View.Max(highest, view);
-                if (CheckedNodes.CommitteeAt(view) is { } committee) calm.Succeed(committee, entry.At);
+                if (CheckedNodes.CommitteeAt(view) is { } committee) stabilization.Succeed(committee, entry.At);
                 break;
             case Notice.StateChanged { After: KeyValueSnapshot after }:
                 foreach (NodeId node in after.Epochs.Current.Ejected) Expel(node);
                 break;
             case Notice.Bootstrapped:
-                calm.Join(entry.Node, entry.At);
+                stabilization.Join(entry.Node, entry.At);
                 break;
         }
 
-        if (CheckedNodes.Spec.Protocol is not null) calm.Reach(highest, entry.At);
+        if (CheckedNodes.Spec.Protocol is not null) stabilization.Reach(highest, entry.At);
     }
 
     private void Expel(NodeId node)
     {
-        if (ejected.Add(node)) calm.Expel(node);
+        if (ejected.Add(node)) stabilization.Expel(node);
     }
 }

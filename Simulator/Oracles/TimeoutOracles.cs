@@ -16,13 +16,13 @@ internal sealed class TimeoutsAreDue : Oracle
     private readonly View[] joined;
     private readonly bool[] hasGivenUp;
 
-    public TimeoutsAreDue(CheckedNodes cast)
+    public TimeoutsAreDue(CheckedNodes checkedNodes)
         : base(
-    "A node times out when its view timer expires, or earlier if more than a third of the weight has.", cast)
+    "A node times out when its view timer expires, or earlier if more than a third of the weight has.", checkedNodes)
     {
-        due = new SimTime[cast.Nodes];
-        joined = new View[cast.Nodes];
-        hasGivenUp = new bool[cast.Nodes];
+        due = new SimTime[checkedNodes.Nodes];
+        joined = new View[checkedNodes.Nodes];
+        hasGivenUp = new bool[checkedNodes.Nodes];
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -91,13 +91,13 @@ internal sealed class TimeoutsFollowFailures : Oracle
     private readonly UserTimeouts?[] ruled;
     private readonly bool[] isUnknown;
 
-    public TimeoutsFollowFailures(CheckedNodes cast)
+    public TimeoutsFollowFailures(CheckedNodes checkedNodes)
         : base(
-    "A timeout lies within the configured limits and grows with failed views as configured.", cast)
+    "A timeout lies within the configured limits and grows with failed views as configured.", checkedNodes)
     {
-        parameters = [.. Enumerable.Range(0, cast.Nodes).Select(node => cast.ParametersOf(new NodeId(node)))];
-        expected = Array.ConvertAll(parameters, own => new TimeoutController(own.Pacemaker));
-        (ruled, isUnknown) = (new UserTimeouts?[cast.Nodes], new bool[cast.Nodes]);
+        parameters = [.. Enumerable.Range(0, checkedNodes.Nodes).Select(node => checkedNodes.ParametersOf(new NodeId(node)))];
+        expected = Array.ConvertAll(parameters, parameter => new TimeoutController(parameter.Pacemaker));
+        (ruled, isUnknown) = (new UserTimeouts?[checkedNodes.Nodes], new bool[checkedNodes.Nodes]);
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =

@@ -80,7 +80,7 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
 /// Checks that views advance while healthy nodes are a quorum. Without such a quorum, flow-go also stalls in one view,
 /// rebroadcasting its timeouts.
 /// </summary>
-internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization calm) : Oracle(
+internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilization) : Oracle(
     "Once the network is stable, views advance by a QC or by a TC.", cast)
 {
     private View highest = cast.Root.View;
@@ -102,9 +102,9 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization calm) : Orac
 
     private void Judge(SimTime at)
     {
-        if (!calm.IsLivenessOwed) return;
-        SimTime since = SimTime.Max(rose, calm.OwedFrom);
-        if (at > since + calm.LongestView)
+        if (!stabilization.IsLivenessOwed) return;
+        SimTime since = SimTime.Max(rose, stabilization.OwedFrom);
+        if (at > since + stabilization.LongestView)
             throw Broken(at, "no node", highest, "entered a higher view",
                 FormattableString.Invariant($"a quorum has been healthy since {since.TotalSeconds:F9} s"));
     }
@@ -121,14 +121,14 @@ internal sealed class OncePerView : Oracle
     private readonly HashSet<View>[][] assembled = new HashSet<View>[3][];
     private View finalized;
 
-    public OncePerView(CheckedNodes cast)
+    public OncePerView(CheckedNodes checkedNodes)
         : base(
-    "Between restarts, a node builds at most one QC, one partial TC and one TC per view.", cast)
+    "Between restarts, a node builds at most one QC, one partial TC and one TC per view.", checkedNodes)
     {
         for (int kind = 0; kind < assembled.Length; kind++)
         {
-            assembled[kind] = new HashSet<View>[cast.Nodes];
-            for (int node = 0; node < cast.Nodes; node++) assembled[kind][node] = [];
+            assembled[kind] = new HashSet<View>[checkedNodes.Nodes];
+            for (int node = 0; node < checkedNodes.Nodes; node++) assembled[kind][node] = [];
         }
     }
 
@@ -223,8 +223,8 @@ internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
 
     private void Published(in TraceEvent entry, Block block)
     {
-        if (built.TryGet(block.View, out var own) && own.Leader == entry.Node && own.Block != block.Id)
-            throw Broken(entry, block.View, $"publishes {block.Id.Value:x16}", $"it built {own.Block.Value:x16}");
+        if (built.TryGet(block.View, out var pair) && pair.Leader == entry.Node && pair.Block != block.Id)
+            throw Broken(entry, block.View, $"publishes {block.Id.Value:x16}", $"it built {pair.Block.Value:x16}");
         if (!published.TryAdd(block.View, (entry.Node, block.Id), out var before) && before.Leader == entry.Node)
             throw Broken(entry, block.View, "publishes a proposal", "it published one in this view before");
     }

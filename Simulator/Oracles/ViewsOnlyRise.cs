@@ -12,15 +12,15 @@ internal sealed class ViewsOnlyRise : Oracle
     private readonly View[] locked;
     private readonly View[] finalized;
 
-    public ViewsOnlyRise(CheckedNodes cast, KnownBlocks blocks)
+    public ViewsOnlyRise(CheckedNodes checkedNodes, KnownBlocks blocks)
         : base(
-    "A node's current view only increases and stays above its finalized view, and it acts in no other view.", cast)
+    "A node's current view only increases and stays above its finalized view, and it acts in no other view.", checkedNodes)
     {
         this.blocks = blocks;
-        current = new View[cast.Nodes];
-        Array.Fill(current, cast.Root.View.Next);
-        locked = new View[cast.Nodes];
-        finalized = new View[cast.Nodes];
+        current = new View[checkedNodes.Nodes];
+        Array.Fill(current, checkedNodes.Root.View.Next);
+        locked = new View[checkedNodes.Nodes];
+        finalized = new View[checkedNodes.Nodes];
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =

@@ -94,9 +94,9 @@ internal static class SetValueMachine
         ulong value = parent.EpochExtensionViewCount;
         for (int i = 0; i < events.Count; i++)
         {
-            if (events[i] is not ServiceEvent.SetEpochExtensionViewCount asked) continue;
-            bool isValid = asked.Value >= KeyValueSnapshot.ShortestExtension(parent.FinalizationSafetyThreshold);
-            if (isValid) value = asked.Value;
+            if (events[i] is not ServiceEvent.SetEpochExtensionViewCount requested) continue;
+            bool isValid = requested.Value >= KeyValueSnapshot.ShortestExtension(parent.FinalizationSafetyThreshold);
+            if (isValid) value = requested.Value;
             outcomes.Add(new EventOutcome(StateMachineKind.SetValue, i,
                 isValid ? EventVerdict.Processed : EventVerdict.InvalidValue));
         }
@@ -127,9 +127,9 @@ internal static class VersionUpgradeMachine
         VersionUpgrade? upgrade = before.Upgrade;
         for (int i = 0; i < events.Count; i++)
         {
-            if (events[i] is not T asked) continue;
-            EventVerdict verdict = Judge(asked, before, threshold, view);
-            if (verdict == EventVerdict.Processed) upgrade = new VersionUpgrade(asked.NewVersion, asked.ActiveView);
+            if (events[i] is not T requested) continue;
+            EventVerdict verdict = Judge(requested, before, threshold, view);
+            if (verdict == EventVerdict.Processed) upgrade = new VersionUpgrade(requested.NewVersion, requested.ActiveView);
             outcomes.Add(new EventOutcome(StateMachineKind.VersionUpgrade, i, verdict));
         }
 
@@ -139,12 +139,12 @@ internal static class VersionUpgradeMachine
     /// <summary>Validates an upgrade event against the parent's state. Upgrades accepted earlier in this block cannot
     /// conflict with it, as all valid ones name the same next version.</summary>
     private static EventVerdict Judge(
-        ServiceEvent.Activation asked, ComponentVersion before, ulong threshold, View view)
+        ServiceEvent.Activation requested, ComponentVersion before, ulong threshold, View view)
     {
-        if (view.Value + threshold >= asked.ActiveView.Value) return EventVerdict.InvalidActivationView;
+        if (view.Value + threshold >= requested.ActiveView.Value) return EventVerdict.InvalidActivationView;
         bool isContradicted = before.Upgrade is { } pending && pending.ActivationView >= view
-            && pending.Version != asked.NewVersion;
-        return asked.NewVersion != before.Version + 1 || isContradicted
+            && pending.Version != requested.NewVersion;
+        return requested.NewVersion != before.Version + 1 || isContradicted
             ? EventVerdict.InvalidUpgradeVersion
             : EventVerdict.Processed;
     }
@@ -183,11 +183,11 @@ internal static class ParameterMachine
         ParameterChange? changes = parent.Parameters;
         for (int i = 0; i < events.Count; i++)
         {
-            if (events[i] is not ServiceEvent.SetParameters asked) continue;
-            bool isInTime = view.Value + parent.FinalizationSafetyThreshold < asked.ActiveView.Value;
+            if (events[i] is not ServiceEvent.SetParameters requested) continue;
+            bool isInTime = view.Value + parent.FinalizationSafetyThreshold < requested.ActiveView.Value;
             if (isInTime)
-                changes = changes?.With(asked.Number, asked.ActiveView)
-                    ?? new ParameterChange(asked.Number, asked.ActiveView);
+                changes = changes?.With(requested.Number, requested.ActiveView)
+                    ?? new ParameterChange(requested.Number, requested.ActiveView);
             outcomes.Add(new EventOutcome(StateMachineKind.Parameters, i,
                 isInTime ? EventVerdict.Processed : EventVerdict.InvalidActivationView));
         }

@@ -69,9 +69,9 @@ internal sealed class Snapshots
         if (!byBlock.TryGetValue(parent, out KeyValueSnapshot? before))
             throw new ProtocolStateException(ProtocolStateFault.ParentNotFound, string.Create(
                 CultureInfo.InvariantCulture, $"no protocol state of parent {parent.Value:x16}"));
-        TransitionResult evolved = StateTransition.Next(before, view, events, support);
-        byBlock[block] = evolved.Snapshot;
-        return evolved;
+        TransitionResult transition = StateTransition.Next(before, view, events, support);
+        byBlock[block] = transition.Snapshot;
+        return transition;
     }
 }
 

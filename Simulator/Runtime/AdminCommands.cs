@@ -7,7 +7,7 @@ namespace FlowSim;
 /// <summary>Carries out a run's live changes, and reports those that a node misses, refuses or loses.</summary>
 /// <remarks>Only the effects of a change enter the digest. So one that alters nothing leaves the run as it is.
 /// </remarks>
-internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObservers observation)
+internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, RunObservers observers)
 {
     private readonly NodeSettings settings = new(spec);
     private readonly LiveConfig?[] configs = new LiveConfig?[spec.Nodes.Count];
@@ -22,14 +22,14 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObserve
     public LiveConfig ConfigOf(int node) => configs[node] ??= new LiveConfig();
 
     /// <summary>Applies the changes at time zero before any node starts, and schedules the others.</summary>
-    public void Begin(EventScheduler agenda)
+    public void Begin(EventScheduler scheduler)
     {
         for (int change = 0; change < spec.LiveChanges.Count; change++)
         {
             foreach ((int node, SimTime at) in Turns(spec.LiveChanges[change]))
             {
                 if (at == SimTime.Zero) Send(at, node, change);
-                else agenda.Push(at, EventClass.Order, node, -1, new NodeCommand.SetConfig(change));
+                else scheduler.Push(at, EventClass.Order, node, -1, new NodeCommand.SetConfig(change));
             }
         }
     }
@@ -41,7 +41,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObserve
         {
             Notice.ConfigSet set = new(change, value, OutcomeOf(now, node, value, values));
             if (set.Outcome is ConfigOutcome.Applied) Apply(now, node, set);
-            observation.Inform(new TraceEvent(now, new NodeId(node), set));
+            observers.Inform(new TraceEvent(now, new NodeId(node), set));
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObserve
         settings.On(node, new Notice.Runs(image, default), now);
         if (!hasStopped[node]) return;
         foreach (Notice.ConfigSet set in applied[node].Where(set => !settings.Has(node, set.Value)))
-            observation.Inform(new TraceEvent(now, new NodeId(node), set with { Outcome = ConfigOutcome.Undone }));
+            observers.Inform(new TraceEvent(now, new NodeId(node), set with { Outcome = ConfigOutcome.Undone }));
         applied[node].Clear();
     }
 
@@ -75,14 +75,14 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable fleet, RunObserve
     {
         if (!IsReachable(now, node)) return ConfigOutcome.Missed;
         if (value.Setting is not (LiveSetting.MinSealingLag or LiveSetting.MaxSealingLag)) return ConfigOutcome.Applied;
-        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node), (throttle, one) => throttle.With(one));
+        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node), (throttle, liveValue) => throttle.With(liveValue));
         return wanted.MinLag > wanted.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
     }
 
     /// <summary>A joining node takes no admin commands while it waits for its snapshot.</summary>
     private bool IsReachable(SimTime now, int node) => now == SimTime.Zero
         ? !ProcessScheduler.IsHeldDown(node, now, spec.NodeFaults)
-        : fleet.IsUp(node) && fleet.ChainOf(node) is not null;
+        : processTable.IsUp(node) && processTable.ChainOf(node) is not null;
 
     private void Apply(SimTime now, int node, Notice.ConfigSet set)
     {

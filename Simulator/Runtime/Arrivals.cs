@@ -20,10 +20,10 @@ internal sealed class Arrivals
     /// <summary>How long the service account waits for an access node's answer.</summary>
     private static readonly SimDuration Timeout = SimDuration.FromSeconds(1);
 
-    private readonly EventScheduler agenda;
+    private readonly EventScheduler scheduler;
     private readonly Workload workload;
     private readonly int[] nodes;
-    private readonly KeyedRandom luck;
+    private readonly KeyedRandom random;
     private readonly Queue<LoadStep> periods;
     private readonly Queue<(SimTime Since, int Node, ClientCall Call)> waiting = new();
     private readonly List<GovernanceAct> governance;
@@ -36,12 +36,12 @@ internal sealed class Arrivals
     private Quantiles? gap;
     private KeyedRandom.Purpose draws;
 
-    public Arrivals(EventScheduler agenda, Workload? workload, IReadOnlyList<NodeSpec> population, KeyedRandom luck,
+    public Arrivals(EventScheduler scheduler, Workload? workload, IReadOnlyList<NodeSpec> population, KeyedRandom random,
         IReadOnlyList<GovernanceAct>? governance = null)
     {
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.workload = workload ?? new Workload { CallsPerThousandSeconds = 0 };
-        this.luck = luck;
+        this.random = random;
         var access = new List<int>();
         for (int i = 0; i < population.Count; i++)
         {
@@ -53,7 +53,7 @@ internal sealed class Arrivals
         governance ??= [];
         this.governance = [.. governance.Where(act => !act.AwaitsRollouts)];
         AfterRollouts = [.. governance.Where(act => act.AwaitsRollouts)];
-        transactions = luck.For("governance");
+        transactions = random.For("governance");
     }
 
     /// <summary>The transactions that wait for <see cref="Release"/>.</summary>
@@ -92,7 +92,7 @@ internal sealed class Arrivals
         if (!periods.TryDequeue(out LoadStep? period)) return;
         (at, periodEnd) = period.During;
         (made, gap) = (0, Gap(period.CallsPerThousandSeconds));
-        draws = luck.For(at == workload.From ? "clients" : FormattableString.Invariant($"clients {at.Nanoseconds}"));
+        draws = random.For(at == workload.From ? "clients" : FormattableString.Invariant($"clients {at.Nanoseconds}"));
         Next();
     }
 
@@ -120,7 +120,7 @@ internal sealed class Arrivals
             workload.Bytes.Value(draws.Draw(number, 3)), workload.Gas.Value(draws.Draw(number, 4)));
         int node = nodes[KeyedRandom.Below(draws.Draw(number, 5), nodes.Length)];
         newest = call;
-        agenda.Push(at, EventClass.Call, node, node, call);
+        scheduler.Push(at, EventClass.Call, node, node, call);
     }
 
     /// <summary>Schedules the next client call when the most recently generated one arrives.</summary>
@@ -140,7 +140,7 @@ internal sealed class Arrivals
         }
 
         int next = nodes[(Array.IndexOf(nodes, node) + 1) % nodes.Length];
-        agenda.Push(now + Timeout, EventClass.Call, next, next, call);
+        scheduler.Push(now + Timeout, EventClass.Call, next, next, call);
     }
 
     /// <summary>A node has started: its waiting clients retry.</summary>
@@ -150,7 +150,7 @@ internal sealed class Arrivals
         {
             (SimTime since, int awaited, ClientCall call) = waiting.Dequeue();
             if (call.IsGivenUp(since, now)) continue;
-            if (awaited == node) agenda.Push(now, EventClass.Call, node, node, call);
+            if (awaited == node) scheduler.Push(now, EventClass.Call, node, node, call);
             else waiting.Enqueue((since, awaited, call));
         }
     }
@@ -172,7 +172,7 @@ internal sealed class Arrivals
             ulong number = submitted++;
             var call = new ClientCall(transactions.Draw(number, 0), false, GovernanceBytes, GovernanceGas, act.Call);
             int node = nodes[KeyedRandom.Below(transactions.Draw(number, 1), nodes.Length)];
-            agenda.Push(act.At, EventClass.Call, node, node, call);
+            scheduler.Push(act.At, EventClass.Call, node, node, call);
         }
     }
 

@@ -12,7 +12,7 @@ internal sealed record AwaitedNode(int Node, SimTime Since, StopCause Cause, Sim
 /// <summary>Finds the nodes that a run ends too early for. It changes nothing in the run.</summary>
 /// <remarks>It leaves out the nodes that a fault holds, since the run's inputs say when they return. It also leaves out
 /// those that exited on an error, since a restart need not help them.</remarks>
-internal sealed class AwaitedNodes(RunSpec spec, ProcessTable fleet, Operations? operations, StartUps? startUps)
+internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Operations? operations, StartUps? startUps)
 {
     /// <summary>Each node's last stop. A node that has never run is held down by a fault from the start.</summary>
     private readonly (SimTime At, StopCause Cause)[] stops = new (SimTime, StopCause)[spec.Nodes.Count];
@@ -27,18 +27,18 @@ internal sealed class AwaitedNodes(RunSpec spec, ProcessTable fleet, Operations?
     [
         .. from node in Enumerable.Range(0, stops.Length)
            where stops[node].Cause is not StopCause.Failure
-           let start = fleet.IsUp(node) ? LoadsSince(node) : NextStart(node, end)
+           let start = processTable.IsUp(node) ? LoadsSince(node) : NextStart(node, end)
            where start is not null
            select new AwaitedNode(node, stops[node].At, stops[node].Cause, start.Value),
     ];
 
     private SimTime? LoadsSince(int node) =>
-        starts[node] > SimTime.Zero && fleet.CoreOf(node).Executor is { Executed: null } ? starts[node] : null;
+        starts[node] > SimTime.Zero && processTable.CoreOf(node).Executor is { Executed: null } ? starts[node] : null;
 
     private SimTime? NextStart(int node, SimTime end)
     {
         if (ProcessScheduler.IsHeldDown(node, end, spec.NodeFaults)) return null;
-        SimTime? underWay = startUps?.ReadyAt(node) ?? fleet.DiskOf(node).MigratedAt;
+        SimTime? underWay = startUps?.ReadyAt(node) ?? processTable.DiskOf(node).MigratedAt;
         if (underWay >= end) return underWay;
         SimTime? planned = operations is null ? EndOfOutage(node) : operations.NextStartOf(node);
         return planned >= end ? planned : null;

@@ -14,7 +14,7 @@ namespace FlowSim;
 internal sealed class CoreFactory
 {
     private readonly RunSpec spec;
-    private readonly TestHooks seams;
+    private readonly TestHooks hooks;
     private readonly KnownEpochs planned;
     private readonly NodeId[] identities;
     private readonly ulong[] keys;
@@ -27,17 +27,17 @@ internal sealed class CoreFactory
     private readonly JoiningNodes? joining;
     private SporkStart? spork;
 
-    public CoreFactory(RunSpec spec, TestHooks seams, ulong[] keys, KeyedRandom luck)
+    public CoreFactory(RunSpec spec, TestHooks hooks, ulong[] keys, KeyedRandom random)
     {
-        (this.spec, this.seams, this.keys) = (spec, seams, keys);
-        planned = KnownEpochs.Planned(spec.Nodes, spec.Epochs, luck, spec.LeadersInTurn);
+        (this.spec, this.hooks, this.keys) = (spec, hooks, keys);
+        planned = KnownEpochs.Planned(spec.Nodes, spec.Epochs, random, spec.LeadersInTurn);
         identities = NodeSpec.Identities(spec.Nodes);
         factory = new ByzantineFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
         {
             HasGossip = spec.Network.Gossip is not null,
         };
-        elapsed = luck.For("age of the synchronisation timer");
-        peers = new SyncPeers(luck, keys);
+        elapsed = random.For("age of the synchronisation timer");
+        peers = new SyncPeers(random, keys);
         root = Block.Root(spec.Epochs[0].FirstView);
         if (spec.Pipeline is { } pipeline)
         {
@@ -45,7 +45,7 @@ internal sealed class CoreFactory
             root = engines.Root;
         }
 
-        if (spec.Protocol is { } protocol) joining = new JoiningNodes(spec, protocol, keys, luck);
+        if (spec.Protocol is { } protocol) joining = new JoiningNodes(spec, protocol, keys, random);
         archive = new Archive(root, Readers());
         if (spec.Upgrade is not null && spec.Pipeline?.Deviations.Count > 0)
             throw new ArgumentException("a run can have images or execution deviations, but not both", nameof(spec));
@@ -71,23 +71,23 @@ internal sealed class CoreFactory
     private Height?[] NetworkHeads => field ??= new Height?[spec.Nodes.Count];
 
     /// <summary>Records that a node's next process starts during the run.</summary>
-    public void StartsLate(int node, ProcessTable fleet)
+    public void StartsLate(int node, ProcessTable processTable)
     {
         if (spec.Upgrade?.HasConditionalBugs is not true) return;
         NetworkHeads[node] = new Height(
-            Enumerable.Range(0, spec.Nodes.Count).Max(one => fleet.ChainOf(one)?.Height.Value ?? 0));
+            Enumerable.Range(0, spec.Nodes.Count).Max(number => processTable.ChainOf(number)?.Height.Value ?? 0));
     }
 
     /// <summary>Lets operators set the stop control of each starting node.</summary>
     public void Follow(Operations operations) => engines?.Operations = operations;
 
     /// <summary>Performs a spork: all nodes restart from one new root.</summary>
-    /// <param name="fleet">The nodes, all down.</param>
+    /// <param name="processTable">The nodes, all down.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
     /// <returns>The node whose chain the root extends, and the root.</returns>
-    public (int Node, Block Root) BeginAnew(ProcessTable fleet, SimTime begins)
+    public (int Node, Block Root) BeginAnew(ProcessTable processTable, SimTime begins)
     {
-        NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(fleet.Flush)];
+        NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(processTable.Flush)];
         int highest = 0;
         for (int node = 0; node < disks.Length; node++)
             if (disks[node].Written is not null && !(disks[node].Chain!.Height <= disks[highest].Chain?.Height))
@@ -99,7 +99,7 @@ internal sealed class CoreFactory
         Snapshot snapshot = SporkRoot.On(spec, chain, Array.ConvertAll(disks, disk => disk.Written), begins);
         engines!.BeginAnew(chain, known);
         spork = new SporkStart(snapshot, disks.Length);
-        fleet.ForgetBackups();
+        processTable.ForgetBackups();
         ulong epoch = snapshot.Head.State!.EpochCounter;
         for (int node = 0; node < disks.Length; node++)
         {
@@ -115,10 +115,10 @@ internal sealed class CoreFactory
     }
 
     /// <summary>Wipes a node's disk and bootstraps it from the spork's root, instead of a pre-spork backup.</summary>
-    public void BeginAtRoot(int node, ProcessTable fleet)
+    public void BeginAtRoot(int node, ProcessTable processTable)
     {
-        fleet.Wipe(node);
-        BeginAtRoot(node, fleet.DiskOf(node));
+        processTable.Wipe(node);
+        BeginAtRoot(node, processTable.DiskOf(node));
     }
 
     private void BeginAtRoot(int node, NodeDisk disk)
@@ -185,7 +185,7 @@ internal sealed class CoreFactory
             Live = Admin?.ConfigOf(node),
             HasLostDisk = lost == DiskLoss.Everything,
         };
-        IEngine? engine = engines?.Make(node, start, seams, epochs);
+        IEngine? engine = engines?.Make(node, start, hooks, epochs);
         ICore core = Chain(node, start.Disk, sync, engine, epochs);
         return engine is null ? core : new RoleNode(core, engine);
     }
@@ -199,7 +199,7 @@ internal sealed class CoreFactory
         ConsensusRules rules = parameters.Rules ?? ConsensusRules.FlowGo;
         string name = spec.Nodes[node].Name;
         return spec.Nodes[identity.Index].IsParticipant
-            ? factory.Disguised(node, seams.Participant(new ReplicaStart(identity, disk, epochs,
+            ? factory.Disguised(node, hooks.Participant(new ReplicaStart(identity, disk, epochs,
                 parameters, SafetyConstants.FlowGo, sync, engine,
                 engine as IPayloads, engine as IEjectionStatus, engine as IBeaconKeys,
                 spec.AgreedParameters.Count > 0 ? engine as IAgreedParameters : null)
@@ -241,9 +241,9 @@ internal sealed class CoreFactory
 
 /// <summary>Each node's sync peers: the committee of its latest finalized block.</summary>
 /// <remarks>All nodes of a run share one peer table per committee.</remarks>
-internal sealed class SyncPeers(KeyedRandom luck, ulong[] keys)
+internal sealed class SyncPeers(KeyedRandom random, ulong[] keys)
 {
-    private readonly KeyedRandom.Purpose draws = luck.For("peers to synchronise with");
+    private readonly KeyedRandom.Purpose draws = random.For("peers to synchronise with");
     private readonly Dictionary<Committee, PeerTable> tables = [];
 
     public Peers Get(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
@@ -272,10 +272,10 @@ internal sealed class JoiningNodes
     private readonly KeyedRandom.Purpose draws;
     private readonly List<NodeId> servers = [];
 
-    public JoiningNodes(RunSpec spec, ProtocolSpec protocol, ulong[] keys, KeyedRandom luck)
+    public JoiningNodes(RunSpec spec, ProtocolSpec protocol, ulong[] keys, KeyedRandom random)
     {
         (this.spec, this.protocol, this.keys) = (spec, protocol, keys);
-        draws = luck.For("access node to ask for a snapshot");
+        draws = random.For("access node to ask for a snapshot");
         for (int i = 0; i < spec.Nodes.Count; i++)
             if (spec.Nodes[i].Role == Role.Access && !IsLater(i)) servers.Add(new NodeId(i));
     }

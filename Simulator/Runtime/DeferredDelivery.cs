@@ -13,7 +13,7 @@ namespace FlowSim;
 /// queue operations, and finds the node's state in the CPU cache.
 /// </remarks>
 /// <param name="deliveries">The run's counts by kind of message.</param>
-internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? redundant, ProcessTable fleet,
+internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? redundant, ProcessTable processTable,
     Audiences audiences, Clocks clocks, bool asksAdmission, long[] deliveries)
 {
     private const int LongestBacklog = 1 << 10;
@@ -71,14 +71,14 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
 
     /// <summary>Notes that a node's process may have started, stopped or paused in the current event.</summary>
     public void ProcessChanged(int node) =>
-        redundant?.Reset(ReachedAt(node), fleet.CoreOf(node).ReceiptUse, fleet.StandsUntil(node));
+        redundant?.Reset(ReachedAt(node), processTable.CoreOf(node).ReceiptUse, processTable.StandsUntil(node));
 
     /// <summary>After a node's event, decides which of its messages may be deferred until its next event.</summary>
     /// <remarks>Nothing is deferred for a paused node: it gets its messages when it resumes, which takes queue
     /// events.</remarks>
     public void Update(int node, SimTime now) => mailboxes.Limit(node,
-        fleet.StandsUntil(node) > now ? default
-        : fleet.IsUp(node) ? fleet.CoreOf(node).SilentBelow
+        processTable.StandsUntil(node) > now ? default
+        : processTable.IsUp(node) ? processTable.CoreOf(node).SilentBelow
         : new Height(ulong.MaxValue));
 
     private Event ReachedAt(int node) => new(reached.At, reached.Order, node, 0, null);
@@ -88,19 +88,19 @@ internal sealed class DeferredDelivery(Mailboxes mailboxes, RedundantReceipts? r
     {
         receiver = node;
         Event until = ReachedAt(node);
-        ref readonly RunningCore core = ref fleet.CoreOf(node);
+        ref readonly RunningCore core = ref processTable.CoreOf(node);
         while (mailboxes.Take(node, until) is var count and > 0)
         {
             Events += count;
-            if (!fleet.IsUp(node)) continue;
+            if (!processTable.IsUp(node)) continue;
             for (int i = 0; i < count; i++)
             {
-                ref readonly QueuedCopy mail = ref mailboxes.Taken(i);
-                deliveries[(int)mail.Message.CachedKind]++;
-                arrival = mail.At;
-                NodeId from = audiences.IdentityOf(mail.From);
-                if (core.Reads(from, mail.Message, asksAdmission))
-                    core.Receive(mail.At + clocks.OffsetOf(node, mail.At), from, mail.Message, effects);
+                ref readonly QueuedCopy copy = ref mailboxes.Taken(i);
+                deliveries[(int)copy.Message.CachedKind]++;
+                arrival = copy.At;
+                NodeId from = audiences.IdentityOf(copy.From);
+                if (core.Reads(from, copy.Message, asksAdmission))
+                    core.Receive(copy.At + clocks.OffsetOf(node, copy.At), from, copy.Message, effects);
             }
         }
 

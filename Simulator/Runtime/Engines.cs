@@ -29,7 +29,7 @@ internal sealed class Engines
     private readonly ContractReader contracts = new();
     private readonly SharedResults results = new();
     private readonly EpochPlanner? planner;
-    private readonly SharedEpochState? commons;
+    private readonly SharedEpochState? shared;
 
     /// <summary>The version range of the blocks that no known beacon covers; null without a maximum version.</summary>
     private VersionBoundary? rootRange;
@@ -57,7 +57,7 @@ internal sealed class Engines
         if (run.Protocol is not { } protocol) return;
         planner = Genesis.Planner(run, protocol, plan.Table);
         Root = Genesis.Root(run, protocol, planner);
-        commons = new SharedEpochState(new TransitionCache(), new EpochCommittees(run.Nodes.Count));
+        shared = new SharedEpochState(new TransitionCache(), new EpochCommittees(run.Nodes.Count));
     }
 
     /// <summary>The trusted root block.</summary>
@@ -74,26 +74,26 @@ internal sealed class Engines
     /// <summary>The engine of a node; null when its role has none.</summary>
     /// <param name="node">Index into the population.</param>
     /// <param name="start">Its initial state.</param>
-    /// <param name="seams">Replacement engines, for tests.</param>
+    /// <param name="hooks">Replacement engines, for tests.</param>
     /// <param name="epochs">The node's known epochs; its state keeper updates them.</param>
-    public IEngine? Make(int node, EngineStart start, TestHooks seams, KnownEpochs epochs)
+    public IEngine? Make(int node, EngineStart start, TestHooks hooks, KnownEpochs epochs)
     {
-        if (run.Protocol is not { } protocol) return RoleEngine(node, start, seams.Engine);
+        if (run.Protocol is not { } protocol) return RoleEngine(node, start, hooks.Engine);
         var disk = start.Disk.Engine as ProtocolStateDisk;
         start = start with { Beacons = BeaconsOf(start, disk) };
         if (EnforcesRanges(node)) start = start with { Ranges = new(start.Image!, rootRange!.Value, start.Beacons) };
-        IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, seams.Engine)!;
-        var keeper = new ProtocolStateEngine(start, role, Parts(node, start, disk),
+        IEngine role = RoleEngine(node, start with { Disk = start.Disk with { Engine = disk?.Role } }, hooks.Engine)!;
+        var stateEngine = new ProtocolStateEngine(start, role, Parts(node, start, disk),
             new ProtocolStateSpec(start.Image?.Protocol ?? protocol.Support, protocol.Ejection,
                 run.Upgrade?.Strategy.Knowledge ?? BeaconKnowledge.Snapshot, run.AgreedParameters)
             {
                 Execution = run.Nodes[node].Role is Role.Execution or Role.Verification ? start.Image?.Execution : null,
-            }, epochs, commons!);
-        return seams.ProtocolState?.Invoke(start, keeper) ?? keeper;
+            }, epochs, shared!);
+        return hooks.ProtocolState?.Invoke(start, stateEngine) ?? stateEngine;
     }
 
     /// <summary>The epochs that a node knows from its disk; null in runs without a protocol state.</summary>
-    public KnownEpochs? Known(Disk disk) => commons?.Committees.Known(ProtocolStateEngine.StateOf(disk.Finalized));
+    public KnownEpochs? Known(Disk disk) => shared?.Committees.Known(ProtocolStateEngine.StateOf(disk.Finalized));
 
     /// <summary>Advances the shared main-chain state to a spork's root.</summary>
     public void BeginAnew(Ledger chain, Height from)
@@ -115,16 +115,16 @@ internal sealed class Engines
         return replaced is null ? engine : replaced(start, engine);
     }
 
-    private IEngine? OfRole(int node, EngineStart start, PipelineSpec own) => run.Nodes[node].Role switch
+    private IEngine? OfRole(int node, EngineStart start, PipelineSpec pipeline) => run.Nodes[node].Role switch
     {
-        Role.Consensus => new ConsensusEngine(start, own.SealingOf(node), assignments, LedgerOf(node, start)),
-        Role.Collection => new CollectionEngine(start, clusters.With(own.Clusters, start.Live))
+        Role.Consensus => new ConsensusEngine(start, pipeline.SealingOf(node), assignments, LedgerOf(node, start)),
+        Role.Collection => new CollectionEngine(start, clusters.With(pipeline.Clusters, start.Live))
         { EarlyJoiners = run.Protocol?.Joining.Phase is JoinPhase.AtOnce ? run.Nodes : null },
-        Role.Execution => Executor(node, start, own.Execution),
+        Role.Execution => Executor(node, start, pipeline.Execution),
         Role.Verification => new VerificationEngine(
-            start, own.Verification, assignments, MachineOf(node, start), VerifierStopOf(node, start.Image),
+            start, pipeline.Verification, assignments, MachineOf(node, start), VerifierStopOf(node, start.Image),
             StopOf(node, start.Image)),
-        Role.Access => new AccessEngine(start, own.Access, plan, planner, MachineOf(node, start))
+        Role.Access => new AccessEngine(start, pipeline.Access, plan, planner, MachineOf(node, start))
         {
             HasRunBefore = clients[node] is not null,
             Clients = clients[node] ??= new WaitingClients(),
@@ -132,9 +132,9 @@ internal sealed class Engines
         _ => null,
     };
 
-    private ExecutionEngine Executor(int node, EngineStart start, ExecutionSpec own)
+    private ExecutionEngine Executor(int node, EngineStart start, ExecutionSpec execution)
     {
-        ExecutionEngine engine = new(start, own, MachineOf(node, start), StopOf(node, start.Image))
+        ExecutionEngine engine = new(start, execution, MachineOf(node, start), StopOf(node, start.Image))
         {
             Results = results,
             SavesInPlace = true,

@@ -28,7 +28,7 @@ internal sealed partial class EventLoop
     /// running process and a root snapshot.</summary>
     private void UpdatePresence(int node)
     {
-        gossip?.SetOnline(now, node, fleet.IsUp(node) && fleet.ChainOf(node) is not null);
+        gossip?.SetOnline(now, node, processTable.IsUp(node) && processTable.ChainOf(node) is not null);
         deferred?.ProcessChanged(node);
     }
 
@@ -53,18 +53,18 @@ internal sealed partial class EventLoop
     {
         if (effect.Kind == EffectKind.Report)
         {
-            observation.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
+            observers.Report(new TraceEvent(now, new NodeId(node), (Notice)effect.Payload!));
             if (((effect.Payload as Notice.OfCluster)?.Inner ?? effect.Payload) is Notice.EnteredView entered
                 && persistsViews) work.PersistView(now, node, entered.View);
             if (effect.Payload is not Notice.Bootstrapped) return;
-            fleet.Bootstrapped(node);
+            processTable.Bootstrapped(node);
             processes.Bootstrapped(now, node);
             UpdatePresence(node);
             return;
         }
 
-        observation.DigestListener?.Invoke(new DigestEntry(now, node, -1, effect), observation.Digest);
-        observation.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
+        observers.DigestListener?.Invoke(new DigestEntry(now, node, -1, effect), observers.Digest);
+        observers.Digest.Add(((ulong)effect.Kind << 56) | (uint)node, (ulong)effect.To.Index,
             unchecked((ulong)effect.At.Nanoseconds), effect.Payload is Message message ? message.Key : 0);
         switch (effect.Kind)
         {
@@ -104,9 +104,9 @@ internal sealed partial class EventLoop
     /// time.</summary>
     private void Check(int node, NodeId from, Message proposal)
     {
-        FilterResult worth = fleet.CoreOf(node).Filter(from, proposal, asksAdmission: false);
-        if (worth is FilterResult.Reading or FilterResult.Caching)
-            work.Check(now, node, from.Index, proposal, isUnchecked: worth == FilterResult.Caching);
+        FilterResult filterResult = processTable.CoreOf(node).Filter(from, proposal, asksAdmission: false);
+        if (filterResult is FilterResult.Reading or FilterResult.Caching)
+            work.Check(now, node, from.Index, proposal, isUnchecked: filterResult == FilterResult.Caching);
     }
 
     private void Send(int node, in Effect effect)
@@ -116,7 +116,7 @@ internal sealed partial class EventLoop
         bool isSent = effect.Kind == EffectKind.Send
             ? transport.TrySend(at, node, effect.To, message)
             : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
-        if (!isSent) observation.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
+        if (!isSent) observers.Report(new TraceEvent(now, new NodeId(node), new Notice.Dropped(message)));
     }
 
     private void Multicast(int node, Audience to, Message message) =>

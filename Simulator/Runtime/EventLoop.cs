@@ -18,7 +18,7 @@ internal sealed partial class EventLoop
     private static readonly SimDuration Instant = new(1);
 
     private readonly RunSpec spec;
-    private readonly EventScheduler agenda;
+    private readonly EventScheduler scheduler;
     private readonly Transport transport;
     private readonly Gossip? gossip;
     private readonly Processing processing;
@@ -27,9 +27,9 @@ internal sealed partial class EventLoop
     private readonly Arrivals arrivals;
     private readonly Clocks clocks;
     private readonly Audiences audiences;
-    private readonly RunObservers observation;
+    private readonly RunObservers observers;
     private readonly DeliveryListener? passages;
-    private readonly ProcessTable fleet;
+    private readonly ProcessTable processTable;
     private readonly Processes processes;
     private readonly Installations? installations;
     private readonly TimeoutInboxes? inboxes;
@@ -47,48 +47,48 @@ internal sealed partial class EventLoop
     /// <summary>The last event, without its payload.</summary>
     private (ulong Order, int Node) last;
 
-    public EventLoop(RunSpec spec, IReadOnlyList<IProbe> probes, TestHooks seams, ProcedureCalls calls)
+    public EventLoop(RunSpec spec, IReadOnlyList<IProbe> probes, TestHooks hooks, ProcedureCalls calls)
     {
         this.spec = spec;
-        asksAdmission = spec.Protocol is not null && (spec.MayEject || !seams.KeepsNodes);
-        persistsViews = !seams.HasFreeViewChanges;
-        var luck = new KeyedRandom(spec.Seed);
+        asksAdmission = spec.Protocol is not null && (spec.MayEject || !hooks.KeepsNodes);
+        persistsViews = !hooks.HasFreeViewChanges;
+        var random = new KeyedRandom(spec.Seed);
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
 
-        observation = new RunObservers(probes, spec, seams.DigestListener);
-        passages = observation.Passages;
+        observers = new RunObservers(probes, spec, hooks.DigestListener);
+        passages = observers.Passages;
         effects.Stages = StageNotices.For(probes, () => now, () => last.Node);
-        agenda = new EventScheduler(seams.Queue());
-        var boot = new CoreFactory(spec, seams, keys, luck);
+        scheduler = new EventScheduler(hooks.Queue());
+        var boot = new CoreFactory(spec, hooks, keys, random);
         installations = boot.Installations;
         audiences = new Audiences(spec.Nodes, boot.Clusters);
-        fleet = new ProcessTable(boot.Core, spec.Nodes.Count);
-        var links = new Links(spec.Network, spec.Nodes, keys, luck);
-        var weather = new ActiveLinkFaults(spec.LinkFaults, keys, luck);
-        boot.Endpoints = new Endpoints(fleet, weather, () => now);
-        bool takesShortcuts = seams.KeepsNodes && agenda.SortsInsertions;
+        processTable = new ProcessTable(boot.Core, spec.Nodes.Count);
+        var links = new Links(spec.Network, spec.Nodes, keys, random);
+        var linkFaults = new ActiveLinkFaults(spec.LinkFaults, keys, random);
+        boot.Endpoints = new Endpoints(processTable, linkFaults, () => now);
+        bool takesShortcuts = hooks.KeepsNodes && scheduler.SortsInsertions;
         if (spec.Network.Gossip is { } pubsub)
             gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
-                ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, weather, keys, luck,
-                (node, notice) => observation.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
+                ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, linkFaults, keys, random,
+                (node, notice) => observers.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
             { Traffic = new RelayTraffic(spec.Nodes.Count, spec.TrafficChanges) };
-        transport = new Transport(agenda, links, new OutboundQueues(spec.Nodes.Count), weather, audiences,
-            new BroadcastOrder(keys, luck), fleet.IsPast, seams.Schedule, passages, gossip);
-        processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, luck);
-        work = new WorkScheduler(agenda, processing, Classify, spec.Nodes.Count);
-        alarms = new TimerScheduler(agenda, spec.Nodes.Count);
-        arrivals = new Arrivals(agenda, spec.Pipeline?.Workload, spec.Nodes, luck, spec.Protocol?.Governance);
+        transport = new Transport(scheduler, links, new OutboundQueues(spec.Nodes.Count), linkFaults, audiences,
+            new BroadcastOrder(keys, random), processTable.IsPast, hooks.Schedule, passages, gossip);
+        processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, random);
+        work = new WorkScheduler(scheduler, processing, Classify, spec.Nodes.Count);
+        alarms = new TimerScheduler(scheduler, spec.Nodes.Count);
+        arrivals = new Arrivals(scheduler, spec.Pipeline?.Workload, spec.Nodes, random, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
-        processes = new Processes(spec, agenda, boot, fleet, observation, Reset, arrivals, calls, seams.HasCaughtUp);
+        processes = new Processes(spec, scheduler, boot, processTable, observers, Reset, arrivals, calls, hooks.HasCaughtUp);
         arrivals.Begin(processes.HoldsAnnouncement);
-        if (passages is null) inboxes = TimeoutInboxes.Of(spec, seams, agenda, fleet, links, processing, work);
+        if (passages is null) inboxes = TimeoutInboxes.Of(spec, hooks, scheduler, processTable, links, processing, work);
         transport.Gatherer = inboxes;
         if (passages is not null || !takesShortcuts || !DeferredDelivery.IsPossible(spec)) return;
-        transport.Mailboxes = new Mailboxes(agenda, spec.Nodes.Count);
+        transport.Mailboxes = new Mailboxes(scheduler, spec.Nodes.Count);
         // If a node can refuse a sender, the first receipt to arrive need not be the first that it reads.
-        if (!asksAdmission) transport.Redundant = new RedundantReceipts(agenda, spec.Nodes.Count);
+        if (!asksAdmission) transport.Redundant = new RedundantReceipts(scheduler, spec.Nodes.Count);
         deferred = new DeferredDelivery(
-            transport.Mailboxes, transport.Redundant, fleet, audiences, clocks, asksAdmission, deliveries);
+            transport.Mailboxes, transport.Redundant, processTable, audiences, clocks, asksAdmission, deliveries);
         deferred.ReportTo(probes);
     }
 
@@ -100,26 +100,26 @@ internal sealed partial class EventLoop
         try
         {
             while (RunBatch()) cancel.ThrowIfCancellationRequested();
-            end = observation.HasReachedStopView ? now : observation.End;
-            Event beyond = observation.HasReachedStopView
+            end = observers.HasReachedStopView ? now : observers.End;
+            Event beyond = observers.HasReachedStopView
                 ? new Event(now, last.Order, last.Node, 0, null)
                 : new Event(end, EventClass.Call, 0, 0, 0, null);
             inboxes?.Conclude(beyond);
             deferred?.Conclude(beyond);
             rollouts = processes.RolloutsAt(end);
             processes.End(end);
-            observation.Conclude(end);
+            observers.Conclude(end);
         }
         catch (InvariantViolation violation)
         {
-            violation.Digest = observation.Digest.Text;
+            violation.Digest = observers.Digest.Text;
             throw;
         }
 
         deliveries[(int)MessageKind.Timeout] += transport.StaleCopies + (inboxes?.Delivered ?? 0);
         events += inboxes?.Delivered + inboxes?.Checks ?? 0;
         events += deferred?.Events ?? 0;
-        return new RunResult(observation.Digest.Text, observation.Checkpoints, end, deliveries, events)
+        return new RunResult(observers.Digest.Text, observers.Checkpoints, end, deliveries, events)
         {
             Awaited = processes.AwaitedAt(end),
             Rollouts = rollouts,
@@ -135,14 +135,14 @@ internal sealed partial class EventLoop
         {
             for (int i = 0; i < BatchSize; i++)
             {
-                if (observation.HasReachedStopView || !TryPop(out Event due)) return false;
+                if (observers.HasReachedStopView || !TryPop(out Event due)) return false;
                 events++;
                 (now, last) = (due.At, (due.Order, due.Node));
-                bool isWatched = inboxes?.Prepare(due) == true;
+                bool checksInvariants = inboxes?.Prepare(due) == true;
                 deferred?.Prepare(due);
                 Handle(due);
                 deferred?.Update(due.Node, now);
-                if (isWatched) inboxes!.GoOn(due);
+                if (checksInvariants) inboxes!.GoOn(due);
             }
 
             deferred?.Trim();
@@ -158,12 +158,12 @@ internal sealed partial class EventLoop
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPop(out Event due)
     {
-        SimTime end = observation.End;
+        SimTime end = observers.End;
         while (true)
         {
             SimTime next = inboxes?.Next ?? SimTime.Never;
             bool isLast = next > end || next == SimTime.Never;
-            if (agenda.TryPop(isLast ? end : next - Instant, out due)) return true;
+            if (scheduler.TryPop(isLast ? end : next - Instant, out due)) return true;
             if (isLast) return false;
             inboxes!.LookAround();
         }
@@ -181,28 +181,28 @@ internal sealed partial class EventLoop
         }
 
         if (due.Class == EventClass.Call) arrivals.Came((ClientCall)due.Payload!);
-        if (!fleet.IsUp(due.Node)
-            || (due.Class is not (EventClass.Arrival or EventClass.Call) && !fleet.IsCurrent(due)))
+        if (!processTable.IsUp(due.Node)
+            || (due.Class is not (EventClass.Arrival or EventClass.Call) && !processTable.IsCurrent(due)))
         {
             ReportPassage(DeliveryStage.Dropped, due);
             if (due.Payload is ClientCall call)
             {
-                observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
+                observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
                 arrivals.IsDown(now, due.Node, call);
             }
 
             return;
         }
 
-        if (fleet.StandsUntil(due.Node) > now)
+        if (processTable.StandsUntil(due.Node) > now)
         {
             if (due.Payload is ClientCall call)
             {
-                observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
-                if (call.IsGivenUp(now, fleet.StandsUntil(due.Node))) return;
+                observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
+                if (call.IsGivenUp(now, processTable.StandsUntil(due.Node))) return;
             }
 
-            agenda.Push(fleet.StandsUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
+            scheduler.Push(processTable.StandsUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
             return;
         }
 
@@ -241,7 +241,7 @@ internal sealed partial class EventLoop
         processing.Forget(node);
         work.Forget(node);
         processing.Runs(node, installations?.Running(node) ?? 0);
-        if (fleet.DiskOf(node).Reload is not StateReload.None and var reload)
+        if (processTable.DiskOf(node).Reload is not StateReload.None and var reload)
             processing.Ledgers.Stop(node, spec.CompressionOf(reload));
     }
 
@@ -253,15 +253,15 @@ internal sealed partial class EventLoop
         deliveries[(int)kind]++;
         if (!kind.MayBeDeferred())
         {
-            observation.DigestListener?.Invoke(new DigestEntry(now, due.Node, due.From, message), observation.Digest);
-            observation.Digest.Add(
+            observers.DigestListener?.Invoke(new DigestEntry(now, due.Node, due.From, message), observers.Digest);
+            observers.Digest.Add(
                 PackEventKey(EventClass.Arrival, due.Node, due.From), (ulong)now.Nanoseconds, message.Key, 0);
         }
 
         if (installations?.CanRead(due.Node, due.From, kind) == false)
         {
             ReportPassage(DeliveryStage.Ignored, due);
-            observation.Report(new TraceEvent(now, new NodeId(due.Node),
+            observers.Report(new TraceEvent(now, new NodeId(due.Node),
                 new Notice.Unreadable(new NodeId(due.From), kind)));
             return;
         }
@@ -274,8 +274,8 @@ internal sealed partial class EventLoop
         };
         if (checkedAt is not { } done) return;
         if (done == SimTime.Never)
-            observation.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
-        else if (done > now) agenda.PushChecked(done, due.Node, due.From, message);
+            observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Dropped(message)));
+        else if (done > now) scheduler.PushChecked(done, due.Node, due.From, message);
         else Receive(due, message);
     }
 
@@ -287,23 +287,23 @@ internal sealed partial class EventLoop
         SimDuration offset = clocks.OffsetOf(done.Node, now);
         bool mayBeDeferred = message.CachedKind.MayBeDeferred();
         if (!mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
-        fleet.CoreOf(done.Node).Receive(now + offset, from, message, effects);
+        processTable.CoreOf(done.Node).Receive(now + offset, from, message, effects);
         if (effects.Count > 0)
         {
             if (mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
             CarryOut(done, offset);
         }
 
-        if (fleet.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
+        if (processTable.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
     }
 
     /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
     private FilterResult Classify(int node, int from, Message message)
     {
-        FilterResult worth = fleet.CoreOf(node).Filter(audiences.IdentityOf(from), message, asksAdmission);
-        if (worth is FilterResult.Nothing or FilterResult.NothingEver)
+        FilterResult filterResult = processTable.CoreOf(node).Filter(audiences.IdentityOf(from), message, asksAdmission);
+        if (filterResult is FilterResult.Nothing or FilterResult.NothingEver)
             passages?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
-        return worth;
+        return filterResult;
     }
 
     /// <summary>Gives a node an input other than a message.</summary>
@@ -317,22 +317,22 @@ internal sealed partial class EventLoop
             ClientCall call => call.Id,
             _ => 0,
         });
-        fleet.CoreOf(due.Node).Step(now + offset, new Input(kind, default, due.Payload), effects);
+        processTable.CoreOf(due.Node).Step(now + offset, new Input(kind, default, due.Payload), effects);
         CarryOut(due, offset);
     }
 
     /// <summary>Adds a node's input to the run's trace digest.</summary>
     private void AddToDigest(in Event due, InputKind kind, ulong key)
     {
-        if (observation.DigestListener is not null) ReportDigestEntry(due, kind);
-        observation.Digest.Add(PackEventKey(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
+        if (observers.DigestListener is not null) ReportDigestEntry(due, kind);
+        observers.Digest.Add(PackEventKey(due.Class, due.Node, due.From), (ulong)now.Nanoseconds, key, (ulong)kind);
     }
 
     private void ReportDigestEntry(in Event due, InputKind kind)
     {
         bool isMessage = kind == InputKind.Received;
         var input = new Input(kind, isMessage ? audiences.IdentityOf(due.From) : default, due.Payload);
-        observation.DigestListener!(new DigestEntry(now, due.Node, isMessage ? due.From : -1, input), observation.Digest);
+        observers.DigestListener!(new DigestEntry(now, due.Node, isMessage ? due.From : -1, input), observers.Digest);
     }
 
     /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>

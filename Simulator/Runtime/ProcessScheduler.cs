@@ -9,17 +9,17 @@ internal static class ProcessScheduler
 {
     /// <summary>Schedules the initial starts and the node faults. A node that is down at time zero starts when its
     /// fault ends.</summary>
-    public static void Schedule(EventScheduler agenda, int nodes, IReadOnlyList<NodeFault> faults)
+    public static void Schedule(EventScheduler scheduler, int nodes, IReadOnlyList<NodeFault> faults)
     {
         for (int node = 0; node < nodes; node++)
         {
             if (!IsHeldDown(node, SimTime.Zero, faults))
-                agenda.Push(SimTime.Zero, EventClass.Order, node, -1, new NodeCommand.Start());
+                scheduler.Push(SimTime.Zero, EventClass.Order, node, -1, new NodeCommand.Start());
         }
 
         foreach (NodeFault fault in faults)
         {
-            foreach (int node in fault.Nodes.Members) Schedule(agenda, node, fault);
+            foreach (int node in fault.Nodes.Members) Schedule(scheduler, node, fault);
         }
     }
 
@@ -43,15 +43,15 @@ internal static class ProcessScheduler
         && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.Acts.Any(act => act is OperatorAct.CopyDisk copy && copy.From == node) != true;
 
-    private static void Schedule(EventScheduler agenda, int node, NodeFault fault)
+    private static void Schedule(EventScheduler scheduler, int node, NodeFault fault)
     {
         Impairment effect = fault.Effect;
         if (effect.IsFrozen)
-            agenda.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Freeze(fault.During.Until));
+            scheduler.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Freeze(fault.During.Until));
         if (!effect.IsDown) return;
         if (fault.During.From > SimTime.Zero)
-            agenda.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Stop(StopCause.Fault));
+            scheduler.Push(fault.During.From, EventClass.Order, node, -1, new NodeCommand.Stop(StopCause.Fault));
         if (fault.During.Until != SimTime.Never)
-            agenda.Push(fault.During.Until, EventClass.Order, node, -1, new NodeCommand.Start(effect.Loses));
+            scheduler.Push(fault.During.Until, EventClass.Order, node, -1, new NodeCommand.Start(effect.Loses));
     }
 }

@@ -94,7 +94,7 @@ internal sealed class ProcessTable
     /// <summary>Whether a running collection node has yet to catch up with one of its clusters.</summary>
     public bool LagsInCluster(int node)
     {
-        return CoreOf(node).Replicas?.All.Any(seat => !seat.HasCaughtUpWith(RunningIn(seat.Cluster))) is true;
+        return CoreOf(node).Replicas?.All.Any(replica => !replica.HasCaughtUpWith(RunningIn(replica.Cluster))) is true;
 
         ClusterReplica[] RunningIn(ClusterId cluster) =>
             [.. processes.Select(process => process.Running.Replicas?.Find(cluster)).OfType<ClusterReplica>()];

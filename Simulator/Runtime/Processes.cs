@@ -10,10 +10,10 @@ namespace FlowSim;
 internal sealed class Processes
 {
     private readonly RunSpec spec;
-    private readonly EventScheduler agenda;
+    private readonly EventScheduler scheduler;
     private readonly CoreFactory boot;
-    private readonly ProcessTable fleet;
-    private readonly RunObservers observation;
+    private readonly ProcessTable processTable;
+    private readonly RunObservers observers;
     private readonly Action<int> forget;
     private readonly Installations? installations;
     private readonly Operations? operations;
@@ -30,112 +30,112 @@ internal sealed class Processes
 
     /// <summary>Connects the nodes' processes to the event queue and the observers.</summary>
     /// <param name="boot">Makes cores.</param>
-    /// <param name="fleet">The processes and disks.</param>
-    /// <param name="observation">Receives the notices.</param>
+    /// <param name="processTable">The processes and disks.</param>
+    /// <param name="observers">Receives the notices.</param>
     /// <param name="forget">Drops a process's pending work.</param>
     /// <param name="arrivals">Sends governance's transactions.</param>
     /// <param name="calls">Shows a watchdog when a user's procedure runs.</param>
-    public Processes(RunSpec spec, EventScheduler agenda, CoreFactory boot, ProcessTable fleet, RunObservers observation, Action<int> forget,
+    public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory boot, ProcessTable processTable, RunObservers observers, Action<int> forget,
         Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
     {
-        (this.spec, this.agenda, this.boot, this.fleet) = (spec, agenda, boot, fleet);
-        (this.observation, this.forget) = (observation, forget);
+        (this.spec, this.scheduler, this.boot, this.processTable) = (spec, scheduler, boot, processTable);
+        (this.observers, this.forget) = (observers, forget);
         installations = boot.Installations;
         if (spec.Upgrade is { } upgrade)
         {
             startUps = new StartUps(spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime end = spec.Stop.Time, latest = end == SimTime.Never ? end : end + Runbook.LongestExtension;
-            operations = new Operations(upgrade, spec.Nodes, installations!, fleet.ChainOf,
-                fleet.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Take, Report, IsStartingUp,
+            operations = new Operations(upgrade, spec.Nodes, installations!, processTable.ChainOf,
+                processTable.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Take, Report, IsStartingUp,
                 upgrade.Runbook is null ? null : operators => RunbookOf(operators, arrivals.AnnounceAgain),
-                fleet.DatabaseOf, ToleratedRefusals,
+                processTable.DatabaseOf, ToleratedRefusals,
                 new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest,
                     spec.Pipeline?.Sealing.RequiredExecutors ?? 1),
                 // Without a pipeline, an execution node only follows the chain.
-                node => fleet.CoreOf(node).Executor is { } engine ? engine.Executed : fleet.ChainOf(node)?.Height,
-                new ProcedureLinks(fleet.DatabaseOf, arrivals.Announce, calls, latest), fleet.LagsInCluster,
+                node => processTable.CoreOf(node).Executor is { } engine ? engine.Executed : processTable.ChainOf(node)?.Height,
+                new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest), processTable.LagsInCluster,
                 hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
-            observation.Runbook = operations.Runbook;
-            observation.Recoveries = operations.Recoveries;
-            observation.Drain = operations.Drain;
-            observation.Late = operations.Late;
-            observation.Procedures = operations.Procedures;
+            observers.Runbook = operations.Runbook;
+            observers.Recoveries = operations.Recoveries;
+            observers.Drain = operations.Drain;
+            observers.Late = operations.Late;
+            observers.Procedures = operations.Procedures;
             boot.Follow(operations);
             foreach (GovernanceAct act in arrivals.AfterRollouts)
                 operations.Hold(act.At, act.Call, now => arrivals.Release(now, act));
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new KeyedRandom(spec.Seed));
         }
 
-        awaited = new AwaitedNodes(spec, fleet, operations, startUps);
-        if (spec.LiveChanges.Count > 0) boot.Admin = admin = new AdminCommands(spec, fleet, observation);
+        awaited = new AwaitedNodes(spec, processTable, operations, startUps);
+        if (spec.LiveChanges.Count > 0) boot.Admin = admin = new AdminCommands(spec, processTable, observers);
     }
 
     /// <summary>Whether a user's procedure decides when governance announces the upgrade.</summary>
-    public bool HoldsAnnouncement => operations?.Procedures.Any(one => one.SendsBoundary) ?? false;
+    public bool HoldsAnnouncement => operations?.Procedures.Any(run => run.SendsBoundary) ?? false;
 
     /// <summary>Schedules the initial starts, faults, operator plans and random failures.</summary>
     public void Begin()
     {
-        ProcessScheduler.Schedule(agenda, spec.Nodes.Count, spec.NodeFaults);
+        ProcessScheduler.Schedule(scheduler, spec.Nodes.Count, spec.NodeFaults);
         operations?.Begin();
         new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Take)
             .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsUnaffected);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
             new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed), operations!, Take, IsUnaffected).Begin();
         EpochTiming epoch = spec.Epochs[^1];
-        observation.Restarts = operations?.BeginRestarts(
+        observers.Restarts = operations?.BeginRestarts(
             SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views),
             new KeyedRandom(spec.Seed), IsUnaffected);
-        admin?.Begin(agenda);
+        admin?.Begin(scheduler);
     }
 
     /// <summary>Takes a node's pending backups once it has bootstrapped.</summary>
     public void Bootstrapped(SimTime now, int node)
     {
-        if (waitingBackups.Count == 0 || fleet.ChainOf(node) is null) return;
+        if (waitingBackups.Count == 0 || processTable.ChainOf(node) is null) return;
         foreach ((_, int backup) in waitingBackups.FindAll(waiting => waiting.Node == node))
             Take(now, node, new NodeCommand.BackUp(backup, WaitsForState: true));
         waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
     /// <summary>Executes a due order: a start, stop, install or other operation on a node.</summary>
-    public void CarryOut(SimTime now, int node, NodeCommand order)
+    public void CarryOut(SimTime now, int node, NodeCommand command)
     {
-        if (order is NodeCommand.SetConfig live)
+        if (command is NodeCommand.SetConfig live)
         {
             admin!.Send(now, node, live.Change);
             return;
         }
 
         clock = now;
-        observation.DigestListener?.Invoke(new DigestEntry(now, node, -1, order.GetType().Name), observation.Digest);
-        observation.Digest.Add(EventLoop.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, order.Number,
-            (ulong)order.Image);
-        switch (order)
+        observers.DigestListener?.Invoke(new DigestEntry(now, node, -1, command.GetType().Name), observers.Digest);
+        observers.Digest.Add(EventLoop.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, command.Number,
+            (ulong)command.Image);
+        switch (command)
         {
             case NodeCommand.Start when operations?.OfflineUntil(node, now) is { } back:
                 // The end of a fault or migration does not shorten a time offline.
-                Take(back, node, order);
+                Take(back, node, command);
                 break;
             case NodeCommand.Start start:
-                if (!fleet.IsUp(node)) Start(now, node, start.Lost);
+                if (!processTable.IsUp(node)) Start(now, node, start.Lost);
                 break;
             case NodeCommand.Stop stop:
                 startUps?.End(node);
-                if (fleet.IsUp(node)) Stop(now, node, stop.Cause);
+                if (processTable.IsUp(node)) Stop(now, node, stop.Cause);
                 else if (stop.Cause is StopCause.Outage) StayOffline(now, node);
-                if (ProcessScheduler.IsGone(node, now, spec)) fleet.ChainOf(node)?.Discard();
+                if (ProcessScheduler.IsGone(node, now, spec)) processTable.ChainOf(node)?.Discard();
                 break;
             case NodeCommand.Freeze freeze:
-                fleet.Freeze(node, freeze.Until);
+                processTable.Freeze(node, freeze.Until);
                 break;
             case NodeCommand.Install:
-                installations!.Install(node, order.Image);
-                Report(now, node, new Notice.Installed(order.Image));
+                installations!.Install(node, command.Image);
+                Report(now, node, new Notice.Installed(command.Image));
                 operations!.Installed(now, node);
                 break;
             case NodeCommand.ForgetMigration:
-                installations!.ForgetMigration(node, order.Image);
+                installations!.ForgetMigration(node, command.Image);
                 break;
             case NodeCommand.BackUp backUp:
                 BackUp(now, node, backUp);
@@ -145,17 +145,17 @@ internal sealed class Processes
                 break;
             case NodeCommand.DropBackup { Backup: var backup }:
                 waitingBackups.Remove((node, backup));
-                fleet.DropBackup(node, backup);
+                processTable.DropBackup(node, backup);
                 break;
             case NodeCommand.CopyDisk copy:
                 CopyDisk(now, node, copy.From);
                 break;
-            case NodeCommand.Mend mend:
-                fleet.DiskOf(node).Repair(mend.What);
-                Report(now, node, new Notice.Mended(mend.What));
+            case NodeCommand.Mend repair:
+                processTable.DiskOf(node).Repair(repair.What);
+                Report(now, node, new Notice.Mended(repair.What));
                 break;
             case NodeCommand.BeginAnew spork:
-                (int whose, Block root) = boot.BeginAnew(fleet, now + spork.Preparation);
+                (int whose, Block root) = boot.BeginAnew(processTable, now + spork.Preparation);
                 Report(now, whose, new Notice.Sporked(root));
                 break;
             case NodeCommand.Attend attend:
@@ -178,7 +178,7 @@ internal sealed class Processes
     /// <param name="why">The reason that an outdated process reported.</param>
     public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
     {
-        fleet.Stop(node);
+        processTable.Stop(node);
         admin?.Stopped(now, node);
         awaited.Stopped(now, node, cause);
         if (operations is not null) Report(now, node, new Notice.Ending(cause));
@@ -201,11 +201,11 @@ internal sealed class Processes
         if (why is Notice.UnsupportedVersion needed)
             return image => (needed.IsOfExecution ? image.Execution : image.Protocol).Reads(needed.Version);
         if (why is not Notice.StoppedAtBoundary stop) return null;
-        if (installations!.ImageOf(node) is not { Version: not null } own) return null;
-        if (fleet.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons }) return null;
+        if (installations!.ImageOf(node) is not { Version: not null } ownImage) return null;
+        if (processTable.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons }) return null;
 
-        StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role, own, Rank.Among(spec.Nodes)[node]);
-        string? required = SealedBeacons.RequiredAtStop(beacons, own, stop.Boundary, control?.Beyond ?? 0);
+        StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role, ownImage, Rank.Among(spec.Nodes)[node]);
+        string? required = SealedBeacons.RequiredAtStop(beacons, ownImage, stop.Boundary, control?.Beyond ?? 0);
         return required is null ? null : image => image.Version is null || image.Meets(required);
     }
 
@@ -219,17 +219,17 @@ internal sealed class Processes
     {
         if (spec.Pipeline is not { } pipeline) return int.MaxValue;
         int needed = Enumerable.Range(0, spec.Nodes.Count)
-            .Where(node => spec.Nodes[node] is { Role: Role.Consensus, Weight: > 0 } && fleet.IsUp(node))
-            .Select(node => fleet.CoreOf(node).Sealer?.ApprovalsForNextSeal
+            .Where(node => spec.Nodes[node] is { Role: Role.Consensus, Weight: > 0 } && processTable.IsUp(node))
+            .Select(node => processTable.CoreOf(node).Sealer?.ApprovalsForNextSeal
                 ?? pipeline.ForNode(node, installations!.ImageOf(node).Name).Sealing.RequiredApprovals)
             .DefaultIfEmpty(pipeline.Sealing.RequiredApprovals).Min();
         return needed > 0 ? pipeline.Verification.PerChunk - needed : int.MaxValue;
     }
 
-    private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && fleet.DiskOf(node).MigratedAt <= at
+    private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && processTable.DiskOf(node).MigratedAt <= at
         && !ProcessScheduler.IsHeldDown(node, at, spec.NodeFaults);
 
-    private bool IsSchemaTooNew(int node) => installations?.NextOf(node).Schema < fleet.DiskOf(node).Schema;
+    private bool IsSchemaTooNew(int node) => installations?.NextOf(node).Schema < processTable.DiskOf(node).Schema;
 
     private bool IsStartingUp(int node, SimTime at) => startUps?.IsOver(node, installations!.NextOf(node), at) == false;
 
@@ -252,8 +252,8 @@ internal sealed class Processes
             return;
         }
 
-        bool isRestart = fleet.DiskOf(node).Written is not null;
-        if (lost == DiskLoss.Everything) fleet.Wipe(node);
+        bool isRestart = processTable.DiskOf(node).Written is not null;
+        if (lost == DiskLoss.Everything) processTable.Wipe(node);
         if (IsSchemaTooNew(node))
         {
             Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)));
@@ -270,20 +270,20 @@ internal sealed class Processes
         }
 
         startUps?.End(node);
-        if (now > SimTime.Zero) boot.StartsLate(node, fleet);
-        fleet.Start(node, agenda.Pushed, lost);
+        if (now > SimTime.Zero) boot.StartsLate(node, processTable);
+        processTable.Start(node, scheduler.Pushed, lost);
         awaited.Started(now, node);
-        NodeDisk disk = fleet.DiskOf(node);
+        NodeDisk disk = processTable.DiskOf(node);
         if (lost == DiskLoss.Everything) disk.Reload = StateReload.NewDisk;
         forget(node);
         Report(now, node, new Notice.Started(isRestart) { Reload = disk.Reload });
         disk.Reload = StateReload.None;
         if (installations is not null)
-            Report(now, node, new Notice.Runs(installations.Running(node), fleet.DiskOf(node).Head));
+            Report(now, node, new Notice.Runs(installations.Running(node), processTable.DiskOf(node).Head));
         if (root is not null) Report(now, node, new Notice.Bootstrapped(root));
         admin?.Started(now, node, installations?.Running(node) ?? 0);
         operations?.Started(now, node);
-        agenda.Push(now, EventClass.Start, node, node, null);
+        scheduler.Push(now, EventClass.Start, node, node, null);
         Bootstrapped(now, node);
     }
 
@@ -292,7 +292,7 @@ internal sealed class Processes
     /// <remarks>A migration is irreversible once started. A new database needs none.</remarks>
     private SimTime MigratedAt(SimTime now, int node)
     {
-        NodeDisk disk = fleet.DiskOf(node);
+        NodeDisk disk = processTable.DiskOf(node);
         if (disk.Written is null || installations?.NeedsMigration(node, disk.Schema) != true) return disk.MigratedAt;
         int schema = installations.NextOf(node).Schema;
         SimDuration time = migrations!.TimeOf(node, schema);
@@ -305,13 +305,13 @@ internal sealed class Processes
     {
         // Between a spork and its restart, a node has only the root, which needs no backup.
         if (boot.RootOf(node, DiskLoss.Nothing) is not null) return;
-        if (order.WaitsForState && fleet.ChainOf(node) is null)
+        if (order.WaitsForState && processTable.ChainOf(node) is null)
         {
             waitingBackups.Add((node, order.Backup));
             return;
         }
 
-        fleet.BackUp(node, order.Backup);
+        processTable.BackUp(node, order.Backup);
         Report(now, node, new Notice.BackedUp(order.Backup));
     }
 
@@ -319,21 +319,21 @@ internal sealed class Processes
     /// root.</summary>
     private void Restore(SimTime now, int node, int backup)
     {
-        Height lost = fleet.DiskOf(node).Head;
-        bool exists = fleet.TryRestore(node, backup);
-        if (!exists) boot.BeginAtRoot(node, fleet);
-        fleet.DiskOf(node).Reload = StateReload.NewDisk;
-        Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
+        Height lost = processTable.DiskOf(node).Head;
+        bool exists = processTable.TryRestore(node, backup);
+        if (!exists) boot.BeginAtRoot(node, processTable);
+        processTable.DiskOf(node).Reload = StateReload.NewDisk;
+        Report(now, node, new Notice.Restored(processTable.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
     /// <summary>Copies another node's disk to a node, unless either has never run.</summary>
     private void CopyDisk(SimTime now, int node, int from)
     {
-        if (fleet.ChainOf(node) is null || fleet.ChainOf(from) is null) return;
-        Height lost = fleet.DiskOf(node).Head;
-        fleet.Copy(from, node);
-        fleet.DiskOf(node).Reload = StateReload.NewDisk;
-        Report(now, node, new Notice.Restored(fleet.DiskOf(node).Head, lost));
+        if (processTable.ChainOf(node) is null || processTable.ChainOf(from) is null) return;
+        Height lost = processTable.DiskOf(node).Head;
+        processTable.Copy(from, node);
+        processTable.DiskOf(node).Reload = StateReload.NewDisk;
+        Report(now, node, new Notice.Restored(processTable.DiskOf(node).Head, lost));
         Report(now, node, new Notice.Cloned(new NodeId(from)));
     }
 
@@ -341,10 +341,10 @@ internal sealed class Processes
         DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
 
     /// <summary>Schedules an operation on a node. A start is skipped if a fault holds the node down.</summary>
-    private void Take(SimTime due, int node, NodeCommand order)
+    private void Take(SimTime due, int node, NodeCommand command)
     {
-        if (order is not NodeCommand.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
-            agenda.Push(due, EventClass.Order, node, -1, order);
+        if (command is not NodeCommand.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
+            scheduler.Push(due, EventClass.Order, node, -1, command);
         else if (operations is not null)
             Report(clock, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));
     }
@@ -352,7 +352,7 @@ internal sealed class Processes
     private void Report(SimTime now, int node, Notice notice)
     {
         var entry = new TraceEvent(now, new NodeId(node), notice);
-        if (notice is Notice.Skipped or Notice.BackedUp) observation.Inform(entry);
-        else observation.Report(entry);
+        if (notice is Notice.Skipped or Notice.BackedUp) observers.Inform(entry);
+        else observers.Report(entry);
     }
 }

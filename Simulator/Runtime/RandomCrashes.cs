@@ -9,7 +9,7 @@ namespace FlowSim;
 /// <param name="operations">The operators; null where there are none.</param>
 /// <param name="give">Schedules an operation on a node, such as a stop or start.</param>
 internal sealed class RandomCrashes(
-    IReadOnlyList<NodeSpec> nodes, KeyedRandom luck, Operations? operations, Action<SimTime, int, NodeCommand> give)
+    IReadOnlyList<NodeSpec> nodes, KeyedRandom random, Operations? operations, Action<SimTime, int, NodeCommand> give)
 {
     private readonly ulong[] keys = NodeSpec.Keys(nodes);
 
@@ -17,12 +17,12 @@ internal sealed class RandomCrashes(
     /// both.</summary>
     /// <param name="outages">Fixed-length outages; null for none.</param>
     /// <param name="crashes">Crash rates; a crashed node is down for an ordinary restart.</param>
-    /// <param name="isSpared">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
-    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isSpared)
+    /// <param name="isUnaffected">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
+    public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isUnaffected)
     {
         foreach (CrashRate rate in crashes)
         {
-            var crash = new Kind(EventTimes.OfCrashes(rate.MeanBetween), null, at => isSpared(rate.Role, at));
+            var crash = new Kind(EventTimes.OfCrashes(rate.MeanBetween), null, at => isUnaffected(rate.Role, at));
             for (int node = 0; node < nodes.Count; node++)
                 if (nodes[node].Role == rate.Role) Await(crash, SimTime.Zero, node, 0);
         }
@@ -37,7 +37,7 @@ internal sealed class RandomCrashes(
     /// <param name="count">The number of its earlier failures.</param>
     private void Await(Kind kind, SimTime last, int node, ulong count)
     {
-        SimTime at = kind.Times.Next(luck, keys[node], last, count);
+        SimTime at = kind.Times.Next(random, keys[node], last, count);
         SimTime end = at + (kind.Lasting ?? SimDuration.Zero);
         if (operations is null)
         {

@@ -96,19 +96,19 @@ internal sealed class TimeoutInbox
     }
 
     /// <summary>Moves everything to the main event queue.</summary>
-    public void PutBack(int node, EventScheduler agenda)
+    public void PutBack(int node, EventScheduler scheduler)
     {
-        for (int i = 0; i < Arrivals; i++) agenda.PutBack(arrivals[i].ArrivalAt(node));
+        for (int i = 0; i < Arrivals; i++) scheduler.PutBack(arrivals[i].ArrivalAt(node));
         Array.Clear(arrivals, 0, Arrivals);
         Arrivals = 0;
-        PutBackChecks(agenda);
+        PutBackChecks(scheduler);
         Earliest = SimTime.Never;
     }
 
     /// <summary>Moves the validation completions to the main event queue.</summary>
-    public void PutBackChecks(EventScheduler agenda)
+    public void PutBackChecks(EventScheduler scheduler)
     {
-        foreach (Event check in Checks.Items()) agenda.PutBack(check);
+        foreach (Event check in Checks.Items()) scheduler.PutBack(check);
         Checks.Clear();
     }
 

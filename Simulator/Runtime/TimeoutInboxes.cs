@@ -18,8 +18,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
 {
     private static readonly SimDuration Instant = new(1);
 
-    private readonly EventScheduler agenda;
-    private readonly ProcessTable fleet;
+    private readonly EventScheduler scheduler;
+    private readonly ProcessTable processTable;
     private readonly Processing processing;
     private readonly WorkScheduler work;
     private readonly TimeoutInbox[] inboxes;
@@ -33,9 +33,9 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     private bool isBehind;
 
     private TimeoutInboxes(
-        RunSpec spec, EventScheduler agenda, ProcessTable fleet, Links links, Processing processing, WorkScheduler work)
+        RunSpec spec, EventScheduler scheduler, ProcessTable processTable, Links links, Processing processing, WorkScheduler work)
     {
-        (this.agenda, this.fleet, this.processing, this.work) = (agenda, fleet, processing, work);
+        (this.scheduler, this.processTable, this.processing, this.work) = (scheduler, processTable, processing, work);
         inboxes = new TimeoutInbox[spec.Nodes.Count];
         for (int i = 0; i < inboxes.Length; i++) inboxes[i] = new TimeoutInbox();
         isConsensus = [.. spec.Nodes.Select(node => node.Role == Role.Consensus)];
@@ -47,7 +47,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         SimDuration shortest = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
             .Min(parameters => parameters.Pacemaker.MinTimeout);
         entries = new ViewEntries(shortest - SimDuration.FromMilliseconds(1) - processing.LongestTimeoutCheck);
-        agenda.Bypass = this;
+        scheduler.Bypass = this;
     }
 
     /// <summary>The earliest time at which any node's deferred timeout objects must be processed, before other events
@@ -65,14 +65,14 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
     /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
     /// when it is processed.</remarks>
-    public static TimeoutInboxes? Of(RunSpec spec, TestHooks seams, EventScheduler agenda, ProcessTable fleet, Links links,
+    public static TimeoutInboxes? Of(RunSpec spec, TestHooks hooks, EventScheduler scheduler, ProcessTable processTable, Links links,
         Processing processing, WorkScheduler work) =>
-        spec is { Liars.Count: 0, MayEject: false } && seams.KeepsNodes && spec.Upgrade is not { MaySpork: true }
+        spec is { Liars.Count: 0, MayEject: false } && hooks.KeepsNodes && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
         && spec.Nodes.All(node => node.TwinOf is null)
         && spec.NodeFaults.All(fault => fault.Effect.Loses == DiskLoss.Nothing)
-        && agenda.SortsInsertions && processing.ShortestTimeoutCheck > SimDuration.Zero
-            ? new TimeoutInboxes(spec, agenda, fleet, links, processing, work)
+        && scheduler.SortsInsertions && processing.ShortestTimeoutCheck > SimDuration.Zero
+            ? new TimeoutInboxes(spec, scheduler, processTable, links, processing, work)
             : null;
 
     public int Gather(in Broadcast broadcast)
@@ -90,11 +90,11 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
                 broadcasts.Open(to);
                 Await(ref vigil);
             }
-            else if (vigil.View > view || fleet.IsPast(to, broadcast.Message)) past++;
+            else if (vigil.View > view || processTable.IsPast(to, broadcast.Message)) past++;
             else
             {
                 Copy copy = broadcasts.CopyFor(broadcast, to);
-                if (fleet.IsUp(to)) agenda.PutBack(copy.ArrivalAt(to));
+                if (processTable.IsUp(to)) scheduler.PutBack(copy.ArrivalAt(to));
                 else AddToLost(inboxes[to], copy);
             }
         }
@@ -107,15 +107,15 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         if (entry.Payload is not Message.Timeout timeout) return false;
         int node = entry.Node;
         TimeoutInbox inbox = inboxes[node];
-        if (fleet.StandsUntil(node) > agenda.Now) return false;
-        if (!fleet.IsUp(node))
+        if (processTable.StandsUntil(node) > scheduler.Now) return false;
+        if (!processTable.IsUp(node))
         {
             AddToLost(inbox, new Copy(entry.At, entry.Sequence, timeout));
             return true;
         }
 
         ref Vigil vigil = ref vigils[node];
-        if (fleet.ReplicaOf(node)?.CountsTimeoutsOf is not { } view || timeout.View > view || vigil.Ahead > view.Value)
+        if (processTable.ReplicaOf(node)?.CountsTimeoutsOf is not { } view || timeout.View > view || vigil.Ahead > view.Value)
             return false;
         if (entry.Class == EventClass.Arrival)
         {
@@ -127,7 +127,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         // Do not defer the node's own timeout object if it is due now: with the others counted since the last update,
         // it may cross a threshold.
         bool isOwn = entry.From == node;
-        if (isOwn && (vigil.Left < 1 || entry.At == agenda.Now)) return false;
+        if (isOwn && (vigil.Left < 1 || entry.At == scheduler.Now)) return false;
         inbox.Add(entry);
         if (isOwn) Await(ref vigil);
         return true;
@@ -177,7 +177,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         int node = done.Node;
         ref Vigil vigil = ref vigils[node];
-        ulong view = fleet.StandsUntil(node) > done.At ? 0 : fleet.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
+        ulong view = processTable.StandsUntil(node) > done.At ? 0 : processTable.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
         if (done.Payload is Message.Timeout { View.Value: var sent }) vigil.Ahead = Math.Max(vigil.Ahead, sent);
         if (vigil.Ahead > view) view = 0;
         if (done.Class == EventClass.Order || (view == 0 && vigil.View > 0)) Recall(node, done);
@@ -198,14 +198,14 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         Delivered += broadcasts.Came(end);
         for (int node = 0; node < inboxes.Length; node++)
-            if (fleet.IsUp(node)) Delivered += inboxes[node].Forget(end);
+            if (processTable.IsUp(node)) Delivered += inboxes[node].Forget(end);
     }
 
     private void CatchUpIfNeeded(in Event next)
     {
         int node = next.Node;
         isBehind = next.Class != EventClass.Order && next.Payload is not Message.Timeout
-            && fleet.ReplicaOf(node) is { LearnsFromTimeouts: false } && entries.IsSafe(vigils[node].View, next.At);
+            && processTable.ReplicaOf(node) is { LearnsFromTimeouts: false } && entries.IsSafe(vigils[node].View, next.At);
         if (!isBehind) CatchUp(node, next);
     }
 
@@ -215,9 +215,9 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         vigil.Spare--;
         vigil.Room--;
-        if (vigil.Bound == SimTime.Never) vigil.Bound = Bound(agenda.Now, vigil.Left);
+        if (vigil.Bound == SimTime.Never) vigil.Bound = Bound(scheduler.Now, vigil.Left);
         if (vigil.Spare >= 0 && vigil.Room >= 0) return;
-        SimTime at = SimTime.Max(agenda.Now + Instant, vigil.Room < 0 ? SimTime.Zero : vigil.Bound);
+        SimTime at = SimTime.Max(scheduler.Now + Instant, vigil.Room < 0 ? SimTime.Zero : vigil.Bound);
         if (at >= vigil.Wake) return;
         vigil.Wake = at;
         Next = SimTime.Min(Next, at);
@@ -230,7 +230,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         Look(node);
         if (inbox.Earliest > until.At) return;
         int count = inbox.Arrived(until, ref due);
-        if (fleet.ReplicaOf(node) is { } core)
+        if (processTable.ReplicaOf(node) is { } core)
         {
             Delivered += count;
             int next = 0;
@@ -261,7 +261,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         int from = copy.Message.Signer.Index;
         if (processing.Checked(copy.At, node, from, copy.Message) is not { } done) return false;
         if (done == SimTime.Never) throw new UnreachableException("a timeout object was dropped unseen");
-        agenda.PushChecked(done, node, from, copy.Message);
+        scheduler.PushChecked(done, node, from, copy.Message);
         return true;
     }
 
@@ -282,9 +282,9 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         TimeoutInbox inbox = inboxes[node];
         ref Vigil vigil = ref vigils[node];
         vigil.Wake = SimTime.Never;
-        if (fleet.ReplicaOf(node) is not { } core) return;
+        if (processTable.ReplicaOf(node) is not { } core) return;
         int spare = core.TimeoutsToSpare;
-        if (inbox.Checks.Count > spare) inbox.PutBackChecks(agenda);
+        if (inbox.Checks.Count > spare) inbox.PutBackChecks(scheduler);
         int waiting = processing.TimeoutsWaiting(node);
         vigil.Left = spare - inbox.Checks.Count;
         vigil.Spare = vigil.Left - inbox.Arrivals - waiting;
@@ -292,7 +292,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         vigil.Bound = inbox.IsEmpty && waiting == 0 ? SimTime.Never : Bound(now, vigil.Left);
         if (vigil.Room < 0)
         {
-            inbox.PutBack(node, agenda);
+            inbox.PutBack(node, scheduler);
             return;
         }
 
@@ -312,7 +312,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         ref Vigil vigil = ref vigils[node];
         if (vigil.Seen == broadcasts.End) return;
-        Replica? core = fleet.ReplicaOf(node);
+        Replica? core = processTable.ReplicaOf(node);
         for (long number = Math.Max(vigil.Seen, broadcasts.First); number < broadcasts.End; number++)
         {
             Message.Timeout timeout = broadcasts[number];
@@ -331,22 +331,22 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         {
             if (!broadcasts.TryTake(number, node, out Copy copy)) continue;
             if (copy.IsBefore(order)) Delivered++;
-            else agenda.PutBack(copy.ArrivalAt(node));
+            else scheduler.PutBack(copy.ArrivalAt(node));
         }
 
-        inboxes[node].PutBack(node, agenda);
+        inboxes[node].PutBack(node, scheduler);
     }
 
     private void MakeRoom()
     {
         foreach (int node in consensus) Look(node);
-        Delivered += broadcasts.Forget(agenda.Now);
+        Delivered += broadcasts.Forget(scheduler.Now);
     }
 
     /// <summary>Keeps a timeout object for an offline node, which may restart before it arrives.</summary>
     private void AddToLost(TimeoutInbox inbox, in Copy copy)
     {
-        if (inbox.IsFull) inbox.Forget(new Event(agenda.Now, default, 0, 0, 0, null));
+        if (inbox.IsFull) inbox.Forget(new Event(scheduler.Now, default, 0, 0, 0, null));
         inbox.Add(copy);
     }
 

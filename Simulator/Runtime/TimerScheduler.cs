@@ -7,7 +7,7 @@ namespace FlowSim;
 /// <summary>Schedules all nodes' timers on the event queue.</summary>
 /// <remarks>In a timer event, the sender field holds the generation and the payload the kind (null for the view
 /// timer).</remarks>
-internal sealed class TimerScheduler(EventScheduler agenda, int nodes)
+internal sealed class TimerScheduler(EventScheduler scheduler, int nodes)
 {
     private readonly Timers timers = new(nodes * TimerNames.Count);
 
@@ -55,7 +55,7 @@ internal sealed class TimerScheduler(EventScheduler agenda, int nodes)
         }
     }
 
-    private void Queue(int node, TimerKind kind, int slot) => agenda.Push(timers.DeadlineOf(slot), EventClass.Timer,
+    private void Queue(int node, TimerKind kind, int slot) => scheduler.Push(timers.DeadlineOf(slot), EventClass.Timer,
         node, timers.GenerationOf(slot), kind == TimerKind.View ? null : TimerNames.Of(kind));
 }
 

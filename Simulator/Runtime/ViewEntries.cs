@@ -1,9 +1,9 @@
 namespace FlowSim;
 
 /// <summary>When each view was first entered, which bounds when nodes can time out in it.</summary>
-/// <param name="patience">The minimum time from entering a view until a timeout object for it can be sent, less the
+/// <param name="timeout">The minimum time from entering a view until a timeout object for it can be sent, less the
 /// longest validation time.</param>
-internal sealed class ViewEntries(SimDuration patience)
+internal sealed class ViewEntries(SimDuration timeout)
 {
     private const int Kept = 64;
 
@@ -18,7 +18,7 @@ internal sealed class ViewEntries(SimDuration patience)
 
     /// <summary>Whether a node that leaves a view now finishes validating that view's timeout objects before any of a
     /// later view can arrive.</summary>
-    public bool IsSafe(ulong view, SimTime now) => patience > SimDuration.Zero && view > 0
+    public bool IsSafe(ulong view, SimTime now) => timeout > SimDuration.Zero && view > 0
         && (view == highest
-            || (view < highest && highest - view < Kept && now < entered[(view + 1) % Kept] + patience));
+            || (view < highest && highest - view < Kept && now < entered[(view + 1) % Kept] + timeout));
 }

@@ -7,7 +7,7 @@ namespace FlowSim;
 internal delegate FilterResult MessageFilter(int node, int from, Message message);
 
 /// <summary>Schedules the completion of nodes' time-consuming work.</summary>
-internal sealed class WorkScheduler(EventScheduler agenda, Processing processing, MessageFilter worthOf, int nodes)
+internal sealed class WorkScheduler(EventScheduler scheduler, Processing processing, MessageFilter filter, int nodes)
 {
     /// <summary>When each node finishes persisting its last view change; it signs nothing until then.</summary>
     private readonly SimTime[] viewPersisted = new SimTime[nodes];
@@ -34,14 +34,14 @@ internal sealed class WorkScheduler(EventScheduler agenda, Processing processing
         SimTime? done = isUnchecked
             ? processing.Unchecked(now, node, from, proposal, isAlone: false)
             : processing.Checked(now, node, from, proposal, isAlone: false);
-        if (done is { } at) agenda.PushChecked(at, node, from, proposal);
+        if (done is { } at) scheduler.PushChecked(at, node, from, proposal);
     }
 
     /// <summary>Validates a cached proposal whose parent has arrived.</summary>
     public void CheckFirst(SimTime now, int node, int from, Message proposal)
     {
         if (processing.CheckedFirst(now, node, from, proposal) is { } done)
-            agenda.PushChecked(done, node, from, proposal);
+            scheduler.PushChecked(done, node, from, proposal);
     }
 
     /// <summary>Gives the worker that finished a message the next queued message that still needs handling.</summary>
@@ -49,11 +49,11 @@ internal sealed class WorkScheduler(EventScheduler agenda, Processing processing
     {
         while (processing.TryGoOn(node, done, out int from, out Message? next))
         {
-            FilterResult worth = worthOf(node, from, next);
-            if (worth is FilterResult.Reading or FilterResult.Caching)
+            FilterResult filterResult = filter(node, from, next);
+            if (filterResult is FilterResult.Reading or FilterResult.Caching)
             {
-                SimTime end = worth == FilterResult.Caching ? now : processing.CheckEnd(now, node, from, next);
-                agenda.PushChecked(end, node, from, next);
+                SimTime end = filterResult == FilterResult.Caching ? now : processing.CheckEnd(now, node, from, next);
+                scheduler.PushChecked(end, node, from, next);
                 return;
             }
 
@@ -65,7 +65,7 @@ internal sealed class WorkScheduler(EventScheduler agenda, Processing processing
     public void Publish(SimTime now, int node, Message.Proposal proposal, SimTime target)
     {
         SimTime ready = processing.Built(MaySign(now, node), node, proposal);
-        agenda.Push(SimTime.Max(target, ready), EventClass.Publication, node, node,
+        scheduler.Push(SimTime.Max(target, ready), EventClass.Publication, node, node,
             new Publication(proposal, target, ready));
     }
 
@@ -77,7 +77,7 @@ internal sealed class WorkScheduler(EventScheduler agenda, Processing processing
         SimTime done = job is Job.PublishInCluster { Target: var target }
             ? SimTime.Max(processing.Done(MaySign(now, node), node, job), target - offset)
             : processing.Done(now, node, job);
-        agenda.Push(done, EventClass.JobDone, node, node, job);
+        scheduler.Push(done, EventClass.JobDone, node, node, job);
     }
 
     private SimTime MaySign(SimTime now, int node) => SimTime.Max(now, viewPersisted[node]);

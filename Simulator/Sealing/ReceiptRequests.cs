@@ -83,11 +83,11 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         }
 
         List<NodeId> executors =
-            [.. start.Roster.NodesOf(Role.Execution).Where(one => Roster.MayRequestFrom(one, finalized.State))];
+            [.. start.Roster.NodesOf(Role.Execution).Where(node => Roster.MayRequestFrom(node, finalized.State))];
         if (due.Count == 0 || executors.Count == 0) return;
-        ulong occasion = unchecked((ulong)now.Nanoseconds);
-        NodeId executor = executors[(int)KeyedRandom.Below(choice.Draw(occasion), executors.Count)];
-        ulong nonce = choice.Draw(occasion, 1);
+        ulong randomKey = unchecked((ulong)now.Nanoseconds);
+        NodeId executor = executors[(int)KeyedRandom.Below(choice.Draw(randomKey), executors.Count)];
+        ulong nonce = choice.Draw(randomKey, 1);
         requests.Open(now, nonce, due);
         into.Send(executor, new Message.Pipeline.ReceiptRequest(due, nonce));
     }
@@ -95,9 +95,9 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     /// <summary>Handles a response: the blocks still missing are due again, unless the request has expired.</summary>
     public void Answered(SimTime now, Message.Pipeline.ReceiptResponse response)
     {
-        IReadOnlyList<BlockId> asked = requests.Close(now, response.Nonce);
+        IReadOnlyList<BlockId> requested = requests.Close(now, response.Nonce);
         foreach (Wanted entry in wanted.Items())
-            if (asked.Contains(entry.Block.Id)) entry.DueAt = now;
+            if (requested.Contains(entry.Block.Id)) entry.DueAt = now;
     }
 
     private sealed class Wanted(Block block)

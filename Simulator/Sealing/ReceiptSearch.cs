@@ -57,7 +57,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         if (results.Reopened.Count > 0)
         {
             open.AddRange(results.Reopened.FindAll(static result => result.SearchOrder > 0));
-            open.Sort(static (one, other) => one.SearchOrder.CompareTo(other.SearchOrder));
+            open.Sort(static (known, other) => known.SearchOrder.CompareTo(other.SearchOrder));
         }
 
         results.ForgetChanges();

@@ -41,24 +41,24 @@ internal sealed record PipelineSpec
     /// <param name="image">The name of the image that it runs; null in a run without images.</param>
     internal PipelineSpec ForNode(int node, string? image)
     {
-        foreach (NodeSwitches own in OfNodes.Items())
+        foreach (NodeSwitches switches in OfNodes.Items())
         {
-            if (own.Nodes.Contains(node) && own.Image == image) return own.Spec;
+            if (switches.Nodes.Contains(node) && switches.Image == image) return switches.Spec;
         }
 
         return this;
     }
 
     /// <summary>Whether the run-wide settings, or those of any node, meet a test.</summary>
-    internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(own => test(own.Spec));
+    internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(switches => test(switches.Spec));
 
     /// <summary>The time that a started execution node needs to load or reach its state.</summary>
     internal Quantiles LoadTime(ProcessingSpec work) =>
         Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger;
 
     /// <summary>A consensus node's sealing rules.</summary>
-    public SealingSpec SealingOf(int node) => EmergencySealers is { } some
-        ? Sealing with { EmergencySealing = some.Contains(node) }
+    public SealingSpec SealingOf(int node) => EmergencySealers is { } nodes
+        ? Sealing with { EmergencySealing = nodes.Contains(node) }
         : Sealing;
 
     /// <summary>How a node executes or verifies.</summary>

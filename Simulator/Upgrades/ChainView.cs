@@ -45,9 +45,9 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
 
     /// <summary>Whether a finalized receipt from one of the selected nodes conflicts with another receipt for the same
     /// block.</summary>
-    /// <param name="some">Selects the nodes.</param>
+    /// <param name="predicate">Selects the nodes.</param>
     /// <param name="from">The first height to search.</param>
-    public bool Contradicts(Predicate<int> some, Height from)
+    public bool Contradicts(Predicate<int> predicate, Height from)
     {
         Ledger? chain = Longest;
         Dictionary<BlockId, (ResultId Result, bool IsTheirs)> signed = [];
@@ -56,7 +56,7 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
             if (chain.At(height)?.Block.Payload is not Payload.Main payload) continue;
             foreach (ExecutionReceipt receipt in payload.Receipts)
             {
-                bool isTheirs = some(receipt.Executor.Index);
+                bool isTheirs = predicate(receipt.Executor.Index);
                 (ResultId Result, bool IsTheirs) first =
                     signed.GetValueOrDefault(receipt.Result.BlockId, (receipt.Result.Id, isTheirs));
                 if (first.Result != receipt.Result.Id && (isTheirs || first.IsTheirs)) return true;

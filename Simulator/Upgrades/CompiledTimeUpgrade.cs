@@ -13,7 +13,7 @@ internal sealed record CompiledTimeUpgrade : Strategy
     /// <summary>The fork activations, assuming that every release arrives in time. A run uses its own
     /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
         new ForkSchedule(images, isByTime: true, _ => 0).Activations;
 
     private sealed class ByTimestamp(Image image) : IBehaviours

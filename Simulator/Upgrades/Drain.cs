@@ -42,5 +42,5 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
 
     /// <summary>The height from which a beacon requires the release; null if it does not.</summary>
     public Height? HeightIn(ServiceEvent.VersionBeacon beacon) => beacon.Boundaries
-        .Where(one => one.Version == Boundary.Version).Min(one => (Height?)one.Height);
+        .Where(boundary => boundary.Version == Boundary.Version).Min(boundary => (Height?)boundary.Height);
 }

@@ -43,7 +43,7 @@ internal sealed class DrainChanges(
     public void Emitted(ServiceEvent.VersionBeacon beacon, Height block)
     {
         if (block <= changedIn) return;
-        unsealed.RemoveAll(one => one.Beacon.Sequence == beacon.Sequence);
+        unsealed.RemoveAll(entry => entry.Beacon.Sequence == beacon.Sequence);
         unsealed.Add((beacon, block));
     }
 
@@ -51,7 +51,7 @@ internal sealed class DrainChanges(
     /// <param name="nodes">The execution nodes that take part.</param>
     public void Look(SimTime now, IEnumerable<int> nodes)
     {
-        if (unsealed.FindLastIndex(one => one.In <= context.Chain.Sealed) is >= 0 and var last)
+        if (unsealed.FindLastIndex(entry => entry.In <= context.Chain.Sealed) is >= 0 and var last)
         {
             (ServiceEvent.VersionBeacon beacon, Height block) = unsealed[last];
             unsealed.RemoveRange(0, last + 1);

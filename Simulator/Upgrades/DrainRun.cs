@@ -9,7 +9,7 @@ namespace FlowSim.Upgrades;
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
 /// <param name="tolerated">How many verification nodes may refuse a chunk without preventing its seal.</param>
 internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwaps releases, RunbookRun? runbook,
-    Func<int, IExecutionDatabase?> databaseOf, Func<int> tolerated, KeyedRandom luck)
+    Func<int, IExecutionDatabase?> databaseOf, Func<int> tolerated, KeyedRandom random)
 {
     /// <summary>How often operators poll the chain and their nodes.</summary>
     private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
@@ -150,7 +150,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         Report(now, why);
         (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
         deadline = now + drain.LongestWait;
-        (KeyedRandom.Purpose turns, ulong[] keys) = (luck.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
+        (KeyedRandom.Purpose turns, ulong[] keys) = (random.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {
             SimTime due = now + new SimDuration(KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
@@ -161,7 +161,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private void RestartVerifiers(SimTime now)
     {
-        foreach ((int node, _, OpenActions.Entry action) in verifiers.Where(one => IsDue(one.Node, one.Due)))
+        foreach ((int node, _, OpenActions.Entry action) in verifiers.Where(verifier => IsDue(verifier.Node, verifier.Due)))
         {
             action.Done();
             if (!IsOld(node)) continue;
@@ -169,7 +169,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
             Busy(context.Restarts.DueAt(node));
         }
 
-        verifiers.RemoveAll(one => IsDue(one.Node, one.Due));
+        verifiers.RemoveAll(verifier => IsDue(verifier.Node, verifier.Due));
         if (verifiers.Count > 0) Busy(now);
 
         bool IsDue(int node, SimTime due) => (due <= now && IsPresent(node)) || !IsOld(node);
@@ -177,7 +177,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private void AwaitVerifiers(SimTime now)
     {
-        int[] old = [.. verifiers.Select(one => one.Node), .. Old(Role.Verification).Where(node => !TakesPart(node))];
+        int[] old = [.. verifiers.Select(verifier => verifier.Node), .. Old(Role.Verification).Where(node => !TakesPart(node))];
         bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(node =>
             context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node))) > tolerated();
         Busy(now);

@@ -21,11 +21,11 @@ internal sealed class EventTimes
     /// <param name="node">The node's key.</param>
     /// <param name="last">When its previous event ended, or the start of the run.</param>
     /// <param name="count">The number of its earlier events.</param>
-    public SimTime Next(KeyedRandom luck, ulong node, SimTime last, ulong count) =>
-        After(last, DrawsUnder(luck).Draw(node, count));
+    public SimTime Next(KeyedRandom random, ulong node, SimTime last, ulong count) =>
+        After(last, DrawsUnder(random).Draw(node, count));
 
     /// <summary>A seed's random stream, which is keyed by node and count.</summary>
-    public KeyedRandom.Purpose DrawsUnder(KeyedRandom luck) => luck.For(purpose);
+    public KeyedRandom.Purpose DrawsUnder(KeyedRandom random) => random.For(purpose);
 
     public SimTime After(SimTime last, ulong draw) => last + new SimDuration(long.Max(1, gap.Value(draw)));
 }

@@ -75,7 +75,7 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
 
     private bool ContradictsSeal(int node) => context.DatabaseOf(node) is { ContradictsSeal: true };
 
-    private bool IsUnhealthy() => changed.Any(one => faultsOf(one.Key) > one.Value)
+    private bool IsUnhealthy() => changed.Any(pair => faultsOf(pair.Key) > pair.Value)
         || context.Chain.IsSealingLate
         || (from is { } since && context.Chain.Contradicts(changed.ContainsKey, since));
 }

@@ -13,10 +13,10 @@ internal sealed class HeldActivation(
     private IEnumerable<RolloutRun> Rollouts =>
         context.Pause.Rollouts.Where((_, index) => context.Spec.Rollouts[index].Procedure is null);
 
-    private bool IsStopped => plan is { IsCalledOff: true } || Rollouts.Any(one => one.IsClosed);
+    private bool IsStopped => plan is { IsCalledOff: true } || Rollouts.Any(run => run.IsClosed);
 
     private bool HaveAllFinished =>
-        Rollouts.All(one => one.IsFinished) && context.Pause.Procedures.All(one => one.IsFinished);
+        Rollouts.All(run => run.IsFinished) && context.Pause.Procedures.All(run => run.IsFinished);
 
     public void Begin(SimTime earliest)
     {
@@ -33,8 +33,8 @@ internal sealed class HeldActivation(
             return;
         }
 
-        if (context.Pause.Rollouts.Any(one => one.IsWithdrawn(now))) return;
-        if (!Rollouts.All(one => one.CheckAgain(now))) return;
+        if (context.Pause.Rollouts.Any(run => run.IsWithdrawn(now))) return;
+        if (!Rollouts.All(run => run.CheckAgain(now))) return;
         plan?.Hold(call, isHeld: false);
         send(now);
     }

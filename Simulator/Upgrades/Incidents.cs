@@ -86,7 +86,7 @@ internal sealed class Incidents
             Height reached = watch.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
             if (now >= spork.Stop) watch.Since = SimTime.Max(watch.Since, spork.Back);
             if (watch.Plan.When == Alarm.NoSeal && Drain is { IsStallPlanned: true }) watch.Since = now;
-            if (context.Pause.Procedures.Any(one => one.Silences(watch.Plan.When, now))) watch.Since = now;
+            if (context.Pause.Procedures.Any(run => run.Silences(watch.Plan.When, now))) watch.Since = now;
             bool isStalled = reached == watch.Reached;
             if (!isStalled) (watch.Reached, watch.Since) = (reached, now);
             if (isReloading && isStalled) AwaitLoading(now, watch);
@@ -175,24 +175,24 @@ internal sealed class Incidents
     /// <remarks>After an install or restart, its operator ignores earlier upgrade announcements.</remarks>
     private void Act(SimTime now, int node, List<Duty> duties, List<Duty> later)
     {
-        List<NodeCommand> orders = [];
+        List<NodeCommand> commands = [];
         foreach (int image in duties.Select(duty => duty.Step.Image).OfType<int>())
         {
             context.Announcements.Revoke(node, now);
-            if (orders.Count > 0 || IsOther(node, image)) orders.Add(new NodeCommand.Install(image));
+            if (commands.Count > 0 || IsOther(node, image)) commands.Add(new NodeCommand.Install(image));
         }
 
         int lastImage = duties.Concat(later.OrderBy(duty => duty.Step.After)).Select(duty => duty.Step.Image)
             .OfType<int>().LastOrDefault(installations.OnDisk(node));
         foreach (Duty duty in duties)
         {
-            orders.AddRange(RepairOf(now, node, duty, lastImage));
+            commands.AddRange(RepairOf(now, node, duty, lastImage));
             duty.Action.Done();
         }
 
-        if (orders.Count == 0) return;
+        if (commands.Count == 0) return;
         context.Announcements.Revoke(node, now);
-        context.Restarts.Rework(now, node, orders);
+        context.Restarts.Rework(now, node, commands);
     }
 
     /// <summary>The operations of a step's remedy, if it has one. Reports a step that cannot take effect.</summary>

@@ -30,7 +30,7 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Restarts restart
             || nodes[node].HasLeft(chain.FinalState))
         && !lagsInCluster(node);
 
-    private static bool IsNear(Height own, Height network) => own.Value + Tolerance >= network.Value;
+    private static bool IsNear(Height height, Height network) => height.Value + Tolerance >= network.Value;
 
     /// <summary>How far the nodes that ran throughout a node's restart have executed, as execution may lag under load.
     /// Without such nodes, it is the finalized height.</summary>

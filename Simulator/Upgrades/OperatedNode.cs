@@ -190,19 +190,19 @@ public sealed class OperatedNode
         if (++restarts > MaxRestarts)
             throw new ProcedureMistake(
                 FormattableString.Invariant($"it restarted {Name} over {MaxRestarts} times, as in an endless loop"));
-        SimDuration? down = downtime is { } some ? Operators.DurationOf(some, "a downtime") : null;
+        SimDuration? down = downtime is { } knownDowntime ? Operators.DurationOf(knownDowntime, "a downtime") : null;
         (IsRestarting, stoppedAt) = (true, SimTime.Never);
         context.Late.WhenPresent(run.Now, Index, now =>
         {
             stoppedAt = now;
-            if (work(now) is not { } orders)
+            if (work(now) is not { } commands)
             {
                 IsRestarting = false;
                 return;
             }
 
             (Exit, IsPaused) = (null, isPaused);
-            context.Restarts.Rework(now, Index, orders, down);
+            context.Restarts.Rework(now, Index, commands, down);
         });
         return run.Operators.Until(IsBack);
     }

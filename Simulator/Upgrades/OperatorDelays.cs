@@ -16,17 +16,17 @@ internal sealed class OperatorDelays
     private readonly KeyedRandom.Purpose asleep;
     private readonly KeyedRandom.Purpose diagnoses;
 
-    public OperatorDelays(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom luck)
+    public OperatorDelays(OperatorSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom random)
     {
         (this.spec, this.nodes) = (spec, nodes);
         keys = NodeSpec.Keys(nodes);
         operators = new ulong[nodes.Count];
         for (int node = 0; node < operators.Length; node++) operators[node] = Mix64.OfText(nodes[node].Operator);
         restarts = new ulong[nodes.Count];
-        downtime = luck.For("downtime of a restart");
-        swap = luck.For("delay of a swap");
-        asleep = luck.For("operator asleep");
-        diagnoses = luck.For("diagnosis of an incident");
+        downtime = random.For("downtime of a restart");
+        swap = random.For("delay of a swap");
+        asleep = random.For("operator asleep");
+        diagnoses = random.For("diagnosis of an incident");
     }
 
     /// <summary>How long the next restart of a node takes.</summary>
@@ -51,10 +51,10 @@ internal sealed class OperatorDelays
     /// node.</summary>
     public SimDuration Response(int node, int incident) => ByOperator(node, (1UL << 32) + (ulong)incident);
 
-    private SimDuration ByOperator(int node, ulong occasion)
+    private SimDuration ByOperator(int node, ulong randomKey)
     {
-        var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(occasion)));
-        bool sleeps = KeyedRandom.Below(asleep.Draw(operators[node], occasion), Million) < spec.AsleepPerMillion;
-        return sleeps ? delay + new SimDuration(spec.Asleep.Value(asleep.Draw(operators[node], occasion, 1))) : delay;
+        var delay = new SimDuration(spec.SwapDelay.Value(swap.About(keys[node]).Draw(randomKey)));
+        bool sleeps = KeyedRandom.Below(asleep.Draw(operators[node], randomKey), Million) < spec.AsleepPerMillion;
+        return sleeps ? delay + new SimDuration(spec.Asleep.Value(asleep.Draw(operators[node], randomKey, 1))) : delay;
     }
 }

@@ -37,10 +37,10 @@ internal abstract record Pace
         public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
         {
             long lot = KeyedRandom.Below(lots.Draw(decider), Million);
-            foreach (AdoptionClass habit in Shares)
+            foreach (AdoptionClass adoption in Shares)
             {
-                if (lot < habit.SharePerMillion) return new SimDuration(habit.Delay.Value(delays.Draw(decider)));
-                lot -= habit.SharePerMillion;
+                if (lot < adoption.SharePerMillion) return new SimDuration(adoption.Delay.Value(delays.Draw(decider)));
+                lot -= adoption.SharePerMillion;
             }
 
             return null;

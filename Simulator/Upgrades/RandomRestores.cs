@@ -32,7 +32,7 @@ internal sealed record RestoreRate(
         YoungestBackup + new SimDuration(KeyedRandom.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
 
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
-    internal static KeyedRandom.Purpose AgesUnder(KeyedRandom luck) => luck.For(Ages);
+    internal static KeyedRandom.Purpose AgesUnder(KeyedRandom random) => random.For(Ages);
 
     internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
@@ -48,24 +48,24 @@ internal sealed class RandomRestores
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly Operations operations;
     private readonly Action<SimTime, int, NodeCommand> give;
-    private readonly Func<Role, SimTime, bool> isSpared;
+    private readonly Func<Role, SimTime, bool> isUnaffected;
     private readonly ulong[] keys;
-    private readonly KeyedRandom luck;
+    private readonly KeyedRandom random;
     private readonly EventTimes times;
     private readonly KeyedRandom.Purpose downtimes;
 
     /// <summary>The first backup number for random restores; lower numbers belong to scripted ones.</summary>
     private readonly int firstBackup;
 
-    public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom luck,
-        Operations operations, Action<SimTime, int, NodeCommand> give, Func<Role, SimTime, bool> isSpared)
+    public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom random,
+        Operations operations, Action<SimTime, int, NodeCommand> give, Func<Role, SimTime, bool> isUnaffected)
     {
-        this.isSpared = isSpared;
+        this.isUnaffected = isUnaffected;
         (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
         (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
         keys = NodeSpec.Keys(nodes);
-        (this.luck, times) = (luck, EventTimes.OfRestores(rate.MeanBetween));
-        downtimes = luck.For("downtime of a restore");
+        (this.random, times) = (random, EventTimes.OfRestores(rate.MeanBetween));
+        downtimes = random.For("downtime of a restore");
     }
 
     public void Begin()
@@ -75,11 +75,11 @@ internal sealed class RandomRestores
 
     private void Await(int node, SimTime last, int count)
     {
-        SimTime at = times.Next(luck, keys[node], last, (ulong)count);
+        SimTime at = times.Next(random, keys[node], last, (ulong)count);
         if (at >= rate.During.Until) return;
         give(RestoreRate.Before(at, rate.OldestBackup), node, new NodeCommand.Attend(_ =>
         {
-            if (at >= rate.During.From && !isSpared(nodes[node].Role, at)) Schedule(node, at, count);
+            if (at >= rate.During.From && !isUnaffected(nodes[node].Role, at)) Schedule(node, at, count);
             Await(node, at, count + 1);
         }));
     }
@@ -89,7 +89,7 @@ internal sealed class RandomRestores
         var downtime = new SimDuration(
             operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
         int backup = firstBackup + count;
-        KeyedRandom.Purpose ages = RestoreRate.AgesUnder(luck).About(keys[node]);
+        KeyedRandom.Purpose ages = RestoreRate.AgesUnder(random).About(keys[node]);
         give(rate.BackupTime(ages, at, (ulong)count), node, new NodeCommand.BackUp(backup, WaitsForState: true));
         give(at, node, new NodeCommand.Attend(now => operations.Restore(now, node, backup, downtime)));
     }

@@ -141,11 +141,11 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     private bool KeepsDisk(Swap swap)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
-        (Image own, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
-        if (swap.Range is { } range) return own.Fits(range);
+        (Image image, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
+        if (swap.Range is { } range) return image.Fits(range);
         if (onDisk == swap.Image) return true;
-        if (onDisk != context.Installations.Running(swap.Node) && swap.Suffices?.Invoke(own) == true) return true;
-        return released.Version is { } version && own.Version?.CompareTo(version) > 0
+        if (onDisk != context.Installations.Running(swap.Node) && swap.Suffices?.Invoke(image) == true) return true;
+        return released.Version is { } version && image.Version?.CompareTo(version) > 0
             && swap.Suffices?.Invoke(released) != true;
     }
 

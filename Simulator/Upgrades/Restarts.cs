@@ -65,11 +65,11 @@ internal sealed class Restarts
     public void Abandon(int node) => due[node] = SimTime.Never;
 
     /// <summary>Stops a node, applies the given operations, and leaves it down.</summary>
-    public void Hold(SimTime now, int node, IReadOnlyList<NodeCommand> orders)
+    public void Hold(SimTime now, int node, IReadOnlyList<NodeCommand> commands)
     {
-        if (orders.Any(order => order is NodeCommand.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
+        if (commands.Any(command => command is NodeCommand.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
         give(now, node, new NodeCommand.Stop(StopCause.Plan));
-        foreach (NodeCommand order in orders) give(now, node, order);
+        foreach (NodeCommand command in commands) give(now, node, command);
         planned[node]++;
         Abandon(node);
     }
@@ -90,9 +90,9 @@ internal sealed class Restarts
 
     /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
     /// <param name="downtime">Null to draw one.</param>
-    public void Rework(SimTime now, int node, IReadOnlyList<NodeCommand> orders, SimDuration? downtime = null)
+    public void Rework(SimTime now, int node, IReadOnlyList<NodeCommand> commands, SimDuration? downtime = null)
     {
-        Hold(now, node, orders);
+        Hold(now, node, commands);
         StartAfter(downtime ?? delays.Downtime(node), now, node);
     }
 

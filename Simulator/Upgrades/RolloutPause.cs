@@ -16,7 +16,7 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
     public bool IsOn => since is not null;
 
     /// <summary>Whether a rollout has something left to do.</summary>
-    public bool HasSteps => pending > 0 || Procedures.Any(one => one.HasSteps);
+    public bool HasSteps => pending > 0 || Procedures.Any(run => run.HasSteps);
 
     /// <summary>Plans a step of a rollout.</summary>
     public void Attend(SimTime at, int node, Action<SimTime> act)

@@ -21,10 +21,10 @@ internal sealed class RolloutSuccession(IReadOnlyList<Rollout> all)
     /// <summary>The restarts by the rollouts that a rollout replaces, of nodes that it has not restarted itself.
     /// </summary>
     public IEnumerable<(int Node, SimTime At)> InheritedBy(int rollout) =>
-        from one in restarts
-        where Replaces(rollout, one.Rollout) && all[rollout].Nodes.Contains(one.Node)
-        where !restarts.Exists(own => own.Rollout == rollout && own.Node == one.Node)
-        group one.At by one.Node into same
+        from restart in restarts
+        where Replaces(rollout, restart.Rollout) && all[rollout].Nodes.Contains(restart.Node)
+        where !restarts.Exists(entry => entry.Rollout == rollout && entry.Node == restart.Node)
+        group restart.At by restart.Node into same
         select (same.Key, same.Max());
 
     private bool Replaces(int later, int earlier) =>

@@ -31,9 +31,9 @@ internal sealed record RestartPlan(NodeSet Nodes)
 /// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A
 /// restart is skipped if its node is down, but a time offline is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
-/// <param name="isSpared">Whether to skip a role's random restart at a given time.</param>
-internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, KeyedRandom luck,
-    Func<Role, SimTime, bool> isSpared)
+/// <param name="isUnaffected">Whether to skip a role's random restart at a given time.</param>
+internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, KeyedRandom random,
+    Func<Role, SimTime, bool> isUnaffected)
 {
     private readonly ulong[] keys = NodeSpec.Keys(context.Nodes);
 
@@ -73,7 +73,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// A fraction of a block is rounded at random, which preserves the mean.</remarks>
     private Height LastHeight(int node, Height upgrade)
     {
-        long rounding = KeyedRandom.Below(luck.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
+        long rounding = KeyedRandom.Below(random.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
         ulong missed = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
         return new Height(upgrade.Value - ulong.Min(missed + 1, upgrade.Value));
     }
@@ -83,19 +83,19 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// does not depend on how long before it the run begins.</remarks>
     private SimTime FirstReturn(int node, SimDuration uptime)
     {
-        long phase = KeyedRandom.Below(luck.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
+        long phase = KeyedRandom.Below(random.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
         return phase < Lasting.Nanoseconds ? new SimTime(phase) : SimTime.Zero;
     }
 
     /// <summary>Schedules a node's next random restart, which in turn schedules the one after it.</summary>
     private void Await(EventTimes times, int node, SimTime online, ulong count)
     {
-        SimTime at = times.Next(luck, keys[node], online, count);
+        SimTime at = times.Next(random, keys[node], online, count);
         if (at >= plan.During.Until) return;
         context.Attend(at, node, now =>
         {
             Await(times, node, now + Lasting, count + 1);
-            if (now >= plan.During.From && !isSpared(context.Nodes[node].Role, now)) Stop(now, node);
+            if (now >= plan.During.From && !isUnaffected(context.Nodes[node].Role, now)) Stop(now, node);
         });
     }
 

@@ -28,14 +28,14 @@ internal abstract record SpecifiedChange(int Image)
     /// then version boundaries.</summary>
     /// <remarks>Every call is treated as successful. This is safe because observers pass only the boundaries that the
     /// contract holds, and a version change applies only to blocks whose state has that version.</remarks>
-    /// <param name="asked">Governance's contract calls, in order.</param>
+    /// <param name="calls">Governance's contract calls, in order.</param>
     public static IReadOnlyList<SpecifiedChange> AskedFor(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls)
     {
         SortedList<Height, SpecifiedChange> boundaries = [];
         SortedSet<ulong> versions = [];
         SortedSet<ulong> ofExecution = [];
-        foreach (ContractCall call in asked)
+        foreach (ContractCall call in calls)
         {
             switch (call)
             {
@@ -60,7 +60,7 @@ internal abstract record SpecifiedChange(int Image)
         [
             .. OfProtocol(images, versions),
             .. ImagesFor(images, ofExecution, image => image.Execution, entry => entry.ExecutionVersion)
-                .Select(one => new FromExecutionVersion(one.Version, one.Image)),
+                .Select(entry => new FromExecutionVersion(entry.Version, entry.Image)),
             .. boundaries.Values,
         ];
     }
@@ -87,7 +87,7 @@ internal abstract record SpecifiedChange(int Image)
     /// <summary>The changes of the reference image for the given protocol state versions, in ascending order.</summary>
     internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
-            .Select(one => new FromVersion(one.Version, one.Image));
+            .Select(entry => new FromVersion(entry.Version, entry.Image));
 
     /// <summary>
     /// For each version, the image that defines correct execution: normally the first that supports the version.

@@ -3,10 +3,10 @@ namespace FlowSim.Upgrades;
 /// <summary>Tracks processes that are launched but still starting up.</summary>
 /// <remarks>The time is drawn once per node and image, so that a rollout can plan with it. A run's initial processes
 /// are already up.</remarks>
-internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom luck)
+internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random)
 {
     private readonly ulong[] keys = NodeSpec.Keys(nodes);
-    private readonly KeyedRandom.Purpose draws = luck.For("start-up of an image");
+    private readonly KeyedRandom.Purpose draws = random.For("start-up of an image");
     private readonly Launch?[] launches = new Launch?[nodes.Count];
 
     /// <summary>How long a node takes to come up with an image.</summary>

@@ -148,7 +148,7 @@ internal sealed record RoleStops(
 {
     /// <summary>The largest stop offset of any role, in blocks.</summary>
     public ulong Farthest =>
-        new[] { Collection, Consensus, Verification, Access }.Max(stretch => stretch?.Last ?? 0);
+        new[] { Collection, Consensus, Verification, Access }.Max(range => range?.Last ?? 0);
 
     /// <summary>How many blocks past a boundary a role's nodes stop; null if the role is not configured here.</summary>
     public StopRange? Find(Role role) => role switch

@@ -13,9 +13,9 @@ internal abstract record Strategy
 
     /// <summary>The successive changes of the reference image, which defines correct execution and is initially image
     /// 0. A scenario can override them.</summary>
-    /// <param name="asked">Governance's contract calls, in order.</param>
+    /// <param name="calls">Governance's contract calls, in order.</param>
     public abstract IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls);
 
     /// <summary>The event that governance must trigger for the upgrade to activate.</summary>
     public virtual AwaitedEvent Awaits => AwaitedEvent.Nothing;
@@ -89,7 +89,7 @@ internal sealed record RollingUpgrade : Strategy
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 }
 
 /// <summary>Height-coordinated upgrade (HCU): version beacons announce the height from which execution nodes need a
@@ -126,7 +126,7 @@ internal sealed record HeightCoordinatedUpgrade(
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank) =>
         role == Role.Execution ? new StopControl(image.Version)
@@ -152,7 +152,7 @@ internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : S
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByFlag(image, known, Flip);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank) =>
         role == Role.Execution ? new StopControl(image.Version) : null;
@@ -202,7 +202,7 @@ internal sealed record CompiledHeightUpgrade : Strategy
     /// <summary>The fork activations, assuming that every release arrives in time. A run uses its own
     /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
         new ForkSchedule(images, isByTime: false, _ => 0).Activations;
 
     private sealed class ByHeight(Image image) : IBehaviours
@@ -227,7 +227,7 @@ internal sealed record ComponentVersionUpgrade : Strategy
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByExecutionVersion(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 
     private sealed class ByExecutionVersion(Image image) : IBehaviours
     {
@@ -252,7 +252,7 @@ internal sealed record ProtocolVersionUpgrade : Strategy
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) => SpecifiedChange.AskedFor(images, asked);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
 }
 
 /// <summary>Readiness signalling: the protocol state activates the next version once enough consensus nodes signal
@@ -274,14 +274,14 @@ internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : St
     /// <summary>The protocol version activations that need another image or have their own execution rules. Versions
     /// activate one at a time, as far as images support them.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked)
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls)
     {
         SortedSet<ulong> versions =
         [
             KeyValueSnapshot.DefaultVersion + 1, .. images.Select(image => image.Protocol.NewestRead + 1),
             .. images.SelectMany(image => image.Behaviours).Select(entry => entry.ProtocolVersion).OfType<ulong>(),
         ];
-        return [.. SpecifiedChange.OfProtocol(images, versions.Where(one => one > KeyValueSnapshot.DefaultVersion))];
+        return [.. SpecifiedChange.OfProtocol(images, versions.Where(version => version > KeyValueSnapshot.DefaultVersion))];
     }
 }
 
@@ -299,8 +299,8 @@ internal sealed record SporkUpgrade(SporkPlan Plan) : Strategy
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> asked) =>
-        [.. SpecifiedChange.AskedFor(images, asked), new SpecifiedChange.FromRoot(Plan.Image)];
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
+        [.. SpecifiedChange.AskedFor(images, calls), new SpecifiedChange.FromRoot(Plan.Image)];
 }
 
 /// <summary>A spork as it is announced.</summary>

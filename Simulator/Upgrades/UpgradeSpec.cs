@@ -42,7 +42,7 @@ internal sealed record UpgradeSpec
     internal Drain? Drain { get; init; }
 
     /// <summary>The users' procedures that carry out rollouts.</summary>
-    internal IEnumerable<Procedure> Procedures => Rollouts.Select(one => one.Procedure).OfType<Procedure>();
+    internal IEnumerable<Procedure> Procedures => Rollouts.Select(rollout => rollout.Procedure).OfType<Procedure>();
 
     /// <summary>The operators who are late; null for none.</summary>
     internal Lateness? Late { get; init; }
@@ -51,7 +51,7 @@ internal sealed record UpgradeSpec
     internal bool MaySpork => Strategy.Spork is not null || Runbook is not null;
 
     /// <summary>How many versions above the first image's are released or rolled out.</summary>
-    internal int NewVersions => Releases.Select(one => one.Image).Concat(Rollouts.Select(one => one.Image))
+    internal int NewVersions => Releases.Select(release => release.Image).Concat(Rollouts.Select(rollout => rollout.Image))
         .Select(image => Images[image].Version).Where(version => version?.CompareTo(Images[0].Version) > 0)
         .DistinctBy(version => version!.WithoutBuild().ToString()).Count();
 

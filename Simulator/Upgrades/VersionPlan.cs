@@ -27,14 +27,14 @@ internal sealed class VersionPlan
 
     /// <summary>Finds the upgrade's activation point.</summary>
     /// <param name="upgrade">The upgrade, which has a runbook.</param>
-    /// <param name="asked">Governance's contract calls.</param>
-    public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> asked)
+    /// <param name="calls">Governance's contract calls.</param>
+    public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> calls)
     {
         (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
         change = IsRolling ? null
-            : upgrade.Strategy.Changes(upgrade.Images, asked).FirstOrDefault(one => one.Image > 0);
-        scheduled = asked.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
-            .FirstOrDefault(one => change?.IsAnnouncedBy(one) == true)?.ActiveView;
+            : upgrade.Strategy.Changes(upgrade.Images, calls).FirstOrDefault(specifiedChange => specifiedChange.Image > 0);
+        scheduled = calls.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
+            .FirstOrDefault(candidate => change?.IsAnnouncedBy(candidate) == true)?.ActiveView;
         IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
     }
 
@@ -110,8 +110,8 @@ internal sealed class VersionPlan
     {
         if (image == runbook.Fix) return ImageKind.Fix;
         if (image == runbook.Release || image == 0) return image == 0 ? ImageKind.Previous : ImageKind.Release;
-        int Against(int other) => upgrade.Images[image].Version is { } own && upgrade.Images[other].Version is { } its
-            ? own.CompareTo(its)
+        int Against(int other) => upgrade.Images[image].Version is { } ownVersion && upgrade.Images[other].Version is { } version
+            ? ownVersion.CompareTo(version)
             : -1;
         return Against(0) == 0 ? ImageKind.Previous : Against(runbook.Release) >= 0 ? ImageKind.Release
             : Against(0) > 0 ? ImageKind.Previous : ImageKind.Outdated;

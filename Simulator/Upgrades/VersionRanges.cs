@@ -40,10 +40,10 @@ internal sealed class AvailableImages(UpgradeSpec spec)
         [
             new(0, SimTime.Zero), new(node < spec.Initial.Count ? spec.Initial[node] : 0, SimTime.Zero),
             .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
-            .. installed.Where(one => one.Node == node).Select(one => one.Had),
+            .. installed.Where(entry => entry.Node == node).Select(entry => entry.Had),
         ];
-        Choice[] suitable = [.. all.Where(one => spec.Images[one.Image].Fits(range)).OrderBy(one => one.Since)];
-        return suitable.LastOrDefault(one => one.Since <= now) ?? suitable.FirstOrDefault();
+        Choice[] suitable = [.. all.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];
+        return suitable.LastOrDefault(choice => choice.Since <= now) ?? suitable.FirstOrDefault();
     }
 
     /// <summary>An image that an operator can install.</summary>

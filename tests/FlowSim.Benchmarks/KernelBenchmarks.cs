@@ -8,7 +8,7 @@ public class WheelBenchmarks
 {
     private readonly Quantiles delays = Quantiles.Exponential(100_000_000);
     private readonly KeyedRandom.Purpose delay = new KeyedRandom(1).For("delay");
-    private EventScheduler agenda = null!;
+    private EventScheduler scheduler = null!;
 
     [Params(100, 1_000, 10_000, 100_000)]
     public int Pending { get; set; }
@@ -19,20 +19,20 @@ public class WheelBenchmarks
     [GlobalSetup]
     public void Fill()
     {
-        agenda = new EventScheduler(OnSimSharp ? new SimSharpQueue() : new TimingWheel());
+        scheduler = new EventScheduler(OnSimSharp ? new SimSharpQueue() : new TimingWheel());
         for (int i = 0; i < Pending; i++) Push();
     }
 
     [Benchmark]
     public bool Hold()
     {
-        bool popped = agenda.TryPop(SimTime.Never, out _);
+        bool popped = scheduler.TryPop(SimTime.Never, out _);
         Push();
         return popped;
     }
 
-    private void Push() => agenda.Push(
-        agenda.Now + new SimDuration(delays.Value(delay.Draw((ulong)agenda.Pushed))), EventClass.Arrival, 0, 0, null);
+    private void Push() => scheduler.Push(
+        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))), EventClass.Arrival, 0, 0, null);
 }
 
 /// <summary>What a draw costs.</summary>

@@ -11,7 +11,7 @@ public class NetworkBenchmarks
 {
     private readonly Message.Proposal proposal = new(Some.Block, null);
     private Links links = null!;
-    private ActiveLinkFaults weather = null!;
+    private ActiveLinkFaults linkFaults = null!;
     private SimTime now;
 
     [Params(100, 512)]
@@ -25,7 +25,7 @@ public class NetworkBenchmarks
         var all = new NodeSet(Nodes, System.Linq.Enumerable.Range(0, Nodes));
         var always = new Window(SimTime.Zero, SimTime.Never);
         links = new Links(Some.Network, nodes, keys, new KeyedRandom(1));
-        weather = new ActiveLinkFaults([new LinkFault.Loss(always, all, all, 10_000)], keys, new KeyedRandom(1));
+        linkFaults = new ActiveLinkFaults([new LinkFault.Loss(always, all, all, 10_000)], keys, new KeyedRandom(1));
     }
 
     [Benchmark]
@@ -47,7 +47,7 @@ public class NetworkBenchmarks
         for (int to = 1; to < Nodes; to++)
         {
             SimTime arrival = sending.Arrival(now, to, out SimTime departure);
-            last = weather.Strike(new Delivery(departure, 0, to, proposal, arrival)).First;
+            last = linkFaults.Strike(new Delivery(departure, 0, to, proposal, arrival)).First;
         }
 
         return last;

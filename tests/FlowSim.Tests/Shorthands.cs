@@ -31,27 +31,27 @@ internal static class Shorthands
     extension(PageScenario page)
     {
         public static IReadOnlyList<Chart> PicturesOf(
-            StudyComparison judged, IReadOnlyList<Measurement> runs, ConditionChart? costs) =>
-            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(judged.Study)]).OfType<Chart>()];
+            StudyComparison comparison, IReadOnlyList<Measurement> runs, ConditionChart? costs) =>
+            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(comparison.Study)]).OfType<Chart>()];
 
-        public static PageScenario Of(string question, StudyComparison judged, IReadOnlyList<Measurement> runs,
+        public static PageScenario Of(string question, StudyComparison comparison, IReadOnlyList<Measurement> runs,
             ConditionChart? costs, IReadOnlySet<string> named, PageCommand repeat) =>
-            new(judged.Study.Scenario, question, judged.Study.Sets, repeat,
-                PageScenario.PicturesOf(judged, runs, costs), EffectSizeChart.Of(judged, named));
+            new(comparison.Study.Scenario, question, comparison.Study.Sets, repeat,
+                PageScenario.PicturesOf(comparison, runs, costs), EffectSizeChart.Of(comparison, named));
 
-        public PageScenario With(ScenarioResult result, StudyComparison? judged = null) => page.With(
-            result, judged, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
+        public PageScenario With(ScenarioResult result, StudyComparison? comparison = null) => page.With(
+            result, comparison, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
     }
 
-    extension(ComposedAnswer statement)
+    extension(ComposedAnswer answer)
     {
         /// <summary>The verdict with its evidence, or else the outcomes.</summary>
-        public string Conclusion => string.Join(' ', statement.ListSentences(Section.Verdict) is []
-            ? statement.ListSentences(Section.Outcomes)
-            : statement.ListSentences(Section.Verdict, Section.Evidence));
+        public string Conclusion => string.Join(' ', answer.ListSentences(Section.Verdict) is []
+            ? answer.ListSentences(Section.Outcomes)
+            : answer.ListSentences(Section.Verdict, Section.Evidence));
 
         /// <summary>A line for each error and warning.</summary>
-        public IReadOnlyList<string> Failures => [.. statement.Diagnostics
+        public IReadOnlyList<string> Failures => [.. answer.Diagnostics
             .Where(finding => finding.Severity is not FindingSeverity.Note).Select(finding => finding.Line)];
     }
 

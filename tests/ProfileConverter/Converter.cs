@@ -61,7 +61,7 @@ internal static class Converter
         }
 
         // The runtime can compile a method twice, but a MIBC file may list it only once.
-        return [.. resolved.DistinctBy(one => one.Method)];
+        return [.. resolved.DistinctBy(resolvedMethod => resolvedMethod.Method)];
     }
 }
 

@@ -29,7 +29,7 @@ internal static class MibcFile
         ILGenerator index = DefineGlobal(module, "AssemblyDictionary").GetILGenerator();
 
         // The format groups the methods by their assembly.
-        foreach (var group in methods.GroupBy(one => one.Method.Module.Assembly.GetName().Name))
+        foreach (var group in methods.GroupBy(resolvedMethod => resolvedMethod.Method.Module.Assembly.GetName().Name))
         {
             MethodBuilder holder = DefineGlobal(module, $"Assemblies_{group.Key}");
             foreach (ResolvedMethod method in group) EmitMethod(module, holder.GetILGenerator(), method, symbols);

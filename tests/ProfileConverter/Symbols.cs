@@ -78,7 +78,7 @@ internal sealed class Symbols(IReadOnlyList<Assembly> assemblies)
         if (assembly is not null) return assembly.GetType(name);
 
         // Several assemblies can have a type of one name, such as those that the C# compiler generates.
-        Type[] found = [.. assemblies.Select(one => one.GetType(name)).OfType<Type>().Distinct()];
+        Type[] found = [.. assemblies.Select(candidate => candidate.GetType(name)).OfType<Type>().Distinct()];
         return found is [Type only] ? only : null;
     }
 }

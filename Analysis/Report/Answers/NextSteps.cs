@@ -9,9 +9,9 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The commands that follow an answer.</summary>
 internal static class NextSteps
 {
-    public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer statement, Outcomes outcomes)
+    public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer answer, Outcomes outcomes)
     {
-        AnswerContext context = statement.Context;
+        AnswerContext context = answer.Context;
         IEnumerable<ScenarioResult> levels =
             result is { Decides: [_, ..], HasDefaultMetric: false, Committees: null, Arms: [], Curve: { } curve }
                 ? curve.Levels.Select(level => level.Result)
@@ -30,13 +30,13 @@ internal static class NextSteps
         else if (!hasVerdicts)
         {
             if (result is { Samples: [_], IsDisturbed: false, Control: null }
-                && result.AssumptionRows.Any(one => one.Label is "faults"))
+                && result.AssumptionRows.Any(assumption => assumption.Label is "faults"))
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
                 yield return new("verdict", $"write 'decides: [{ChooseDeciding(result, metric)}]' in the scenario");
         }
-        else if (levels.Append(result).Select(Forecast).MaxBy(one => one?.Seeds ?? (one is null ? -1 : 0)) is { } open)
+        else if (levels.Append(result).Select(Forecast).MaxBy(entry => entry?.Seeds ?? (entry is null ? -1 : 0)) is { } open)
         {
             yield return ToDecide(open.Told, open.Seeds);
         }
@@ -48,17 +48,17 @@ internal static class NextSteps
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
         }
 
-        if (AffectedRuns.Worst(result, statement.Diagnostics) is { } run)
+        if (AffectedRuns.Worst(result, answer.Diagnostics) is { } run)
         {
             string selection = Invariant($" --set {Quote.Argument(run.Set)} --seed {run.Seed}");
             yield return new LabelledLine("see why", Command("explain", run.Scenario, selection));
         }
 
-        LabelledLine ToDecide(Contrast told, int? seeds)
+        LabelledLine ToDecide(Contrast reported, int? seeds)
         {
-            if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(told)}");
+            if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(reported)}");
             // --until-decided would stop at once, as it accepts a significant direction.
-            if (told.IsAtMargin) return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
+            if (reported.IsAtMargin) return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
             string compare = Command("compare", result.Scenario, context.Seeds);
             return new("decide", Invariant($"{compare} --until-decided {seeds}"));
         }
@@ -71,11 +71,11 @@ internal static class NextSteps
     /// bear on the decision, or <c>compare</c> does not apply.</summary>
     private static (Contrast Told, int? Seeds)? Forecast(ScenarioResult result)
     {
-        if (result.Decision is not { Forecast.Telling: { } told } decision || !CanCompare(result)) return null;
+        if (result.Decision is not { Forecast.Telling: { } reported } decision || !CanCompare(result)) return null;
         if (NoVerdict.Obstacle(result, decision) is not null) return null;
         // So few runs cannot give any verdict, and are no basis for saying that none will.
-        if (result.Seeds < decision.FewestSeeds) return (told, Math.Max(told.SeedsToDecide ?? 0, decision.FewestSeeds));
-        return (told, told.SeedsToDecide);
+        if (result.Seeds < decision.FewestSeeds) return (reported, Math.Max(reported.SeedsToDecide ?? 0, decision.FewestSeeds));
+        return (reported, reported.SeedsToDecide);
     }
 
     private static bool CanCompare(ScenarioResult result) =>
@@ -93,10 +93,10 @@ internal static class NextSteps
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;
     }
 
-    private static string WhyNoSeeds(Contrast told)
+    private static string WhyNoSeeds(Contrast reported)
     {
-        if (told.IsAboutMargin) return NoVerdictText.AboutMargin;
-        return told.IsOpenAndCensored ? "censored runs hide the size of the change"
+        if (reported.IsAboutMargin) return NoVerdictText.AboutMargin;
+        return reported.IsOpenAndCensored ? "censored runs hide the size of the change"
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 

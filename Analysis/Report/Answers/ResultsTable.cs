@@ -10,21 +10,21 @@ internal static class ResultsTable
 {
     /// <summary>The table of any kind of result; null if it has no values.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
-    public static KeyTable? Build(ScenarioResult result, ComposedAnswer statement, SetDescriptions descriptions)
+    public static KeyTable? Build(ScenarioResult result, ComposedAnswer answer, SetDescriptions descriptions)
     {
-        if (statement.Tables.Count == 0 || result.Sets.Count == 0) return null;
+        if (answer.Tables.Count == 0 || result.Sets.Count == 0) return null;
         KeyTable values = result.Subject switch
         {
-            _ when statement.Key is { } own => Build(own, descriptions),
+            _ when answer.Key is { } table => Build(table, descriptions),
             AnswerSubject.Tune => ResultBlocks.Results(result, descriptions),
             _ when LatencySubject.DescribesSets(result) => ResultBlocks.Results(result, descriptions),
-            _ => Build(statement.Tables[0], descriptions),
+            _ => Build(answer.Tables[0], descriptions),
         };
-        if (statement.Context.Story is not { } story)
-            return values with { Sentences = [.. values.Sentences, .. statement.Values.Select(row => row.Text)] };
+        if (answer.Context.Story is not { } story)
+            return values with { Sentences = [.. values.Sentences, .. answer.Values.Select(row => row.Text)] };
         IEnumerable<ResultBlock> metrics = values.Blocks
             .Where(block => HasOwnMetric(result) && !RunPeriods.Has(block.Rows[0].Key!.Metric));
-        return Timeline(story, metrics, statement.Values);
+        return Timeline(story, metrics, answer.Values);
     }
 
     /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
@@ -39,8 +39,8 @@ internal static class ResultsTable
             .. values.Select(block => ("in all", $"{block.Title}: {block.Rows[0].Value}")),
             .. totals.Select(total => ("in all", total.Text)),
         ];
-        return new KeyTable("one run", [.. events.Select(one => new KeyRow(one.Time))],
-            [new KeyColumn("", [.. events.Select(one => new KeyCell(one.Text))]) { IsText = true }],
+        return new KeyTable("one run", [.. events.Select(entry => new KeyRow(entry.Time))],
+            [new KeyColumn("", [.. events.Select(entry => new KeyCell(entry.Text))]) { IsText = true }],
             story.TimeNote is { } note ? [note] : []);
     }
 

@@ -24,17 +24,17 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         Of(result, FindingCatalogue.DetectAll(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
 
     /// <param name="leading">The sets that the conclusion speaks well of, or else all.</param>
-    public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> diagnostics, IEnumerable<string> leading)
+    public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> groups, IEnumerable<string> leading)
     {
         SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
-            .Select(one => one.Symptom.Kind).Order()];
-        FindingGroup[] found = [.. diagnostics.Where(one => one.Severity is not FindingSeverity.Note || one.IsInAnswer)];
+            .Select(scopedSymptom => scopedSymptom.Symptom.Kind).Order()];
+        FindingGroup[] found = [.. groups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
         bool studiesDivergence = result.HasCells || result.Subject.IsUpgrade() || result.Divergence is null;
         return new Triage([.. findings])
         {
-            Severity = symptoms is [var gravest, ..] ? byte.MaxValue - (int)gravest : 0,
+            Severity = symptoms is [var mostSevere, ..] ? byte.MaxValue - (int)mostSevere : 0,
             IsUnexpected = findings.Contains(Concern.Failure)
                 || (findings.Contains(Concern.Divergence) && !studiesDivergence)
                 || (!result.HasCells
@@ -42,9 +42,9 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         };
     }
 
-    private static Concern ConcernOf(FindingGroup one) => one.Fails ? Concern.Failure : one.Rule.Concern;
+    private static Concern ConcernOf(FindingGroup finding) => finding.Fails ? Concern.Failure : finding.Rule.Concern;
 
     /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
-    private static bool IsStray(ScopedSymptom one) => one.Scope.Condition is null
-        && one.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
+    private static bool IsStray(ScopedSymptom scopedSymptom) => scopedSymptom.Scope.Condition is null
+        && scopedSymptom.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
 }

@@ -7,13 +7,13 @@ namespace FlowSim.Analysis.Report;
 internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
 {
     /// <summary>None if the Answer recommends no set, or must not be used.</summary>
-    public static IEnumerable<WinnerFlags> List(ComposedAnswer statement)
+    public static IEnumerable<WinnerFlags> List(ComposedAnswer answer)
     {
-        if (statement.Source is not { } source) return [];
-        if (statement.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
+        if (answer.Source is not { } source) return [];
+        if (answer.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
         ArmLabels labels = new(source);
-        return ListWinners(labels.Labelled(), statement.Recommended).Take(Strings.MaxNamedSets)
-            .Select(label => statement.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
+        return ListWinners(labels.Labelled(), answer.Recommended).Take(Strings.MaxNamedSets)
+            .Select(label => answer.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
     }
 
     /// <summary>An Answer also favours a set that is merely ahead. Both sides of a trade-off count, and so do the flags

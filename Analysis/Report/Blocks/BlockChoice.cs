@@ -12,12 +12,12 @@ internal sealed record BlockSubject(string Metric, string Condition);
 /// <summary>Chooses and orders the blocks of Results and of the details.</summary>
 internal sealed class BlockChoice(ScenarioResult result)
 {
-    private readonly string[] asked = ReportedMetrics.ForQuestion(result);
+    private readonly string[] requested = ReportedMetrics.ForQuestion(result);
 
     private readonly ILookup<string, SamplePeriods> disturbed =
         (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
 
-    private string[] Causes => field ??= ReportedMetrics.Causes(result, asked);
+    private string[] Causes => field ??= ReportedMetrics.Causes(result, requested);
 
     /// <summary>The blocks that rank, then the disturbance and its recovery, missed bounds, and what explains them.
     /// </summary>
@@ -25,8 +25,8 @@ internal sealed class BlockChoice(ScenarioResult result)
     {
         IEnumerable<BlockSubject> all =
         [
-            .. Each(asked, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
-            .. Each(asked, InDisturbance),
+            .. Each(requested, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
+            .. Each(requested, InDisturbance),
             .. RecoveryLengths(),
             .. MissedBounds(),
             .. Each(Causes, InRankingPeriods),
@@ -42,12 +42,12 @@ internal sealed class BlockChoice(ScenarioResult result)
         IEnumerable<BlockSubject> all =
         [
             .. OfResults(),
-            .. Each(asked, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
+            .. Each(requested, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
             .. Each(Causes, InAllPeriods),
-            .. Each(ReportedMetrics.Related(result, asked), InRankingPeriods),
+            .. Each(ReportedMetrics.Related(result, requested), InRankingPeriods),
             .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
             .. result.Bounds.Select(SubjectOf),
-            .. drawbacks.Select(one => new BlockSubject(one.Contrast.Metric, one.Contrast.Condition)),
+            .. drawbacks.Select(drawback => new BlockSubject(drawback.Contrast.Metric, drawback.Contrast.Condition)),
         ];
         return WithoutRepeats(all);
     }
@@ -56,12 +56,12 @@ internal sealed class BlockChoice(ScenarioResult result)
     public IEnumerable<BlockSubject> Headlines()
     {
         if (result.Arms.Count > 0) return [];
-        return result.Estimates.Select(one => one.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
+        return result.Estimates.Select(estimate => estimate.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
             .Take(ResultTables.MaxRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
     }
 
     private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
-        [.. all.DistinctBy(one => (ExposureValues.ForDisplay(result, one.Metric), one.Condition))];
+        [.. all.DistinctBy(subject => (ExposureValues.ForDisplay(result, subject.Metric), subject.Condition))];
 
     private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics
@@ -111,8 +111,8 @@ internal sealed class BlockChoice(ScenarioResult result)
 
     private IEnumerable<BlockSubject> RecoveryLengths()
     {
-        if (asked.Contains(Recovery.Time.Name)) return [];
-        return result.Conditions.Where(condition => asked.Any(metric => IsSplit(metric, condition)))
+        if (requested.Contains(Recovery.Time.Name)) return [];
+        return result.Conditions.Where(condition => requested.Any(metric => IsSplit(metric, condition)))
             .Select(condition => new BlockSubject(RunPeriods.RecoveryLength, condition));
     }
 

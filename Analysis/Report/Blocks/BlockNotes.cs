@@ -63,17 +63,17 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private string? SkewedMean(EstimateKey key)
     {
-        if (cells.Find(key.Metric, key.Set, key.Condition) is not { SkewedMean: { } mean } one) return null;
-        return new MetricFormatter(key.Metric, [mean]).Marked(mean, one.MeanCensoring).Text;
+        if (cells.Find(key.Metric, key.Set, key.Condition) is not { SkewedMean: { } mean } estimate) return null;
+        return new MetricFormatter(key.Metric, [mean]).Marked(mean, estimate.MeanCensoring).Text;
     }
 
     private string? RunsWithAny(EstimateKey key)
     {
         if (MetricCatalogue.Named(key.Metric).IsWindowMetric) return null;
         if (Find(key)?.RunsWithAny is not { Share: { } share } any) return null;
-        var figure = FormattedValue.Of(share, Notation.WholePercent);
+        var value = FormattedValue.Of(share, Notation.WholePercent);
         string bound = any.Censored > 0 ? "≥" : "";
-        return Invariant($"{bound}{any.Events} of {any.Total} ({figure.Interval(UnitAt.Last)})");
+        return Invariant($"{bound}{any.Events} of {any.Total} ({value.Interval(UnitAt.Last)})");
     }
 
     private string? MeasuringRuns(EstimateKey key)
@@ -92,8 +92,8 @@ internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<Bl
 
     private string? FollowUp(EstimateKey key)
     {
-        if (Find(key) is not { RunsWithAny.Events: > 0, FollowUpSeconds: [var least, var most] }) return null;
-        return CountText.NotDetected + CountText.Followed(new FollowUp(least, most));
+        if (Find(key) is not { RunsWithAny.Events: > 0, FollowUpSeconds: [var min, var max] }) return null;
+        return CountText.NotDetected + CountText.Followed(new FollowUp(min, max));
     }
 
     private string? SeedsNeeded(EstimateKey key)

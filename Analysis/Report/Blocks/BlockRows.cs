@@ -16,8 +16,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private readonly ResultCells cells = new(result);
 
-    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds.Where(one => one.Key is BoundKey.Limits)
-        .ToLookup(one => new EstimateKey(one.Metric, one.Set, one.Condition));
+    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds.Where(bound => bound.Key is BoundKey.Limits)
+        .ToLookup(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));
 
     /// <summary>The rows of one block, and the margin of their changes. These share one unit, so that each can be
     /// compared with the margin.</summary>
@@ -31,8 +31,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
         Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
         Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(ForDisplay)];
-        Contrast[] changes = [.. rows.Zip(contrasts).Where(one => HasChange(one.First, one.Second))
-            .Select(one => one.Second!)];
+        Contrast[] changes = [.. rows.Zip(contrasts).Where(entry => HasChange(entry.First, entry.Second))
+            .Select(entry => entry.Second!)];
         bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
         rows = [.. rows.Zip(contrasts, (row, change) => VersusBaseline(row, change, isInPercent))];
         // A set's own interval says nothing about its verdict, so Results has that of the change instead.
@@ -47,7 +47,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private string? LimitVerdict(EstimateKey key)
     {
         if (cells.Deciding.Contains(PeriodMetrics.Plain(key.Metric))) return null;
-        return limits[key].Max(one => (BoundVerdict?)one.Verdict) switch
+        return limits[key].Max(bound => (BoundVerdict?)bound.Verdict) switch
         {
             null => null,
             BoundVerdict.Met => LimitMet,
@@ -69,9 +69,9 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (result.IsCancelled(key.Set, key.Condition)) return ContrastText.NotTested;
         if (!RunPeriods.Has(key.Metric)) return null;
-        if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } own) return null;
-        if (key.Metric is RunPeriods.RecoveryLength && 2 * own.UnsteadyRuns >= own.Runs) return NeverSettles;
-        return PeriodMetrics.Find(key.Metric)?.Period is Period.After && own.AfterFrom is null ? NotReached : null;
+        if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } sample) return null;
+        if (key.Metric is RunPeriods.RecoveryLength && 2 * sample.UnsteadyRuns >= sample.Runs) return NeverSettles;
+        return PeriodMetrics.Find(key.Metric)?.Period is Period.After && sample.AfterFrom is null ? NotReached : null;
     }
 
     private KeyCell? CellOf(EstimateKey key)
@@ -138,11 +138,11 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow VersusBaseCase(BlockRow row)
     {
         EstimateKey key = row.Key!;
-        if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } one) return row;
-        if (one.VersusBaseCase is not { Censoring: not CensoringKind.InPart } change) return row;
+        if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } metricEstimate) return row;
+        if (metricEstimate.VersusBaseCase is not { Censoring: not CensoringKind.InPart } change) return row;
         if (ReportedMetrics.IsAboutNodes(key.Metric) || row.Bar is null) return row;
-        FormattedValue figure = new MetricFormatter(key.Metric, [one.Estimate?.Value], change.Value).Format(change, isSigned: true);
-        return With(row, figure) with { Verdict = ContrastText.NotTested };
+        FormattedValue value = new MetricFormatter(key.Metric, [metricEstimate.Estimate?.Value], change.Value).Format(change, isSigned: true);
+        return With(row, value) with { Verdict = ContrastText.NotTested };
     }
 
     private static BlockRow WithoutInterval(BlockRow row) => row with
@@ -157,16 +157,16 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private static string Interval(KeyCell cell)
     {
         if (cell.IsZeroByConstruction) return DivergenceRows.ZeroMark;
-        if (cell.Value is not { } figure) return "";
-        UnitAt unit = figure.Notation.Unit is "%" ? UnitAt.Last : UnitAt.Neither;
-        return figure.Ends(unit, figure.Low < 0 ? " to " : "-")?.Text ?? "";
+        if (cell.Value is not { } value) return "";
+        UnitAt unit = value.Notation.Unit is "%" ? UnitAt.Last : UnitAt.Neither;
+        return value.Ends(unit, value.Low < 0 ? " to " : "-")?.Text ?? "";
     }
 
     private static ValueBar? Bar(KeyCell cell)
     {
-        if (cell.Value is not { IsUnknown: false, Never: null } figure || !double.IsFinite(figure.Value))
+        if (cell.Value is not { IsUnknown: false, Never: null } value || !double.IsFinite(value.Value))
             return null;
         if (cell.IsZeroByConstruction) return new ValueBar(0, null, null);
-        return new ValueBar(figure.Value, figure.Low, figure.High);
+        return new ValueBar(value.Value, value.Low, value.High);
     }
 }

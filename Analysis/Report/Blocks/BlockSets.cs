@@ -19,7 +19,7 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>In a curve, the sets that are compared with each other are neighbours. Others keep the order of their
     /// estimates, also if a later one is the baseline.</summary>
     public string[] All => field ??= result.Curve is null
-        ? [.. result.Estimates.Select(one => one.Set).Intersect(result.Sets).Union(result.Sets)]
+        ? [.. result.Estimates.Select(estimate => estimate.Set).Intersect(result.Sets).Union(result.Sets)]
         : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
 
     /// <summary>What the levels in the labels stand for, such as <c> by offline share</c>; empty for nothing.</summary>
@@ -39,12 +39,12 @@ internal sealed class BlockSets(ScenarioResult result)
         if (result.Tune is { } tune)
         {
             IEnumerable<string> troubled = All.Where(set => result.SymptomsOf(set).Any());
-            return [.. tune.Chosen.Select(one => one.Set).Prepend(tune.Today).Union(troubled)];
+            return [.. tune.Chosen.Select(proposedSet => proposedSet.Set).Prepend(tune.Today).Union(troubled)];
         }
 
         if (result.Decision is not { } decision) return All;
         string?[] references = [result.Sets[0], result.Lowest?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
-        IEnumerable<string> best = references.OfType<string>().Union(decision.Ranking.Select(one => one.Set));
+        IEnumerable<string> best = references.OfType<string>().Union(decision.Ranking.Select(placedSet => placedSet.Set));
         return [.. All.Intersect(best.Take(MaxRanked))];
     }
 
@@ -82,7 +82,7 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>Explains the proposal of a search, or a set that is named after a strategy of flow-go.</summary>
     private string? Meaning(string set)
     {
-        if (result.Tune?.Proposals.FirstOrDefault(one => one.Set == set) is { } found)
+        if (result.Tune?.Proposals.FirstOrDefault(proposedSet => proposedSet.Set == set) is { } found)
             return SetDescriptions.ListChanges(found);
         if (!result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set))) return null;
         return set switch
@@ -98,13 +98,13 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>What rules a set out. The Answer ranks the others.</summary>
     private string Standing(string set)
     {
-        if (result.Committees?.FirstOrDefault(one => one.Set == set) is { } size) return CommitteeText.Standing(size);
+        if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size) return CommitteeText.Standing(size);
         if (set == RankingLeaders.RecommendedByTune(result)) return "recommended";
-        return result.Decision?.Ranking.FirstOrDefault(one => one.Set == set) switch
+        return result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) switch
         {
             null or { IsEligible: true } => "",
             { Place: >= SetPlace.BreaksLimit } => "ruled out",
-            _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => "not ranked",
+            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) => "not ranked",
             _ => ResultTables.PlaceText(result, set),
         };
     }

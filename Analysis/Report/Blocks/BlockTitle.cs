@@ -16,7 +16,7 @@ internal static class BlockTitle
     public static string Name(ScenarioResult result, string metric)
     {
         if (CountsOtherNodes(result, metric)) return $"{Strings.NodesOf(result.Divergence!.MainRole)} that diverged";
-        if (CountedRate.Of(metric) is { Rate: not null } tally) return $"{tally.Cases(0)} that diverged";
+        if (CountedRate.Of(metric) is { Rate: not null } rate) return $"{rate.Cases(0)} that diverged";
         if (metric == ScheduleDrift.Drift.Name) return "epoch schedule";
         string clock = CompressionText.ClockOf(result, metric);
         bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;

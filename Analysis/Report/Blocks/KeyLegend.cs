@@ -49,8 +49,8 @@ internal static class KeyLegend
         string text = string.Join('\n', table.Columns
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
-        IEnumerable<string> own = table.Notes.Where(note => note is not DivergenceTable.Censored);
-        return table with { Notes = [.. Describe(text).Union(Describe(table.Blocks)).Union(own)] };
+        IEnumerable<string> notes = table.Notes.Where(note => note is not DivergenceTable.Censored);
+        return table with { Notes = [.. Describe(text).Union(Describe(table.Blocks)).Union(notes)] };
     }
 
     public static IEnumerable<string> Describe(string text) =>

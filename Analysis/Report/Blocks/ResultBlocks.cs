@@ -79,16 +79,16 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private ResultBlock[] Blocks(IEnumerable<BlockSubject> subjects, string[] shown)
     {
         if (result.Sets.Count > 1) return [.. subjects.Select(subject => BySet(subject, shown))];
-        return [.. subjects.GroupBy(one => PeriodMetrics.Plain(one.Metric), (metric, same) => OfOnlySet(metric, same))];
+        return [.. subjects.GroupBy(subject => PeriodMetrics.Plain(subject.Metric), (metric, same) => OfOnlySet(metric, same))];
     }
 
     private ResultBlock BySet(BlockSubject subject, string[] shown)
     {
         (string metric, string condition) = subject;
         string title = BlockTitle.Format(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
-        (BlockRow[] own, string margin) =
+        (BlockRow[] blockRows, string margin) =
             rows.Fill(shown.Select(set => (sets.Label(set), new EstimateKey(metric, set, condition))));
-        return Block(metric, title, own, row => $" with {sets.Name(row.Key!.Set)}") with
+        return Block(metric, title, blockRows, row => $" with {sets.Name(row.Key!.Set)}") with
         {
             Margin = margin,
             HasOwnIntervals = isDetailed || margin is "",
@@ -99,14 +99,14 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private ResultBlock OfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
     {
         IEnumerable<(string, EstimateKey)> places = subjects
-            .OrderBy(one => result.Conditions.ToList().IndexOf(one.Condition))
-            .Select(one => (PlaceOf(one), new EstimateKey(one.Metric, result.Sets[0], one.Condition)));
-        BlockRow[] own = Array.FindAll(rows.Fill(places).Rows, HasValue);
-        if (own is []) return BySet(subjects.First(), sets.All);
-        if (own is [{ Key: { } only }]) return BySet(new(only.Metric, only.Condition), sets.All);
+            .OrderBy(subject => result.Conditions.ToList().IndexOf(subject.Condition))
+            .Select(subject => (PlaceOf(subject), new EstimateKey(subject.Metric, result.Sets[0], subject.Condition)));
+        BlockRow[] blockRows = Array.FindAll(rows.Fill(places).Rows, HasValue);
+        if (blockRows is []) return BySet(subjects.First(), sets.All);
+        if (blockRows is [{ Key: { } only }]) return BySet(new(only.Metric, only.Condition), sets.All);
         string title = BlockTitle.Name(result, metric) + BlockTitle.Unit(result, metric);
         if (!result.IsInFlowGo(result.Sets[0])) title += BlockSets.NotInFlowGo;
-        return Block(metric, title, own, row => $" ({row.Label})");
+        return Block(metric, title, blockRows, row => $" ({row.Label})");
     }
 
     private string PlaceOf(BlockSubject subject)
@@ -117,11 +117,11 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         return period is "" ? condition : $"{condition}, {period}";
     }
 
-    private ResultBlock Block(string metric, string title, BlockRow[] own, Func<BlockRow, string> nameOf)
+    private ResultBlock Block(string metric, string title, BlockRow[] rows, Func<BlockRow, string> nameOf)
     {
         bool isMedian = MetricCatalogue.Named(metric) is { IsWindowMetric: false, CountsCases: false };
         return new ResultBlock(MetricFormatter.Capitalized(title), StatisticOf(metric, isMedian),
-            isMedian ? MedianLevel : MeanLevel, own, new BlockNotes(result, own, nameOf).All(isDetailed));
+            isMedian ? MedianLevel : MeanLevel, rows, new BlockNotes(result, rows, nameOf).All(isDetailed));
     }
 
     private string StatisticOf(string metric, bool isMedian)

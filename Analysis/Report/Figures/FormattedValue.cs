@@ -125,14 +125,14 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
 
     /// <summary>The largest of some figures, with all their populations. If any is censored, that one might be the
     /// largest, so the result is a lower bound.</summary>
-    public static FormattedValue Largest(IEnumerable<FormattedValue> figures)
+    public static FormattedValue Largest(IEnumerable<FormattedValue> values)
     {
-        FormattedValue[] all = [.. figures];
+        FormattedValue[] all = [.. values];
         if (all is [var only]) return only;
-        return all.MaxBy(one => one.Value)! with
+        return all.MaxBy(value => value.Value)! with
         {
-            Censoring = all.All(one => one.Censoring is CensoringKind.None) ? CensoringKind.None : CensoringKind.AtLeast,
-            Smallest = all.Select(one => one.Smallest ?? one).MinBy(one => one.Value),
+            Censoring = all.All(value => value.Censoring is CensoringKind.None) ? CensoringKind.None : CensoringKind.AtLeast,
+            Smallest = all.Select(value => value.Smallest ?? value).MinBy(value => value.Value),
         };
     }
 

@@ -17,14 +17,14 @@ internal sealed class RichText : IEquatable<RichText>
     public RichText(int literalLength, int formattedCount) => pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
 
     /// <summary>One number of a figure.</summary>
-    public RichText(FormattedValue figure, ValuePart part) => pieces = [new("", figure, part)];
+    public RichText(FormattedValue value, ValuePart part) => pieces = [new("", value, part)];
 
     private RichText(IEnumerable<Piece> pieces) => this.pieces = [.. pieces];
 
-    public string Text => field ??= string.Concat(pieces.Select(one => one.Value?.Print(one.Part) ?? one.Words));
+    public string Text => field ??= string.Concat(pieces.Select(piece => piece.Value?.Print(piece.Part) ?? piece.Words));
 
     /// <summary>The figures that it quotes, in order.</summary>
-    public IEnumerable<FormattedValue> Figures => pieces.Select(one => one.Value).OfType<FormattedValue>().Distinct();
+    public IEnumerable<FormattedValue> Figures => pieces.Select(piece => piece.Value).OfType<FormattedValue>().Distinct();
 
     [return: NotNullIfNotNull(nameof(words))]
     public static implicit operator RichText?(string? words) => words is null ? null : new([new Piece(words)]);
@@ -41,7 +41,7 @@ internal sealed class RichText : IEquatable<RichText>
     /// <summary>Changes the words with which it opens, if it does not open with a number.</summary>
     public RichText WithOpening(Func<string, string> change)
     {
-        Piece[] opening = [.. pieces.TakeWhile(one => one.Value is null)];
+        Piece[] opening = [.. pieces.TakeWhile(piece => piece.Value is null)];
         return change(new RichText(opening).Text) + new RichText(pieces.Skip(opening.Length));
     }
 
@@ -49,8 +49,8 @@ internal sealed class RichText : IEquatable<RichText>
 
     public void AppendFormatted(object? value, string? format = null) => pieces.AddRange(value switch
     {
-        RichText prose => prose.pieces,
-        FormattedValue figure => figure.Words.pieces,
+        RichText text => text.pieces,
+        FormattedValue formatted => formatted.Words.pieces,
         IFormattable count => [new Piece(count.ToString(format, CultureInfo.InvariantCulture))],
         _ => [new Piece(value?.ToString() ?? "")],
     });

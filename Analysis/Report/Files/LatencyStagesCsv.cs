@@ -24,10 +24,10 @@ internal static class LatencyStagesCsv
     ];
 
     public static IEnumerable<Row> Rows(ScenarioResult result) =>
-        from own in result.Samples.SelectMany(sample => sample.Runs, (sample, run) => (sample.Scope, Run: run))
-            .Where(one => one.Run.Budget is not null).DistinctBy(one => one.Run.Key)
+        from entry in result.Samples.SelectMany(sample => sample.Runs, (sample, run) => (sample.Scope, Run: run))
+            .Where(pair => pair.Run.Budget is not null).DistinctBy(pair => pair.Run.Key)
         from stage in StageText.All
-        select new Row(own.Run.Key, own.Scope.Condition ?? VariantComparison.BaseCase, own.Run.Budget!, stage);
+        select new Row(entry.Run.Key, entry.Scope.Condition ?? VariantComparison.BaseCase, entry.Run.Budget!, stage);
 
     public static void Write(TextWriter text, ScenarioResult result) => CsvFormat.Write(text, Columns, Rows(result));
 

@@ -40,19 +40,19 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private EstimateRow RowOf(string set, string metric) => Of(set, BaseCase, MetricCatalogue.Named(metric));
 
     /// <summary>What Results can print beside a metric's estimate, or instead of it.</summary>
-    private IEnumerable<EstimateRow> Beside(MetricEstimate one)
+    private IEnumerable<EstimateRow> Beside(MetricEstimate estimate)
     {
-        EstimateRow row = Of(one);
-        if (row.Source!.Criterion.Preferred is PreferredDirection.Zero) yield return row.Part("absolute", one.Compared);
-        if (one is { SkewedMean: { } mean, Estimate: { } median })
-            yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = one.MeanCensoring });
-        yield return row.Share("runs-with-any", one.RunsWithAny);
+        EstimateRow row = Of(estimate);
+        if (row.Source!.Criterion.Preferred is PreferredDirection.Zero) yield return row.Part("absolute", estimate.Compared);
+        if (estimate is { SkewedMean: { } mean, Estimate: { } median })
+            yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = estimate.MeanCensoring });
+        yield return row.Share("runs-with-any", estimate.RunsWithAny);
         if (result.KeyMetrics.Select(PeriodMetrics.Plain)
-            .Contains(PeriodMetrics.Plain(one.Metric)))
-            yield return row.Part(VsBaseline, one.VersusBaseline?.Difference);
+            .Contains(PeriodMetrics.Plain(estimate.Metric)))
+            yield return row.Part(VsBaseline, estimate.VersusBaseline?.Difference);
         if (row.Source != ScheduleDrift.Drift) yield break;
 
-        Measurement[] runs = KeyMetricText.RunsOf(result, one.Set, one.Condition);
+        Measurement[] runs = KeyMetricText.RunsOf(result, estimate.Set, estimate.Condition);
         if (ScheduleDrift.Compute(runs) is { } drift)
             yield return row.Part("pooled", new(drift, Statistic.Mean, runs.Length));
     }
@@ -71,20 +71,20 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
 
     private IEnumerable<EstimateRow> WorstCases(RobustnessResult robustness, WorstCase worst)
     {
-        string condition = robustness.Cases.First(one => one.Name == worst.Case).Condition;
+        string condition = robustness.Cases.First(variant => variant.Name == worst.Case).Condition;
         EstimateRow row = RowOf(worst.Set, worst.Metric) with { Condition = condition };
         yield return row.Part("worst-case", worst.Estimate);
         yield return row.Share("worst-case:halted", AmongRuns(worst.HaltedRuns, worst.Runs));
         yield return Tally(worst.Set, "cases-lost", robustness.LossesOf(worst.Set).Count(), robustness.Cases.Count);
     }
 
-    private IEnumerable<EstimateRow> Orderings(MechanismResult one)
+    private IEnumerable<EstimateRow> Orderings(MechanismResult mechanism)
     {
-        int all = one.Orderings.Count;
-        yield return Tally(one.Name, "orderings:unsafe", one.With(OrderingOutcome.Diverges).Length, all);
-        yield return Tally(one.Name, "orderings:stuck", one.With(OrderingOutcome.Stuck).Length, all);
-        if (one.ExecutionPausedSeconds is { } paused)
-            yield return RowOf(one.Name, WindowMetrics.Paused.Name).Part("as-planned", new(paused, Statistic.Mean, 1));
+        int all = mechanism.Orderings.Count;
+        yield return Tally(mechanism.Name, "orderings:unsafe", mechanism.With(OrderingOutcome.Diverges).Length, all);
+        yield return Tally(mechanism.Name, "orderings:stuck", mechanism.With(OrderingOutcome.Stuck).Length, all);
+        if (mechanism.ExecutionPausedSeconds is { } paused)
+            yield return RowOf(mechanism.Name, WindowMetrics.Paused.Name).Part("as-planned", new(paused, Statistic.Mean, 1));
     }
 
     /// <summary>A share of cases that were all tried. They are no random sample, so it has no interval.</summary>

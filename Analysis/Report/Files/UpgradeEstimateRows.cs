@@ -50,19 +50,19 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
     private static IEnumerable<EstimateRow> KindsOfStart(DivergenceArm arm, string condition)
     {
-        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
-        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } ownExposure) yield break;
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in ownExposure.Kinds)
         {
             string name = Strings.NameOf(kind);
             yield return PerUpgrade(ExposureMetrics.Diverged, name, nodes);
-            if (own.IsSplit) yield return PerUpgrade(ExposureMetrics.Starts, name, starts);
+            if (ownExposure.IsSplit) yield return PerUpgrade(ExposureMetrics.Starts, name, starts);
             yield return Of(arm.Set, condition, ExposureMetrics.Risk.Metric).Share(name, RateResult.Of(risk));
         }
 
         yield return PerUpgrade(ExposureMetrics.Diverged, "other", ExposureTable.OtherNodes(arm));
 
         EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
-            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = own.Diverged.Censoring });
+            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = ownExposure.Diverged.Censoring });
     }
 
     private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
@@ -104,8 +104,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         EstimateRow WithAny(MetricDefinition metric, int affected) =>
             RowOf(metric).Share("runs-with-any", AmongRuns(affected, runs.Length));
 
-        EstimateRow Extreme(MetricDefinition metric, string end, double value, CensoringKind bound = CensoringKind.None) =>
-            RowOf(metric).Part(end, new(value, default, runs.Length) { Censoring = bound }) with { Extreme = end };
+        EstimateRow Extreme(MetricDefinition metric, string end, double value, CensoringKind censoring = CensoringKind.None) =>
+            RowOf(metric).Part(end, new(value, default, runs.Length) { Censoring = censoring }) with { Extreme = end };
     }
 
     private static IEnumerable<EstimateRow> HaltRisks(ArmHaltRisk arm)
@@ -128,22 +128,22 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         Of(arm.Set, arm.Condition, WindowMetrics.Downtime).Part("as-written", at.DowntimeSeconds),
     ];
 
-    private IEnumerable<EstimateRow> Outcomes(RuleRollout one)
+    private IEnumerable<EstimateRow> Outcomes(RuleRollout rollout)
     {
         (string Name, int Runs)[] outcomes =
         [
-            ("dispute", one.RunsWithDispute), ("divergence", one.RunsWithDivergence), ("stall", one.RunsWithStall),
-            ("halt", one.RunsWithHalt),
+            ("dispute", rollout.RunsWithDispute), ("divergence", rollout.RunsWithDivergence), ("stall", rollout.RunsWithStall),
+            ("halt", rollout.RunsWithHalt),
         ];
         return outcomes.Select(outcome =>
-            OfShare(one.Set, BaseCase, $"rule-rollout:{outcome.Name}", AmongRuns(outcome.Runs, one.Runs)));
+            OfShare(rollout.Set, BaseCase, $"rule-rollout:{outcome.Name}", AmongRuns(outcome.Runs, rollout.Runs)));
     }
 
-    private IEnumerable<EstimateRow> FromSchedule(ScheduleEstimate one)
+    private IEnumerable<EstimateRow> FromSchedule(ScheduleEstimate estimate)
     {
         EstimateRow row = new(
-            one.Set, BaseCase, $"{WindowMetrics.Diverged.Name}:from-schedule", "share", WithoutRuns(one.Share));
-        return one.Inputs.SelectMany(input => input.Levels,
+            estimate.Set, BaseCase, $"{WindowMetrics.Diverged.Name}:from-schedule", "share", WithoutRuns(estimate.Share));
+        return estimate.Inputs.SelectMany(input => input.Levels,
             (input, level) => row.Part($"{input.Name}={level.Name}", WithoutRuns(level.Share))).Prepend(row);
 
         static IntervalEstimate WithoutRuns(double share) => new(share, Statistic.Share, Runs: 0);

@@ -11,18 +11,18 @@ internal static class AffectedRuns
     private const string Unknown = "not identified";
 
     /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
-    public static Occurrence Added(FindingRule rule, Occurrence one, ScenarioResult result) =>
-        (one.IsIn ?? rule.IsIn) is not { } isIn ? one : one with
+    public static Occurrence Added(FindingRule rule, Occurrence occurrence, ScenarioResult result) =>
+        (occurrence.IsIn ?? rule.IsIn) is not { } isIn ? occurrence : occurrence with
         {
-            Runs = [.. result.Samples.Where(sample => sample.Scope == result.AsSampled(one.Scope)
-                || sample.Scope with { Set = null } == one.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
+            Runs = [.. result.Samples.Where(sample => sample.Scope == result.AsSampled(occurrence.Scope)
+                || sample.Scope with { Set = null } == occurrence.Scope).SelectMany(sample => sample.Runs).Where(isIn)],
         };
 
     /// <summary>An occurrence's causes, the most frequent first; null if it has none, or none were stored.</summary>
-    public static FindingCause[]? Causes(FindingRule rule, Occurrence one)
+    public static FindingCause[]? Causes(FindingRule rule, Occurrence occurrence)
     {
-        IEnumerable<FindingCause> each = rule.OwnCauses is { } own ? one.Runs.SelectMany(own)
-            : Blockers(rule, one).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
+        IEnumerable<FindingCause> each = rule.OwnCauses is { } ownCauses ? occurrence.Runs.SelectMany(ownCauses)
+            : Blockers(rule, occurrence).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
                 found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
                 [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
         return each.GroupBy(found => found.Cause)
@@ -37,20 +37,20 @@ internal static class AffectedRuns
         (string Name, RunKey[] Runs)[] causes = ByCause(rule, all);
         if (causes is [])
         {
-            bool isOld = rule.Rank is OutcomeRank.Halt && all.Any(one => one.Runs.Any(run => run.Digest is not null));
+            bool isOld = rule.Rank is OutcomeRank.Halt && all.Any(occurrence => occurrence.Runs.Any(run => run.Digest is not null));
             return isOld ? " The build that simulated these runs stored no causes." : "";
         }
 
-        if (causes is [var only] && !all.SelectMany(one => one.Keys).Except(only.Runs).Any())
+        if (causes is [var only] && !all.SelectMany(occurrence => occurrence.Keys).Except(only.Runs).Any())
             return only.Name is Unknown ? $" Cause {Unknown}." : $" Cause: {only.Name}.";
-        if (all.Any(one => one.Scope != all[0].Scope)) return "";
-        return $" Causes: {string.Join(", ", causes.Select(one => $"{one.Name} ({Count(one.Runs.Length, "run")})"))}.";
+        if (all.Any(occurrence => occurrence.Scope != all[0].Scope)) return "";
+        return $" Causes: {string.Join(", ", causes.Select(cause => $"{cause.Name} ({Count(cause.Runs.Length, "run")})"))}.";
     }
 
     /// <summary>What held up most of the affected runs, after a comma; null if that is not known.</summary>
-    public static string? Because(FindingRule rule, Occurrence[] some)
+    public static string? Because(FindingRule rule, Occurrence[] occurrences)
     {
-        string?[] reasons = [.. some.SelectMany(one => Blockers(rule, one))
+        string?[] reasons = [.. occurrences.SelectMany(occurrence => Blockers(rule, occurrence))
             .GroupBy(found => CauseText.InGeneral(found.Obstacle)).OrderByDescending(same => same.Count())
             .Select(same => same.Key)];
         return reasons is [{ } commonest, _, ..] ? $", mostly{commonest[1..]}" : reasons.FirstOrDefault();
@@ -59,7 +59,7 @@ internal static class AffectedRuns
     /// <summary>The runs that have each cause, the most frequent first.</summary>
     public static (string Name, RunKey[] Runs)[] ByCause(FindingRule rule, IEnumerable<Occurrence> all) =>
     [
-        .. all.SelectMany(one => Blockers(rule, one))
+        .. all.SelectMany(occurrence => Blockers(rule, occurrence))
             .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
                 found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
@@ -68,19 +68,19 @@ internal static class AffectedRuns
 
     /// <summary>Lines with the command that explains each warning.</summary>
     /// <param name="command">The command that tells a run's story.</param>
-    public static IEnumerable<string> Hints(IEnumerable<FindingGroup> diagnostics, Func<RunKey, string> command) =>
-        Examples(diagnostics).Select(example =>
-            $"Story of a run ({string.Join(", ", example.Of.Select(one => one.Code))}): {command(example.Run)}");
+    public static IEnumerable<string> Hints(IEnumerable<FindingGroup> findings, Func<RunKey, string> command) =>
+        Examples(findings).Select(example =>
+            $"Story of a run ({string.Join(", ", example.Of.Select(finding => finding.Code))}): {command(example.Run)}");
 
     /// <summary>The run that <c>explain</c> takes for the worst, among those that have a symptom or a finding; null
     /// if no finding is about runs.</summary>
-    public static RunKey? Worst(ScenarioResult result, IEnumerable<FindingGroup> diagnostics)
+    public static RunKey? Worst(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        Occurrence[] all = [.. ProblemRows.InOrder(diagnostics).SelectMany(one => one.Occurrences)];
+        Occurrence[] all = [.. ProblemRows.InOrder(findings).SelectMany(finding => finding.Occurrences)];
 
         // A run that violated an invariant has no measurement, and is worse than any that has one.
-        if (all.FirstOrDefault(one => one.Unmeasured is not null) is { } broken) return broken.Unmeasured;
-        HashSet<RunKey> affected = [.. all.SelectMany(one => one.Keys)];
+        if (all.FirstOrDefault(occurrence => occurrence.Unmeasured is not null) is { } broken) return broken.Unmeasured;
+        HashSet<RunKey> affected = [.. all.SelectMany(occurrence => occurrence.Keys)];
         if (affected.Count == 0) return null;
         return result.Samples.SelectMany(sample => sample.Runs)
             .Where(run => affected.Contains(run.Key) || Symptoms.Label(run) is not null)
@@ -88,25 +88,25 @@ internal static class AffectedRuns
     }
 
     /// <summary>An affected run for each warning about runs. Warnings share a run where they can.</summary>
-    private static IEnumerable<(RunKey Run, FindingGroup[] Of)> Examples(IEnumerable<FindingGroup> diagnostics)
+    private static IEnumerable<(RunKey Run, FindingGroup[] Of)> Examples(IEnumerable<FindingGroup> findings)
     {
-        List<(FindingGroup Warning, RunKey[] Runs)> left = [.. diagnostics
-            .Select(one => (one, one.Occurrences.Where(found => !found.FollowsDivergence)
+        List<(FindingGroup Warning, RunKey[] Runs)> left = [.. findings
+            .Select(finding => (finding, finding.Occurrences.Where(found => !found.FollowsDivergence)
                 .SelectMany(found => found.Keys).ToArray()))
-            .Where(one => one.Item2.Length > 0)];
+            .Where(entry => entry.Item2.Length > 0)];
         while (left.Count > 0)
         {
-            Dictionary<RunKey, int> counts = new(left.SelectMany(one => one.Runs.Distinct()).CountBy(run => run));
+            Dictionary<RunKey, int> counts = new(left.SelectMany(entry => entry.Runs.Distinct()).CountBy(run => run));
             RunKey shown = left[0].Runs.MaxBy(run => counts[run]);
-            yield return (shown, [.. left.Where(one => one.Runs.Contains(shown)).Select(one => one.Warning)]);
-            left.RemoveAll(one => one.Runs.Contains(shown));
+            yield return (shown, [.. left.Where(entry => entry.Runs.Contains(shown)).Select(entry => entry.Warning)]);
+            left.RemoveAll(entry => entry.Runs.Contains(shown));
         }
     }
 
-    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Blockers(FindingRule rule, Occurrence one)
+    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Blockers(FindingRule rule, Occurrence occurrence)
     {
-        if ((one.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
-        return one.Runs.Where(run => !run.Lacks(NotStored.Causes))
+        if ((occurrence.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
+        return occurrence.Runs.Where(run => !run.Lacks(NotStored.Causes))
             .Select(run => (run.Key, causeIn(run) ?? new Blocker(StallCause.NotIdentified, 0, [])));
     }
 }

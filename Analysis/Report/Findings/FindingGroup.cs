@@ -16,17 +16,17 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
 
     /// <summary>Whether it affects the exit code.</summary>
-    public bool Fails => Occurrences.Any(one => one.Status is not ResultStatus.Ok);
+    public bool Fails => Occurrences.Any(occurrence => occurrence.Status is not ResultStatus.Ok);
 
     /// <summary>Whether the report's conclusion already states this finding.</summary>
-    public bool IsInAnswer => Occurrences.Any(one => one.IsInAnswer);
+    public bool IsInAnswer => Occurrences.Any(occurrence => occurrence.IsInAnswer);
 
     /// <inheritdoc cref="Occurrence.IsLate"/>
-    public bool IsLate => Occurrences.Any(one => one.IsLate);
+    public bool IsLate => Occurrences.Any(occurrence => occurrence.IsLate);
 
     /// <summary>Whether "What happened" counts its runs. Otherwise its sentence is its row.</summary>
     public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
-        && Occurrences.All(one => one is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
+        && Occurrences.All(occurrence => occurrence is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
     public string Kind => Severity switch
     {
@@ -47,25 +47,25 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
         };
 
     /// <summary>The same finding, for some of its occurrences.</summary>
-    public FindingGroup WithOccurrences(Occurrence[] some, ScenarioResult result, bool isShort) => Of(Rule, some, result, isShort);
+    public FindingGroup WithOccurrences(Occurrence[] occurrences, ScenarioResult result, bool isShort) => Of(Rule, occurrences, result, isShort);
 
     /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
-        .GroupBy(one => one.Scope).Select(same => WithOccurrences([.. same], result, isShort: false).Line);
+        .GroupBy(occurrence => occurrence.Scope).Select(same => WithOccurrences([.. same], result, isShort: false).Line);
 
     private static bool IsNote(Occurrence[] found) =>
-        found.Any(one => one.IsInAnswer) || found.All(one => one.FollowsDivergence);
+        found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);
 
     /// <summary>Converts this diagnostic to machine-readable findings, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
-        from one in Occurrences
-        select new ResultFinding(Code, Severity, one.Scope with { Set = setOf(one.Scope.Set) }, one.Evidence)
+        from occurrence in Occurrences
+        select new ResultFinding(Code, Severity, occurrence.Scope with { Set = setOf(occurrence.Scope.Set) }, occurrence.Evidence)
         {
-            Status = one.Status,
-            Message = Rule.Say(new FindingText(result, [one], isShort: false)).Text,
-            Example = one.Keys is [var first, ..] ? first : null,
-            Causes = AffectedRuns.Causes(Rule, one),
+            Status = occurrence.Status,
+            Message = Rule.Say(new FindingText(result, [occurrence], isShort: false)).Text,
+            Example = occurrence.Keys is [var first, ..] ? first : null,
+            Causes = AffectedRuns.Causes(Rule, occurrence),
         };
 }

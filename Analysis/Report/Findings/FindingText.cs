@@ -14,7 +14,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
 
     public ScenarioResult Result => result;
 
-    public FindingText For(IEnumerable<Occurrence> some) => new(result, [.. some], isShort);
+    public FindingText For(IEnumerable<Occurrence> occurrences) => new(result, [.. occurrences], isShort);
 
     /// <summary>
     /// A full sentence: <c>Sealing stopped in 2 of 3 runs of a and in 1 of 3 runs of b, at 99 to 108 s.</c>
@@ -25,24 +25,24 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     /// <summary>Where and when the finding occurred. A detail that all occurrences share is given once.</summary>
     public RichText ListPlaces()
     {
-        bool isShared = all.Select(one => one.Detail).Distinct().Count() == 1;
+        bool isShared = all.Select(occurrence => occurrence.Detail).Distinct().Count() == 1;
         Occurrence[] named = [.. all.Take(isShort ? Strings.MaxNamedSets : all.Count)];
-        List<RichText> places = [.. named.Select(one => Runs(result, one) + (isShared ? "" : Parenthesized(one.Detail)))];
+        List<RichText> places = [.. named.Select(occurrence => Runs(result, occurrence) + (isShared ? "" : Parenthesized(occurrence.Detail)))];
         if (named.Length < all.Count) places.Add($"in {Count(all.Count - named.Length, "more case")}");
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
     }
 
     /// <summary>Joins occurrences whose details are full sentences.</summary>
-    public RichText Each() => RichText.Join(" ", all.Select(one => one.Detail!).Distinct());
+    public RichText Each() => RichText.Join(" ", all.Select(occurrence => occurrence.Detail!).Distinct());
 
     /// <summary>The affected runs, as in <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
-    public static string Runs(ScenarioResult result, Occurrence one) =>
-        Invariant($"in {one.Evidence.Runs} of {Count(one.Evidence.OfRuns ?? 0, "run")}")
-        + (NameOf(result, one) is { } set ? $" of {set}" : "") + Places.Under(result, one.Scope);
+    public static string Runs(ScenarioResult result, Occurrence occurrence) =>
+        Invariant($"in {occurrence.Evidence.Runs} of {Count(occurrence.Evidence.OfRuns ?? 0, "run")}")
+        + (NameOf(result, occurrence) is { } set ? $" of {set}" : "") + Places.Under(result, occurrence.Scope);
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
-    public static string? NameOf(ScenarioResult result, Occurrence one) =>
-        result.Sets.Count > 1 && ((result.Arms.Count == 0 ? one.Name : null) ?? one.Scope.Set) is { } set
+    public static string? NameOf(ScenarioResult result, Occurrence occurrence) =>
+        result.Sets.Count > 1 && ((result.Arms.Count == 0 ? occurrence.Name : null) ?? occurrence.Scope.Set) is { } set
             ? SweepLabels.InFull(result, set)
             : null;
 
@@ -53,7 +53,7 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     private static RichText Parenthesized(RichText? detail) => detail is null ? "" : Say($" ({detail})");
 
     private RichText When() =>
-        (all.Min(one => one.Evidence.FirstSeconds), all.Max(one => one.Evidence.LastSeconds)) switch
+        (all.Min(occurrence => occurrence.Evidence.FirstSeconds), all.Max(occurrence => occurrence.Evidence.LastSeconds)) switch
         {
             (_, 0) => ", from the start",
             ({ } first, { } last) => Say($", at {Notation.ForTime(last).Range(first, last)}"),

@@ -26,13 +26,13 @@ internal static class HaltFindings
         // A result that was evaluated without its scenario lists no problems.
         return result.Runs == 0 ? listed : listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
-            where !listed.Any(one => Covers(result.AsSampled(one.Scope), found.Sample.Scope))
+            where !listed.Any(candidate => Covers(result.AsSampled(candidate.Scope), found.Sample.Scope))
             let kind = KindOf(found.Symptom.Worst.Run)
             where kind is not null
-            let one = SymptomFindings.Detect(found.Sample, found.Symptom)
-            select one with
+            let occurrence = SymptomFindings.Detect(found.Sample, found.Symptom)
+            select occurrence with
             {
-                Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
+                Evidence = occurrence.Evidence with { Cause = NameOf(kind.Value) },
                 Detail = Repaired(found.Symptom.Runs),
             });
     }
@@ -59,13 +59,13 @@ internal static class HaltFindings
            where !problem.IsInDivergence || result is { Divergence: null, RareCause: null }
            let kind = KindOf(problem.Kind)
            where kind is not null
-           let one = ProblemFindings.Detect(problem)
-           select one with
+           let occurrence = ProblemFindings.Detect(problem)
+           select occurrence with
            {
-               Evidence = one.Evidence with { Cause = NameOf(kind.Value) },
+               Evidence = occurrence.Evidence with { Cause = NameOf(kind.Value) },
                IsIn = run => KindOf(run) == kind,
                Proviso = kind is HaltKind.Sealing ? problem.Detail : null,
-               Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), one.Detail),
+               Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), occurrence.Detail),
            },
         .. from arm in UpgradeFindings.Arms(result)
            from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
@@ -75,25 +75,25 @@ internal static class HaltFindings
     /// <summary>One sentence on the halts of all sets and causes.</summary>
     public static RichText SayHalts(FindingText text)
     {
-        string[] leads = [.. text.All.Select(one => LeadOf(one.Evidence.Cause!)).Distinct()];
-        return text.For(text.All.GroupBy(one => one.Scope).Select(same => same.First() with
+        string[] leads = [.. text.All.Select(occurrence => LeadOf(occurrence.Evidence.Cause!)).Distinct()];
+        return text.For(text.All.GroupBy(occurrence => occurrence.Scope).Select(same => same.First() with
         {
             Evidence = same.First().Evidence with
             {
-                Runs = same.Sum(one => one.Evidence.Runs),
-                FirstSeconds = same.Min(one => one.Evidence.FirstSeconds),
-                LastSeconds = same.Max(one => one.Evidence.LastSeconds),
+                Runs = same.Sum(occurrence => occurrence.Evidence.Runs),
+                FirstSeconds = same.Min(occurrence => occurrence.Evidence.FirstSeconds),
+                LastSeconds = same.Max(occurrence => occurrence.Evidence.LastSeconds),
             },
-            Detail = FindingText.Details(same.Select(one => one.Detail)),
+            Detail = FindingText.Details(same.Select(occurrence => occurrence.Detail)),
         })).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
     }
 
     /// <summary>The stages that halted for good; null if some halt has an <see cref="Ending"/>.</summary>
-    public static RichText? Halted(Occurrence[] some) => some.Any(one => Ending(one) is not null) ? null
-        : ProblemLabels.Causes(some, one => one.Evidence.Cause is "sealing" ? "sealing" : "finalization") + " halted";
+    public static RichText? Halted(Occurrence[] occurrences) => occurrences.Any(occurrence => Ending(occurrence) is not null) ? null
+        : ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause is "sealing" ? "sealing" : "finalization") + " halted";
 
     /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
-    public static string? Ending(Occurrence one) => one.Evidence.Cause switch
+    public static string? Ending(Occurrence occurrence) => occurrence.Evidence.Cause switch
     {
         "finalization-may-resume" => "Finalization stalled until the end",
         "resumed" => "The chain stalled beyond the observed period",
@@ -103,16 +103,16 @@ internal static class HaltFindings
 
     public static IEnumerable<string> Remarks(FindingGroup halts)
     {
-        if (halts.Occurrences.Any(one => one.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
-        if (halts.Occurrences.Select(one => one.Proviso).Distinct().ToArray() is [{ } shared])
+        if (halts.Occurrences.Any(occurrence => occurrence.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
+        if (halts.Occurrences.Select(occurrence => occurrence.Proviso).Distinct().ToArray() is [{ } shared])
             yield return $"Where sealing halted, {shared}.";
     }
 
-    public static RichText Stalled(Occurrence[] some)
+    public static RichText Stalled(Occurrence[] occurrences)
     {
-        bool isOpen = some.All(one => one.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
-        return $"{ProblemLabels.Causes(some, one => one.Evidence.Cause!.Split('-')[0])} stalled "
-            + Say($"{(isOpen ? "until the end, " : "")}for {FormattedValue.Largest(some.Select(one => one.Size!))}");
+        bool isOpen = occurrences.All(occurrence => occurrence.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
+        return $"{ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!.Split('-')[0])} stalled "
+            + Say($"{(isOpen ? "until the end, " : "")}for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
     }
 
     /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
@@ -120,16 +120,16 @@ internal static class HaltFindings
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         from same in sample.Runs.SelectMany(RunStalls.Outages)
-            .Where(one => one is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
-            .GroupBy(one => (one.IsOpen, one.Stage)).OrderBy(same => same.Key)
+            .Where(stall => stall is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
+            .GroupBy(stall => (stall.IsOpen, stall.Stage)).OrderBy(same => same.Key)
         select OfStalls(sample, same, NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : ""));
 
     /// <summary>The occurrence of some stalls, with the longest in real seconds as its value.</summary>
     public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause)
     {
-        Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(one => one.Length.Seconds.Value)
-            .DistinctBy(one => one.Run.Key).ToDictionary(one => one.Run.Key);
-        var longest = FormattedValue.Longest(runs.Values.Select(one => one.Length.Seconds));
+        Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(stall => stall.Length.Seconds.Value)
+            .DistinctBy(stall => stall.Run.Key).ToDictionary(stall => stall.Run.Key);
+        var longest = FormattedValue.Longest(runs.Values.Select(stall => stall.Length.Seconds));
         return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
         {
             IsIn = run => runs.ContainsKey(run.Key),
@@ -139,12 +139,12 @@ internal static class HaltFindings
     }
 
     public static RichText SayOutages(FindingText text) => MetricFormatter.Capitalized(RichText.Join("; ",
-        from layer in text.All.GroupBy(one => one.Evidence.Cause)
-        let isSeveral = layer.DistinctBy(one => one.Size!.Cell.Text).Count() > 1
-        let longest = FormattedValue.Largest(layer.Select(one => one.Size!))
+        from layer in text.All.GroupBy(occurrence => occurrence.Evidence.Cause)
+        let isSeveral = layer.DistinctBy(occurrence => occurrence.Size!.Cell.Text).Count() > 1
+        let longest = FormattedValue.Largest(layer.Select(occurrence => occurrence.Size!))
         let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
-        select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.For(layer.Select(one =>
-            isSeveral ? one with { Detail = one.Size!.Plainly } : one)).ListPlaces()
+        select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.For(layer.Select(occurrence =>
+            isSeveral ? occurrence with { Detail = occurrence.Size!.Plainly } : occurrence)).ListPlaces()
             + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
     private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
@@ -154,7 +154,7 @@ internal static class HaltFindings
         ArmRecovery? ofPart = isLate.Count == 1 ? recovery : null;
         return Detect(result, place, halts, recovery, isLate[true].Count()) with
         {
-            Parts = [.. isLate.Select(some => Detect(result, place with { IsLate = some.Key }, [.. some], ofPart))],
+            Parts = [.. isLate.Select(group => Detect(result, place with { IsLate = group.Key }, [.. group], ofPart))],
         };
     }
 
@@ -176,8 +176,8 @@ internal static class HaltFindings
                 FirstSeconds = halts.Min(halt => halt.Since).TotalSeconds,
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
-            Status = result.Problems.Where(one => one.IsInDivergence && one.IsHalt
-                && ProblemFindings.Detect(one).Scope == place.Scope).Select(one => one.Status).DefaultIfEmpty().Max(),
+            Status = result.Problems.Where(problem => problem.IsInDivergence && problem.IsHalt
+                && ProblemFindings.Detect(problem).Scope == place.Scope).Select(problem => problem.Status).DefaultIfEmpty().Max(),
             Detail = FindingText.Details(
                 kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"

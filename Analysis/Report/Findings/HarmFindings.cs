@@ -20,47 +20,47 @@ internal static class HarmFindings
         let stalls = sample.Runs.SelectMany(RunStalls.CollectionOutages).ToArray()
         where stalls.Length > 0
         let isOpen = stalls.Any(stall => stall.IsOpen)
-        let one = HaltFindings.OfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed")
+        let occurrence = HaltFindings.OfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed")
         let starts = stalls.GroupBy(stall => stall.Run.Key).Select(run => run.Min(stall => stall.Start?.TotalSeconds))
-        select one with
+        select occurrence with
         {
-            Evidence = one.Evidence with
+            Evidence = occurrence.Evidence with
             {
                 Metric = CollectionWatch.Longest.Name,
                 FirstSeconds = starts.Min(),
                 LastSeconds = starts.Max(),
             },
-            Detail = Say($"for {one.Size}") + (isOpen ? ", and still at the end" : ""),
+            Detail = Say($"for {occurrence.Size}") + (isOpen ? ", and still at the end" : ""),
         };
 
-    public static RichText CollectionStalled(Occurrence[] some) =>
-        Say($"collection stalled for {FormattedValue.Largest(some.Select(one => one.Size!))}")
-        + (some.All(one => one.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : "");
+    public static RichText CollectionStalled(Occurrence[] occurrences) =>
+        Say($"collection stalled for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}")
+        + (occurrences.All(occurrence => occurrence.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : "");
 
-    public static RichText RanOffSchedule(Occurrence[] some)
+    public static RichText RanOffSchedule(Occurrence[] occurrences)
     {
-        string side = ProblemLabels.Causes(some, one => one.Evidence.Cause!);
-        if (some.All(one => one.Size is not null))
-            return $"the epoch ran {FormattedValue.Largest(some.Select(one => one.Size!))} {side}";
-        if (FindEpochError(some) is { } error) return $"the epoch ended {error.Plainly} {side}";
-        if (some.Any(one => one.Evidence.Value is null || one.Size is not null)) return "the epoch ran off schedule";
-        return $"the epoch was on course to end {ProblemLabels.LargestShare(some)} {side}";
+        string side = ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!);
+        if (occurrences.All(occurrence => occurrence.Size is not null))
+            return $"the epoch ran {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))} {side}";
+        if (FindEpochError(occurrences) is { } error) return $"the epoch ended {error.Plainly} {side}";
+        if (occurrences.Any(occurrence => occurrence.Evidence.Value is null || occurrence.Size is not null)) return "the epoch ran off schedule";
+        return $"the epoch was on course to end {ProblemLabels.LargestShare(occurrences)} {side}";
     }
 
     /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Empty without one.</summary>
-    public static string WorstDrift(Occurrence[] some)
+    public static string WorstDrift(Occurrence[] occurrences)
     {
-        if (FindEpochError(some) is not null) return "";
-        double worst = some[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
-        return some[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
+        if (FindEpochError(occurrences) is not null) return "";
+        double worst = occurrences[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
+        return occurrences[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
             ? $" (by {MetricFormatter.Percent(worst)} in the worst run)"
             : "";
     }
 
     /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>
-    private static FormattedValue? FindEpochError(Occurrence[] some)
+    private static FormattedValue? FindEpochError(Occurrence[] occurrences)
     {
-        CensoredValue?[] errors = [.. some.SelectMany(one => one.Runs).Select(ScheduleSymptom.FindEpochError)];
+        CensoredValue?[] errors = [.. occurrences.SelectMany(occurrence => occurrence.Runs).Select(ScheduleSymptom.FindEpochError)];
         return errors is [] || errors.Contains(null) ? null
             : FormattedValue.Longest(errors.Select(error => error!.Value.Magnitude));
     }
@@ -78,10 +78,10 @@ internal static class HarmFindings
         let reason = found.Symptom.Runs.All(run => run.Health is { HasWrongClocks: true })
             ? "as wrong clocks misled cruise control" : "and has not recovered"
         let isKnown = drift is null || KeyMetricText.IsTypical(mean, found.Sample.Runs)
-        let one = SymptomFindings.Detect(found.Sample, found.Symptom)
-        select one with
+        let occurrence = SymptomFindings.Detect(found.Sample, found.Symptom)
+        select occurrence with
         {
-            Evidence = one.Evidence with
+            Evidence = occurrence.Evidence with
             {
                 Cause = side,
                 Metric = drift is null ? null : ScheduleDrift.Drift.Name,

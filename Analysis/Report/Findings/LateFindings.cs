@@ -13,9 +13,9 @@ internal static class LateFindings
         if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Rule) is not { } metric)
             return [finding];
         return finding.Occurrences
-            .SelectMany(one => one.Parts?.Select(part => AffectedRuns.Added(finding.Rule, part, result))
-                ?? ByMetric(one, metric))
-            .GroupBy(one => one.IsLate).OrderBy(same => same.Key)
+            .SelectMany(occurrence => occurrence.Parts?.Select(part => AffectedRuns.Added(finding.Rule, part, result))
+                ?? ByMetric(occurrence, metric))
+            .GroupBy(occurrence => occurrence.IsLate).OrderBy(same => same.Key)
             .Select(same => finding with { Occurrences = [.. same] });
     }
 

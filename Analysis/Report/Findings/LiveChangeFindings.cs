@@ -9,15 +9,15 @@ internal static class LiveChangeFindings
         from problem in result.Problems
         let label = LabelOf(problem.Kind)
         where label is not null
-        let one = ProblemFindings.Detect(problem)
-        select one with
+        let occurrence = ProblemFindings.Detect(problem)
+        select occurrence with
         {
             Label = label,
-            Evidence = one.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.Nodes },
+            Evidence = occurrence.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.Nodes },
         };
 
     public static RichText Say(FindingText text) => RichText.Join(" ",
-        text.All.GroupBy(one => one.Label!).Select(same => text.For(same).InRuns(same.Key)));
+        text.All.GroupBy(occurrence => occurrence.Label!).Select(same => text.For(same).InRuns(same.Key)));
 
     private static string? LabelOf(ProblemKind kind) => kind switch
     {

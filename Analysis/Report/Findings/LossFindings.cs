@@ -21,25 +21,25 @@ internal static class LossFindings
         && run.Find(LossMetrics.Lost.Name) is not { Censoring: CensoringKind.AtLeast };
 
     /// <summary>Whether the count of losses says all about unsealed transactions.</summary>
-    public static bool HasNoLateSeals(Occurrence one) => one.Runs.All(run =>
+    public static bool HasNoLateSeals(Occurrence occurrence) => occurrence.Runs.All(run =>
         LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 
     public static RichText Say(FindingText text) =>
-        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(one => one.Runs)))},");
+        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(occurrence => occurrence.Runs)))},");
 
     private static Occurrence InSample(ScopedRuns sample)
     {
         TransactionFates[] fates = [.. sample.Runs.Where(LossText.HasLoss).Select(run => run.Health!.Fates!)];
         FindingEvidence evidence = new(fates.Length, sample.Runs.Count)
         {
-            Count = int.CreateSaturating(fates.Sum(one => one.Failed)),
-            Value = fates.Max(one => one.FailedShare),
+            Count = int.CreateSaturating(fates.Sum(transactionFates => transactionFates.Failed)),
+            Value = fates.Max(transactionFates => transactionFates.FailedShare),
             Cause = Strings.NameOf(LossText.Reasons(fates)[0]),
         };
         return new(sample.Scope, evidence)
         {
             IsIn = LossText.HasLoss,
-            Size = FormattedValue.Largest(fates.Select(one => new FormattedValue(one.Failed, Notation.Count))),
+            Size = FormattedValue.Largest(fates.Select(transactionFates => new FormattedValue(transactionFates.Failed, Notation.Count))),
         };
     }
 }

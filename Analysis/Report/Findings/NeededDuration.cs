@@ -15,7 +15,7 @@ internal static class NeededDuration
         double? planned = WindowEnd(result);
         // A run can only guess how long its rollout would have taken, whereas the plan knows.
         double? periods = ShortRuns.FindAll(result).Concat(Unfinished(result))
-            .Where(one => planned is null || !one.HasUnfinishedRollout).Select(one => one.NeededSeconds)
+            .Where(sample => planned is null || !sample.HasUnfinishedRollout).Select(sample => sample.NeededSeconds)
             .Append(ShortTailText.NeededSeconds(result)).Max();
         double?[] needs =
         [
@@ -32,7 +32,7 @@ internal static class NeededDuration
         || new UnjudgedLevels(result).NeededSeconds() is not null;
 
     public static bool CutsPlanShort(ScenarioResult result) =>
-        WindowEnd(result) is not null || ShortRuns.FindAll(result).Any(one => one.HasUnfinishedRollout);
+        WindowEnd(result) is not null || ShortRuns.FindAll(result).Any(sample => sample.HasUnfinishedRollout);
 
     /// <summary>The end of the divergence window, if runs ended before it.</summary>
     private static double? WindowEnd(ScenarioResult result)
@@ -44,7 +44,7 @@ internal static class NeededDuration
 
     private static IEnumerable<SamplePeriods> Unfinished(ScenarioResult result) =>
         result.Decision is not { Unfinished: [_, ..] sets } ? []
-            : SamplePeriods.All(result).Where(one => one.HasUnfinishedRollout && sets.Contains(one.Set));
+            : SamplePeriods.All(result).Where(sample => sample.HasUnfinishedRollout && sets.Contains(sample.Set));
 
     /// <summary>What Next says; null if the runs are long enough for Results and the limits.</summary>
     public static string? AdviceOnTails(ScenarioResult result)

@@ -17,65 +17,65 @@ internal static class NoEffectFindings
         };
 
     public static IEnumerable<Occurrence> OfRuns(ScenarioResult result) =>
-        from one in result.Unchanged.Inputs
-        where IsFinding(result, one)
-        let scope = one.Kind switch
+        from input in result.Unchanged.Inputs
+        where IsFinding(result, input)
+        let scope = input.Kind switch
         {
-            VariedKind.Set => new FindingScope(one.Name),
-            VariedKind.Variant or VariedKind.BuiltInVariant => new FindingScope(Condition: one.Name),
+            VariedKind.Set => new FindingScope(input.Name),
+            VariedKind.Variant or VariedKind.BuiltInVariant => new FindingScope(Condition: input.Name),
             _ => new FindingScope(),
         }
         select new Occurrence(scope, new FindingEvidence
         {
-            Cause = one.CannotApply ? "cannot-apply" : "did-not-arise",
-            Value = one.CannotApply ? null : ZeroEventBound.Share(one.Seeds),
+            Cause = input.CannotApply ? "cannot-apply" : "did-not-arise",
+            Value = input.CannotApply ? null : ZeroEventBound.Share(input.Seeds),
         })
-        { Unchanged = one };
+        { Unchanged = input };
 
     /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
     public static RichText Say(FindingText text)
     {
-        ILookup<bool, Occurrence> isKey = text.All.ToLookup(one => one.Unchanged is null);
-        IReadOnlyList<IneffectiveKey> told = isKey[true].Any() ? text.Result.IdleKeys : [];
+        ILookup<bool, Occurrence> isKey = text.All.ToLookup(occurrence => occurrence.Unchanged is null);
+        IReadOnlyList<IneffectiveKey> reported = isKey[true].Any() ? text.Result.IdleKeys : [];
         IEnumerable<RichText> runs =
-            from one in isKey[false].Select(found => found.Unchanged!)
-            where !IsExplained(one, told)
-            group one by (IsVariant(one), one.CannotApply, Reason: Reason(one, text.Result)) into same
+            from input in isKey[false].Select(found => found.Unchanged!)
+            where !IsExplained(input, reported)
+            group input by (IsVariant(input), input.CannotApply, Reason: Reason(input, text.Result)) into same
             select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
                 : Sentence([.. same]);
-        return RichText.Join(" ", isKey[true].Select(one => one.Detail!).Concat(runs));
+        return RichText.Join(" ", isKey[true].Select(occurrence => occurrence.Detail!).Concat(runs));
     }
 
     /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
-    public static string? Reason(UnchangedInput one, ScenarioResult result)
+    public static string? Reason(UnchangedInput input, ScenarioResult result)
     {
-        if (IsTooLate(one, result)) return "the runs ended before the fault";
-        if (one is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
-        var differing = result.LevelsOf(one.Name).Zip(result.LevelsOf(reference))
+        if (IsTooLate(input, result)) return "the runs ended before the fault";
+        if (input is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
+        var differing = result.LevelsOf(input.Name).Zip(result.LevelsOf(reference))
             .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
         if (differing is not [({ ForDisplay.Nodes: { } nodes }, var other)] || nodes != other.ForDisplay.Nodes) return null;
         return $"the shares round down to the same {nodes.Text()}";
     }
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
-    private static bool IsExplained(UnchangedInput one, IReadOnlyList<IneffectiveKey> told) => one.CannotApply
-        && (IsVariant(one) ? told.Any(key => key.Variants.Contains(one.Name))
-            : one.Keys.Count > 0 && one.Keys.All(path => told.Any(key => key.Covers(path))));
+    private static bool IsExplained(UnchangedInput input, IReadOnlyList<IneffectiveKey> reported) => input.CannotApply
+        && (IsVariant(input) ? reported.Any(key => key.Variants.Contains(input.Name))
+            : input.Keys.Count > 0 && input.Keys.All(path => reported.Any(key => key.Covers(path))));
 
     /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
-    private static bool IsTooLate(UnchangedInput one, ScenarioResult result) => IsVariant(one)
+    private static bool IsTooLate(UnchangedInput input, ScenarioResult result) => IsVariant(input)
         && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
-            && one.Name == problem.Condition);
+            && input.Name == problem.Condition);
 
-    private static bool IsVariant(UnchangedInput one) => one.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
+    private static bool IsVariant(UnchangedInput input) => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 
-    public static bool IsFinding(ScenarioResult result, UnchangedInput one) =>
-        one.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
+    public static bool IsFinding(ScenarioResult result, UnchangedInput input) =>
+        input.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
 
     private static RichText Sentence(UnchangedInput[] same)
     {
         bool isOne = same.Length == 1;
-        string[] keys = [.. same.SelectMany(one => one.Keys).Distinct()];
+        string[] keys = [.. same.SelectMany(input => input.Keys).Distinct()];
         string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
         string start = $"No run changed with {Names(same)}";
         if (same[0].CannotApply)
@@ -84,7 +84,7 @@ internal static class NoEffectFindings
                 : $"{start}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
         }
 
-        int seeds = same.Min(one => one.Seeds);
+        int seeds = same.Min(input => input.Seeds);
         bool isPlural = named is null ? !isOne : keys.Length > 1;
         return RichText.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
             + $"{named ?? (isOne ? "it" : "they")} "
@@ -95,11 +95,11 @@ internal static class NoEffectFindings
 
     private static string Names(UnchangedInput[] same)
     {
-        if (IsVariant(same[0])) return OverrideText.Named(same.Select(one => $"'{one.Name}'"));
-        return same.DistinctBy(one => one.Reference).Count() == 1
-            ? OverrideText.Named(same.Select(one => one.Name)) + Versus(same[0])
-            : OverrideText.Named(same.Select(one => one.Name + Versus(one)));
+        if (IsVariant(same[0])) return OverrideText.Named(same.Select(input => $"'{input.Name}'"));
+        return same.DistinctBy(input => input.Reference).Count() == 1
+            ? OverrideText.Named(same.Select(input => input.Name)) + Versus(same[0])
+            : OverrideText.Named(same.Select(input => input.Name + Versus(input)));
 
-        static string Versus(UnchangedInput one) => one.Reference is null ? "" : $" vs {one.Reference}";
+        static string Versus(UnchangedInput input) => input.Reference is null ? "" : $" vs {input.Reference}";
     }
 }

@@ -11,15 +11,15 @@ internal static class OverloadFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result)
     {
-        List<Occurrence> trends = [.. ProblemFindings.Overloads(result).Select(one => one with { IsTrendOnly = true })];
+        List<Occurrence> trends = [.. ProblemFindings.Overloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
         foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings.In(result, SymptomKind.Overload))
         {
-            foreach (var stage in symptom.Runs.SelectMany(run => run.Health!.Overloads, (run, one) => (run.Key, one))
-                .GroupBy(pair => pair.one.Stage).OrderBy(same => same.Key))
+            foreach (var stage in symptom.Runs.SelectMany(run => run.Health!.Overloads, (run, overload) => (run.Key, overload))
+                .GroupBy(pair => pair.overload.Stage).OrderBy(same => same.Key))
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
-                Occurrence? trend = trends.Find(one => result.AsSampled(one.Scope) == sample.Scope
-                    && found.Evidence.Metric is { } load && one.Evidence.Metric?.Equals(load) != false);
+                Occurrence? trend = trends.Find(occurrence => result.AsSampled(occurrence.Scope) == sample.Scope
+                    && found.Evidence.Metric is { } load && occurrence.Evidence.Metric?.Equals(load) != false);
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -32,35 +32,35 @@ internal static class OverloadFindings
     {
         List<RichText> sentences =
         [
-            .. from stage in text.All.Where(one => !one.IsTrendOnly)
-                   .GroupBy(one => OverloadText.Clause([one.Overload!]))
-               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(one => one.IsLowerBound)
+            .. from stage in text.All.Where(occurrence => !occurrence.IsTrendOnly)
+                   .GroupBy(occurrence => OverloadText.Clause([occurrence.Overload!]))
+               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(occurrence => occurrence.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null),
         ];
-        Occurrence[] trends = [.. text.All.Where(one => one.IsTrendOnly)];
+        Occurrence[] trends = [.. text.All.Where(occurrence => occurrence.IsTrendOnly)];
         if (trends.Length > 0) sentences.Insert(0, text.For(trends).Each());
         return RichText.Join(" ", sentences);
     }
 
     /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
-    public static string? Name(Occurrence[] some) =>
-        some.Any(found => found.Overload is null) ? null : OverloadText.Clause(some.Select(found => found.Overload!));
+    public static string? Name(Occurrence[] occurrences) =>
+        occurrences.Any(found => found.Overload is null) ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
 
     /// <summary>The same with the capacity.</summary>
-    public static RichText? Overloaded(Occurrence[] some)
+    public static RichText? Overloaded(Occurrence[] occurrences)
     {
-        if (Name(some) is not { } stages) return null;
-        if (some.MaxBy(one => one.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
-            && some.All(one => one.Overload!.Stage is LoadedStage.Gossip))
+        if (Name(occurrences) is not { } stages) return null;
+        if (occurrences.MaxBy(occurrence => occurrence.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
+            && occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
             return RichText.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
-        RichText[] capacities = [.. some.Select(one => (RichText)OverloadText.Capacity(one.Overload!)).Distinct()];
+        RichText[] capacities = [.. occurrences.Select(occurrence => (RichText)OverloadText.Capacity(occurrence.Overload!)).Distinct()];
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
 
     private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
     {
-        Overload middle = byRun.Values.OrderBy(one => one.Load).ElementAt(byRun.Count / 2);
+        Overload middle = byRun.Values.OrderBy(overload => overload.Load).ElementAt(byRun.Count / 2);
         FindingEvidence evidence = new(byRun.Count, sample.Runs.Count)
         {
             Metric = middle.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(middle.Stage).Name,

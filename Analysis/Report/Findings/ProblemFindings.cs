@@ -38,8 +38,8 @@ internal static class ProblemFindings
     /// </summary>
     public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
         ? Where(result, ProblemKind.Fork).Select(Detect)
-        : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, one) =>
-            one with { Evidence = one.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
+        : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, occurrence) =>
+            occurrence with { Evidence = occurrence.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
     /// <summary>All incorrect seals, of which only those that fail the job are problems.</summary>
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
@@ -58,11 +58,11 @@ internal static class ProblemFindings
         from problem in Where(result, ProblemKind.ExpectationMissed)
         let label = $"The expectation {BoundOf(problem)} "
             + (problem.Bound?.Verdict is BoundVerdict.Unknown ? "could not be judged" : "was missed")
-        let one = Detect(problem)
-        select one with
+        let occurrence = Detect(problem)
+        select occurrence with
         {
             Label = label,
-            Detail = $"{label} {FindingText.Runs(result, one)}"
+            Detail = $"{label} {FindingText.Runs(result, occurrence)}"
                 + (problem.Bound is { } judged ? $" ({BoundText.Evidence(judged)})." : "."),
         };
 
@@ -71,10 +71,10 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.VerdictReversed)
-        let one = Detect(problem with { Detail = Reversal(result, problem)?.Text })
-        select one with
+        let occurrence = Detect(problem with { Detail = Reversal(result, problem)?.Text })
+        select occurrence with
         {
-            Detail = $"The verdict is not robust{(one.Scope.Set is { } set ? $": {set}" : " in")} {one.Detail}.",
+            Detail = $"The verdict is not robust{(occurrence.Scope.Set is { } set ? $": {set}" : " in")} {occurrence.Detail}.",
         };
 
     /// <summary>What reverses a verdict, with the labels that the result gives its sets.</summary>
@@ -87,16 +87,16 @@ internal static class ProblemFindings
 
     public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
         from problem in Where(result, ProblemKind.Overload)
-        let one = Detect(problem)
+        let occurrence = Detect(problem)
         let hasDiverged = result.Divergence?.Arms.Any(arm =>
             arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true
-        select one with
+        select occurrence with
         {
-            IsIn = one.IsIn ?? (problem.Metric is { } load ? run => run[load] > 1 : null),
+            IsIn = occurrence.IsIn ?? (problem.Metric is { } load ? run => run[load] > 1 : null),
             Detail = problem.Metric is null
-                ? Say($"{MetricFormatter.Capitalized(one.Detail!)} {FindingText.Runs(result, one)}")
+                ? Say($"{MetricFormatter.Capitalized(occurrence.Detail!)} {FindingText.Runs(result, occurrence)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")
-                : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity {FindingText.Runs(result, one)}"
+                : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity {FindingText.Runs(result, occurrence)}"
                     + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")
                     + "length of the run and are lower bounds.",
         };

@@ -25,9 +25,9 @@ internal static class ProblemRows
 {
     /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have
     /// some.</summary>
-    public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all.OrderBy(one =>
-        (one.Severity is not FindingSeverity.Error, (int?)one.Rule.Symptom ?? int.MaxValue,
-            one.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
+    public static IEnumerable<FindingGroup> InOrder(IEnumerable<FindingGroup> all) => all.OrderBy(finding =>
+        (finding.Severity is not FindingSeverity.Error, (int?)finding.Rule.Symptom ?? int.MaxValue,
+            finding.Rule is { Rank: OutcomeRank.Losses, Mention: Mention.Never }));
 
     /// <summary>A finding's row, a row for each of its kinds if it has several, and its causes.</summary>
     public static IEnumerable<ProblemRow> List(ScenarioResult result, FindingGroup finding)
@@ -41,42 +41,42 @@ internal static class ProblemRows
         if (parts.DistinctBy(part => part.Label).Count() == 1) parts = [];
 
         // A consequence has the cause of another row.
-        if (finding.Rule.ListsCauses && !finding.Occurrences.Any(one => one.IsConsequence))
+        if (finding.Rule.ListsCauses && !finding.Occurrences.Any(occurrence => occurrence.IsConsequence))
             parts = parts.Concat(Causes(result, whole));
         string label = finding.IsLate ? LateFindings.Label(whole.Label) : whole.Label;
         return parts.Select(part => part with { IsPart = true })
             .Prepend(whole with { Label = finding.Code is "" ? label : $"{label} [{finding.Code}]" });
 
-        ProblemRow Row(Occurrence[] some) =>
-            new(finding, ProblemLabels.Name(finding, some), Counts(result, some));
+        ProblemRow Row(Occurrence[] occurrences) =>
+            new(finding, ProblemLabels.Name(finding, occurrences), Counts(result, occurrences));
     }
 
     public static Dictionary<FindingScope, RunCount> Counts(ScenarioResult result, IEnumerable<Occurrence> all) =>
-        all.GroupBy(one => result.AsSampled(one.Scope)).ToDictionary(same => same.Key, same => Count([.. same]));
+        all.GroupBy(occurrence => result.AsSampled(occurrence.Scope)).ToDictionary(same => same.Key, same => Count([.. same]));
 
     private static RunCount Count(Occurrence[] same)
     {
-        int most = same.Max(one => one.Evidence.Runs!.Value), total = same.Max(one => one.Evidence.OfRuns!.Value);
-        RunKey? example = same.SelectMany(one => one.Runs).MaxBy(Symptoms.Severity)?.Key ?? same[0].Unmeasured;
-        if (same.Length == 1 || most == total) return new RunCount(most, total, example);
-        if (same.Any(one => one.Affected.Length != one.Evidence.Runs))
-            return new(most, total, example, IsLowerBound: true);
-        return new RunCount(same.SelectMany(one => one.Affected).Distinct().Count(), total, example);
+        int max = same.Max(occurrence => occurrence.Evidence.Runs!.Value), total = same.Max(occurrence => occurrence.Evidence.OfRuns!.Value);
+        RunKey? example = same.SelectMany(occurrence => occurrence.Runs).MaxBy(Symptoms.Severity)?.Key ?? same[0].Unmeasured;
+        if (same.Length == 1 || max == total) return new RunCount(max, total, example);
+        if (same.Any(occurrence => occurrence.Affected.Length != occurrence.Evidence.Runs))
+            return new(max, total, example, IsLowerBound: true);
+        return new RunCount(same.SelectMany(occurrence => occurrence.Affected).Distinct().Count(), total, example);
     }
 
     /// <summary>A row for each cause of a finding, the most frequent first.</summary>
     private static IEnumerable<ProblemRow> Causes(ScenarioResult result, ProblemRow whole)
     {
-        var causes = whole.Finding.Occurrences.GroupBy(one => result.AsSampled(one.Scope))
+        var causes = whole.Finding.Occurrences.GroupBy(occurrence => result.AsSampled(occurrence.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same),
                 (same, cause) => (Scope: same.Key, cause.Name, cause.Runs)).ToArray();
-        var byName = causes.ToLookup(one => one.Name);
+        var byName = causes.ToLookup(cause => cause.Name);
         return whole.Finding.Occurrences.GroupBy(whole.Finding.Rule.KindOf)
-            .SelectMany(kind => kind.GroupBy(one => one.Scope))
+            .SelectMany(kind => kind.GroupBy(occurrence => occurrence.Scope))
             .SelectMany(same => AffectedRuns.ByCause(whole.Finding.Rule, same))
-            .OrderByDescending(one => one.Runs.Length)
-            .DistinctBy(one => one.Name)
+            .OrderByDescending(entry => entry.Runs.Length)
+            .DistinctBy(entry => entry.Name)
             .Select(cause => new ProblemRow(whole.Finding, $"cause: {cause.Name}", byName[cause.Name].ToDictionary(
-                one => one.Scope, one => new RunCount(one.Runs.Length, whole.Counts[one.Scope].OfRuns, one.Runs[0]))));
+                entry => entry.Scope, entry => new RunCount(entry.Runs.Length, whole.Counts[entry.Scope].OfRuns, entry.Runs[0]))));
     }
 }

@@ -8,7 +8,7 @@ internal static class ProblemScopes
 {
     public static (ScenarioResult, FindingGroup[]) Group(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        FindingGroup[] all = [.. findings.SelectMany(one => LateFindings.Split(result, BySet(result, one)))];
+        FindingGroup[] all = [.. findings.SelectMany(finding => LateFindings.Split(result, BySet(result, finding)))];
 
         // Each ordering is only one of a mechanism's runs.
         if (result.Limitations is { } table)
@@ -25,8 +25,8 @@ internal static class ProblemScopes
     public static FindingGroup BySet(ScenarioResult result, FindingGroup finding) => finding with
     {
         Occurrences = finding is { Rule.InAllSets: { } inAllSets, CountsRuns: true }
-            ? [.. inAllSets(result).Select(one => AffectedRuns.Added(finding.Rule, one, result))]
-            : [.. finding.Occurrences.SelectMany(one => Split(result, one))],
+            ? [.. inAllSets(result).Select(occurrence => AffectedRuns.Added(finding.Rule, occurrence, result))]
+            : [.. finding.Occurrences.SelectMany(occurrence => Split(result, occurrence))],
     };
 
     private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence whole)
@@ -36,21 +36,21 @@ internal static class ProblemScopes
         var labels = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
         var sets = whole.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
         return
-            from own in sets
-            let scope = whole.Scope with { Set = own.Key }
-            let runs = result.SamplesOf(own.Key).FirstOrDefault(one => one.Scope == result.AsSampled(scope))?.Runs ?? []
+            from set in sets
+            let scope = whole.Scope with { Set = set.Key }
+            let runs = result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.AsSampled(scope))?.Runs ?? []
             select whole with
             {
                 Scope = scope,
                 Evidence = whole.Evidence with
                 {
-                    Runs = own.Count(),
-                    OfRuns = own.Union(runs.Select(run => run.Key)).Count(),
+                    Runs = set.Count(),
+                    OfRuns = set.Union(runs.Select(run => run.Key)).Count(),
                     FirstSeconds = sets.Count == 1 ? whole.Evidence.FirstSeconds : null,
                 },
-                Runs = [.. runs.Where(run => own.Contains(run.Key))],
-                Affected = [.. own],
-                Unmeasured = whole.Unmeasured is null ? null : own.First(),
+                Runs = [.. runs.Where(run => set.Contains(run.Key))],
+                Affected = [.. set],
+                Unmeasured = whole.Unmeasured is null ? null : set.First(),
                 Detail = sets.Count > 1 && whole.Evidence.Count is not null ? null : whole.Detail,
             };
     }
@@ -61,7 +61,7 @@ internal static class ProblemScopes
     {
         ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
             .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))
-            .ToLookup(one => one.Scope, one => one.run);
+            .ToLookup(entry => entry.Scope, entry => entry.run);
         ScenarioResult merged = result with
         {
             Sets = [.. result.Sets.Select(nameOf).OfType<string>().Distinct()],
@@ -69,18 +69,18 @@ internal static class ProblemScopes
         };
         return (merged, [.. findings.Select(finding => !finding.CountsRuns ? finding : finding with
         {
-            Occurrences = [.. finding.Occurrences.Where(one => IsKept(one.Scope)).Select(Moved)],
+            Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(Moved)],
         })]);
 
         bool IsKept(FindingScope scope) => Wider(scope).Set is not null;
 
         FindingScope Wider(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
 
-        Occurrence Moved(Occurrence one) => one with
+        Occurrence Moved(Occurrence occurrence) => occurrence with
         {
-            Scope = Wider(one.Scope),
+            Scope = Wider(occurrence.Scope),
             Evidence =
-                one.Evidence with { OfRuns = Math.Max(one.Evidence.OfRuns ?? 0, runs[Wider(one.Scope)].Count()) },
+                occurrence.Evidence with { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Wider(occurrence.Scope)].Count()) },
         };
     }
 }

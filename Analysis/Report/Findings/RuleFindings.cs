@@ -14,30 +14,30 @@ internal static class RuleFindings
     ];
 
     private static IEnumerable<Occurrence> Detect(
-        ScenarioResult result, string rule, string limit, Func<RuleClamps, ClampCount> of)
+        ScenarioResult result, string rule, string limit, Func<RuleClamps, ClampCount> selector)
     {
         foreach (ScopedRuns sample in result.Samples)
         {
-            ClampCount[] runs = [.. sample.Runs.Select(run => run.Clamps).OfType<RuleClamps>().Select(of)];
+            ClampCount[] runs = [.. sample.Runs.Select(run => run.Clamps).OfType<RuleClamps>().Select(selector)];
             int affected = runs.Count(run => run.Raised + run.Lowered > 0);
             if (affected == 0) continue;
             double calls = runs.Sum(run => run.Calls);
             (string End, double Share)[] ends =
                 [("minimum", runs.Sum(run => run.Raised) / calls), ("maximum", runs.Sum(run => run.Lowered) / calls)];
             yield return new Occurrence(sample.Scope,
-                new FindingEvidence(affected, sample.Runs.Count) { Cause = rule, Value = ends.Sum(one => one.Share) })
+                new FindingEvidence(affected, sample.Runs.Count) { Cause = rule, Value = ends.Sum(end => end.Share) })
             {
-                Affected = [.. sample.Runs.Where(run => run.Clamps is { } own && of(own).Raised + of(own).Lowered > 0)
+                Affected = [.. sample.Runs.Where(run => run.Clamps is { } clamps && selector(clamps).Raised + selector(clamps).Lowered > 0)
                     .Select(run => run.Key)],
                 Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + RichText.Join(" and ",
-                    ends.Where(one => one.Share > 0).Select(one =>
-                        Say($"to the {one.End} {limit} in {Notation.Rate.Text(one.Share)}")))
+                    ends.Where(end => end.Share > 0).Select(entry =>
+                        Say($"to the {entry.End} {limit} in {Notation.Rate.Text(entry.Share)}")))
                     + $" of its calls{Places.Under(result, sample.Scope)}.",
             };
         }
     }
 
-    public static RichText WasClamped(Occurrence[] some) =>
-        $"your {ProblemLabels.Causes(some, one => one.Evidence.Cause!)} "
-        + RichText.Say($"rule was clamped in {ProblemLabels.LargestShare(some)} of its calls");
+    public static RichText WasClamped(Occurrence[] occurrences) =>
+        $"your {ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!)} "
+        + RichText.Say($"rule was clamped in {ProblemLabels.LargestShare(occurrences)} of its calls");
 }

@@ -33,7 +33,7 @@ internal static class StudyFindings
 
     /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
     public static IEnumerable<string> OnlyBreach(FindingGroup finding) =>
-        finding.Occurrences.DistinctBy(one => one.Scope).Count() == 1 ? [finding.Text] : [];
+        finding.Occurrences.DistinctBy(occurrence => occurrence.Scope).Count() == 1 ? [finding.Text] : [];
 
     private static Occurrence Detect(ScenarioResult result, LimitResult limit) => new(
         new FindingScope(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition),
@@ -73,10 +73,10 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> IgnoredFlags(ScenarioResult result) =>
         result.IgnoredFlags.Select(sentence => Whole(new FindingEvidence(), sentence));
 
-    public static IEnumerable<Occurrence> Caveats(ScenarioResult result) => result.Caveats.Select(one =>
-        new Occurrence(new FindingScope(Condition: one.Condition), new FindingEvidence { Cause = one.Cause })
+    public static IEnumerable<Occurrence> Caveats(ScenarioResult result) => result.Caveats.Select(caveat =>
+        new Occurrence(new FindingScope(Condition: caveat.Condition), new FindingEvidence { Cause = caveat.Cause })
         {
-            Detail = one.Condition is null ? one.Sentence : $"Under '{one.Condition}': {one.Sentence}",
+            Detail = caveat.Condition is null ? caveat.Sentence : $"Under '{caveat.Condition}': {caveat.Sentence}",
         });
 
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
@@ -113,9 +113,9 @@ internal static class StudyFindings
     /// </summary>
     private static IEnumerable<string> Concerned(ScenarioResult result) => result switch
     {
-        { Tune: { } tune } => tune.Chosen.Select(one => one.Set).DefaultIfEmpty(tune.Today),
+        { Tune: { } tune } => tune.Chosen.Select(proposedSet => proposedSet.Set).DefaultIfEmpty(tune.Today),
         { Sets.Count: 1 } => result.Sets,
-        { Committees: { } sizes } => sizes.Where(one => one.MeetsLimits is true).Select(one => one.Set),
+        { Committees: { } sizes } => sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
         { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
         _ => result.Sets.Where(set => LimitText.Select(result, set).All(limit => limit.State is not LimitState.Broken)),
@@ -142,21 +142,21 @@ internal static class StudyFindings
     }
 
     public static IEnumerable<Occurrence> LargeOperators(ScenarioResult result) =>
-        from one in result.LargeOperators
-        let set = result.Arms.FirstOrDefault(arm => arm.Set == one.Set)?.Label ?? one.Set
-        select new Occurrence(new FindingScope(set, one.Condition),
-            new FindingEvidence(one.Runs, one.OfRuns) { Value = one.Chance, Cause = one.All[0].Name })
+        from operators in result.LargeOperators
+        let set = result.Arms.FirstOrDefault(arm => arm.Set == operators.Set)?.Label ?? operators.Set
+        select new Occurrence(new FindingScope(set, operators.Condition),
+            new FindingEvidence(operators.Runs, operators.OfRuns) { Value = operators.Chance, Cause = operators.All[0].Name })
         {
-            IsIn = run => run.Key == one.Example,
-            Large = one,
+            IsIn = run => run.Key == operators.Example,
+            Large = operators,
         };
 
     public static RichText SayLargeOperators(FindingText text) =>
-        OperatorText.Sentences([.. text.All.Select(one => one.Large!)]);
+        OperatorText.Sentences([.. text.All.Select(occurrence => occurrence.Large!)]);
 
-    public static IEnumerable<Occurrence> Overrides(ScenarioResult result) => result.OverriddenConditions.Select(one =>
-        new Occurrence(new FindingScope(one.Set, one.Variant), new FindingEvidence { Cause = one.Keys }));
+    public static IEnumerable<Occurrence> Overrides(ScenarioResult result) => result.OverriddenConditions.Select(cancelled =>
+        new Occurrence(new FindingScope(cancelled.Set, cancelled.Variant), new FindingEvidence { Cause = cancelled.Keys }));
 
     public static RichText SayOverrides(FindingText text) => OverrideText.Say(
-        text.All.Select(one => new CancelledOverride(one.Scope.Condition!, one.Scope.Set!, one.Evidence.Cause!)));
+        text.All.Select(occurrence => new CancelledOverride(occurrence.Scope.Condition!, occurrence.Scope.Set!, occurrence.Evidence.Cause!)));
 }

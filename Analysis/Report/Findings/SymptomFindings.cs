@@ -15,30 +15,30 @@ internal static class SymptomFindings
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
         Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
-        HashSet<FindingScope> told = [.. arms.Select(one => result.AsSampled(one.Scope))];
-        return arms.Concat(In(result, kind).Where(one => !told.Contains(one.Sample.Scope))
-            .Select(one => Detect(one.Sample, one.Symptom)));
+        HashSet<FindingScope> told = [.. arms.Select(occurrence => result.AsSampled(occurrence.Scope))];
+        return arms.Concat(In(result, kind).Where(entry => !told.Contains(entry.Sample.Scope))
+            .Select(entry => Detect(entry.Sample, entry.Symptom)));
     };
 
     public static RichText SayUnsealed(FindingText text) =>
-        SayShare(text, UnsealedText.Predicate(text.All.SelectMany(one => one.Runs)));
+        SayShare(text, UnsealedText.Predicate(text.All.SelectMany(occurrence => occurrence.Runs)));
 
-    public static RichText Unsealed(Occurrence[] some) => ProblemLabels.LargestShare(some)
-        + $" of transactions {UnsealedText.Predicate(some.SelectMany(one => one.Runs))}";
+    public static RichText Unsealed(Occurrence[] occurrences) => ProblemLabels.LargestShare(occurrences)
+        + $" of transactions {UnsealedText.Predicate(occurrences.SelectMany(occurrence => occurrence.Runs))}";
 
-    public static RichText FailedScripts(IEnumerable<Occurrence> some) =>
-        ProblemLabels.LargestShare([.. some]) + " of scripts failed in the worst two minutes";
+    public static RichText FailedScripts(IEnumerable<Occurrence> occurrences) =>
+        ProblemLabels.LargestShare([.. occurrences]) + " of scripts failed in the worst two minutes";
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static RichText SayShare(FindingText text, string predicate) =>
-        text.For(text.All.Select(one => text.All.All(other => Equals(other.Detail, one.Detail))
-            ? one with { Detail = null } : one)).InRuns((text.All.Sum(one => one.Evidence.Runs) > 1 ? "Up to " : "")
-            + Say($"{MetricFormatter.Percent(text.All.Max(one => one.Evidence.Value!.Value))} of transactions "
+        text.For(text.All.Select(occurrence => text.All.All(other => Equals(other.Detail, occurrence.Detail))
+            ? occurrence with { Detail = null } : occurrence)).InRuns((text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "")
+            + Say($"{MetricFormatter.Percent(text.All.Max(occurrence => occurrence.Evidence.Value!.Value))} of transactions "
             + $"{predicate}"));
 
-    public static string EndOfFallback(Occurrence[] some)
+    public static string EndOfFallback(Occurrence[] occurrences)
     {
-        Measurement[] runs = [.. some.SelectMany(one => one.Runs)];
+        Measurement[] runs = [.. occurrences.SelectMany(occurrence => occurrence.Runs)];
         int ended = runs.Count(run => run.Health?.Fallback is { Censoring: Statistics.CensoringKind.None });
         if (runs.Any(run => run.Health?.Fallback is null)) return "";
         if (ended == 0) return ", and did not end";
@@ -55,7 +55,7 @@ internal static class SymptomFindings
         : null;
 
     public static RichText SayCrashLoops(FindingText text) =>
-        text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(one => one.Runs))));
+        text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(occurrence => occurrence.Runs))));
 
     public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
         from sample in result.Samples
@@ -65,8 +65,8 @@ internal static class SymptomFindings
 
     public static Occurrence Detect(ScopedRuns sample, SharedSymptom symptom)
     {
-        ILookup<RunKey, Blocker?> causes = symptom.Each.ToLookup(one => one.Run.Key, one => one.Cause);
-        bool hasCause = !symptom.IsConsequence && symptom.Each.Any(one => one.Cause is not null);
+        ILookup<RunKey, Blocker?> causes = symptom.Each.ToLookup(runSymptom => runSymptom.Run.Key, runSymptom => runSymptom.Cause);
+        bool hasCause = !symptom.IsConsequence && symptom.Each.Any(runSymptom => runSymptom.Cause is not null);
         Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
         {
             IsIn = run => causes.Contains(run.Key),
@@ -74,14 +74,14 @@ internal static class SymptomFindings
             FollowsDivergence = symptom.FollowsDivergence,
             IsExplained = symptom.IsConsequence,
             IsConsequence = symptom.IsConsequence
-                && (symptom.Kind is SymptomKind.CrashLoop || symptom.Each.All(one => Harm.Halt.IsIn(one.Run))),
+                && (symptom.Kind is SymptomKind.CrashLoop || symptom.Each.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
         };
-        (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(one => one.Nodes.Count));
+        (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
-        string[] names = [.. symptom.Each.SelectMany(one => one.Nodes).Distinct()];
-        int most = symptom.Each.Max(one => one.Nodes.Count);
-        string who = names.Length is 1 or 2 && most == names.Length ? Joined(names, "and")
-            : $"{(most > 1 ? upTo : "")}{Count(most, "node")}, such as {names.FirstOrDefault()}";
+        string[] names = [.. symptom.Each.SelectMany(runSymptom => runSymptom.Nodes).Distinct()];
+        int max = symptom.Each.Max(runSymptom => runSymptom.Nodes.Count);
+        string who = names.Length is 1 or 2 && max == names.Length ? Joined(names, "and")
+            : $"{(max > 1 ? upTo : "")}{Count(max, "node")}, such as {names.FirstOrDefault()}";
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions or SymptomKind.FailedScripts =>
@@ -90,7 +90,7 @@ internal static class SymptomFindings
                 With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
             SymptomKind.StuckNodes => With(nodes, null, who),
             SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
-            SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(one => (int)one.Size!.Value.Value)]),
+            SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),
             _ => found,
         };
 

@@ -13,19 +13,19 @@ internal static class UnfinishedFindings
         from problem in result.Problems
         where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
             or ProblemKind.ActionTooLate
-        let one = ProblemFindings.Detect(problem)
+        let occurrence = ProblemFindings.Detect(problem)
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
-        select one with
+        select occurrence with
         {
-            Evidence = one.Evidence with { Cause = NameOf(problem.Kind), Count = problem.Nodes },
+            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.Nodes },
             IsLowerBound = problem.Censors,
             Duration = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
                 ProblemKind.EpochsUsedUp => "the epochs were used up before the duration; write longer epochs",
-                ProblemKind.FaultNotReached => RichText.Say($"a fault never began: {one.Detail}{advice}"),
-                ProblemKind.ActionTooLate => RichText.Say($"{one.Detail}{advice}"),
-                _ => one.Detail,
+                ProblemKind.FaultNotReached => RichText.Say($"a fault never began: {occurrence.Detail}{advice}"),
+                ProblemKind.ActionTooLate => RichText.Say($"{occurrence.Detail}{advice}"),
+                _ => occurrence.Detail,
             },
         };
 
@@ -35,21 +35,21 @@ internal static class UnfinishedFindings
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
     public static bool Censors(ScenarioResult result) => result.Problems.Any(problem => problem.Censors);
 
-    public static bool AwaitsNodes(Occurrence one) => Is(one, ProblemKind.NodesDueBack);
+    public static bool AwaitsNodes(Occurrence occurrence) => Is(occurrence, ProblemKind.NodesDueBack);
 
-    public static string LeadOf(Occurrence one)
+    public static string LeadOf(Occurrence occurrence)
     {
-        if (AwaitsNodes(one)) return "Nodes were still offline, loading or catching up at the end";
-        return Is(one, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
+        if (AwaitsNodes(occurrence)) return "Nodes were still offline, loading or catching up at the end";
+        return Is(occurrence, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
     }
 
     public static string? Advice(Occurrence[] all) => !Is(all[0], ProblemKind.NodesDueBack) ? null
-        : (all.Any(one => one.IsLowerBound) ? "they may yet diverge, so " : "")
+        : (all.Any(occurrence => occurrence.IsLowerBound) ? "they may yet diverge, so " : "")
             + $"write {all[0].Duration} to observe their return";
 
     public static IEnumerable<string> Remedies(FindingGroup finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
         same => Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
-            : same.DistinctBy(one => one.Evidence.Cause).Select(one => $"{same.Key}: {one.Detail}."));
+            : same.DistinctBy(occurrence => occurrence.Evidence.Cause).Select(occurrence => $"{same.Key}: {occurrence.Detail}."));
 
-    private static bool Is(Occurrence one, ProblemKind kind) => one.Evidence.Cause == NameOf(kind);
+    private static bool Is(Occurrence occurrence, ProblemKind kind) => occurrence.Evidence.Cause == NameOf(kind);
 }

@@ -14,8 +14,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
     private HashSet<string?> Troubled => field ??=
     [
         .. FindingCatalogue.DetectAll(result, isShort: true).Where(finding => finding.CountsRuns)
-            .SelectMany(finding => ProblemScopes.BySet(result, finding).Occurrences, (_, one) => one.Scope.Set),
-        .. result.Limits.Where(one => one.State is LimitState.Broken).Select(one => one.Set),
+            .SelectMany(finding => ProblemScopes.BySet(result, finding).Occurrences, (_, occurrence) => occurrence.Scope.Set),
+        .. result.Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set),
     ];
 
     /// <summary>The points before the first problem of each line, with their runs that cannot be judged.</summary>
@@ -28,13 +28,13 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
 
     /// <summary>The length with which the runs would show the first problem; null if they are long enough.</summary>
     public double? NeededSeconds() => result is not { Curve: not null, Arms: [] } ? null : Unjudged
-        .SelectMany(one => new[] { 2 * one.Run.Periods?.End.TotalSeconds, AmpleViews * one.Run[ViewTimes.Mean.Name] })
+        .SelectMany(entry => new[] { 2 * entry.Run.Periods?.End.TotalSeconds, AmpleViews * entry.Run[ViewTimes.Mean.Name] })
         .Max();
 
     /// <summary>Null if all levels before the first problem could be judged.</summary>
     public string? Text()
     {
-        string[] levels = [.. Unjudged.Select(one => one.Level.ForDisplay.Text).Distinct()];
+        string[] levels = [.. Unjudged.Select(entry => entry.Level.ForDisplay.Text).Distinct()];
         if (levels is []) return null;
         return (Troubled.Count > 0 ? "Problems may begin earlier" : "It is unknown whether a level has a problem")
             + $": the runs are too short to judge the epoch schedule at {Capped(levels, "and")}.";

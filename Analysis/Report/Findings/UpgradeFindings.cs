@@ -10,17 +10,17 @@ namespace FlowSim.Analysis.Report;
 internal static class UpgradeFindings
 {
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
-        arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals, (arm, one) => Late(one, arm.LateWrongSeals));
+        arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals, (arm, occurrence) => Late(occurrence, arm.LateWrongSeals));
 
     public static IEnumerable<Occurrence> EpochFallbacks(ScenarioResult result) => InArms(result,
-        arm => arm.RunsInFallback.Events + arm.LateFallbacks, (arm, one) => Late(one, arm.LateFallbacks));
+        arm => arm.RunsInFallback.Events + arm.LateFallbacks, (arm, occurrence) => Late(occurrence, arm.LateFallbacks));
 
     public static IEnumerable<Occurrence> UnplannedChanges(ScenarioResult result) =>
         InArms(result, arm => arm.UnplannedChanges.Count);
 
     public static IEnumerable<Occurrence> NotActivated(ScenarioResult result) =>
-        InArms(result, arm => arm.RunsNotActivated, (arm, one) =>
-            WhyNotActivated(arm) is { } why ? one with { Detail = why, IsConsequence = true } : one);
+        InArms(result, arm => arm.RunsNotActivated, (arm, occurrence) =>
+            WhyNotActivated(arm) is { } why ? occurrence with { Detail = why, IsConsequence = true } : occurrence);
 
     private static string? WhyNotActivated(DivergenceArm arm)
     {
@@ -40,7 +40,7 @@ internal static class UpgradeFindings
         {
             Detail = "they reported chunk faults, or a state that differs from the seals",
         }),
-        .. OfNodes(result, arm => arm.Cases.Where(one => one.DivergedInWindow)).Select(one => one with
+        .. OfNodes(result, arm => arm.Cases.Where(windowed => windowed.DivergedInWindow)).Select(occurrence => occurrence with
         {
             IsInAnswer = result.Subject.IsUpgrade() || result.RareCause is not null,
         }),
@@ -48,14 +48,14 @@ internal static class UpgradeFindings
 
     /// <summary>The kinds of case in which a run's nodes diverged.</summary>
     public static IEnumerable<FindingCause> DivergenceCauses(Measurement run) =>
-        from one in run.Divergence?.Cases ?? []
-        where one.Divergence is not null
-        group one by one.Kind into same
-        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(one => one.Divergence!.Height),
-            [.. same.Select(one => new CauseNode(one.Node, NameOf(NodeStallState.Diverged), one.Image)).Distinct()]);
+        from nodeCase in run.Divergence?.Cases ?? []
+        where nodeCase.Divergence is not null
+        group nodeCase by nodeCase.Kind into same
+        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(candidate => candidate.Divergence!.Height),
+            [.. same.Select(candidate => new CauseNode(candidate.Node, NameOf(NodeStallState.Diverged), candidate.Image)).Distinct()]);
 
     public static IEnumerable<Occurrence> StuckNodes(ScenarioResult result) =>
-        OfNodes(result, arm => arm.Cases.Where(one => one.Case.IsStuck), one => !one.StuckInWindow);
+        OfNodes(result, arm => arm.Cases.Where(windowed => windowed.Case.IsStuck), windowed => !windowed.StuckInWindow);
 
     public static IEnumerable<Occurrence> OutsideWindow(ScenarioResult result) =>
         OfNodes(result, arm => arm.WindowMisleads ? arm.OutsideWindow : []);
@@ -63,8 +63,8 @@ internal static class UpgradeFindings
     public static IEnumerable<Occurrence> WrongRules(ScenarioResult result) =>
         from arm in Arms(result)
         where Unharmed(arm.Arm) > 0
-        let exposed = arm.Arm.Cases.Where(one => one.Case.Exposure is not null).ToArray()
-        let runs = exposed.DistinctBy(one => one.Run).Count()
+        let exposed = arm.Arm.Cases.Where(windowed => windowed.Case.Exposure is not null).ToArray()
+        let runs = exposed.DistinctBy(windowed => windowed.Run).Count()
         select arm.Place with
         {
             Evidence = arm.Place.Evidence with { Runs = runs, Count = Unharmed(arm.Arm) },
@@ -81,17 +81,17 @@ internal static class UpgradeFindings
             : 0;
 
     public static IEnumerable<Occurrence> PlanDeviations(ScenarioResult result) =>
-        InArms(result, arm => arm.RunsWithSkippedAction.Count, (arm, one) => one with
+        InArms(result, arm => arm.RunsWithSkippedAction.Count, (arm, occurrence) => occurrence with
         {
-            Evidence = one.Evidence with { Count = arm.SkippedActions },
-            Detail = IsByGate(arm) || one.Evidence.Runs > 1 ? null : Count(arm.SkippedActions, "action"),
+            Evidence = occurrence.Evidence with { Count = arm.SkippedActions },
+            Detail = IsByGate(arm) || occurrence.Evidence.Runs > 1 ? null : Count(arm.SkippedActions, "action"),
             IsByGate = IsByGate(arm),
             IsIn = run => arm.RunsWithSkippedAction.Contains(run.Key),
         });
 
     /// <summary>The sentences on plan deviations. A gate that stops a rollout has done its job.</summary>
     public static RichText PlanDeviationText(FindingText text) => RichText.Join(" ", text.All.Select(Deviation)
-        .GroupBy(one => one.What, one => one.Where)
+        .GroupBy(entry => entry.What, entry => entry.Where)
         .Select(same => text.For(same).InRuns(same.Key)));
 
     public static IEnumerable<Occurrence> CompressionBias(ScenarioResult result) =>
@@ -126,15 +126,15 @@ internal static class UpgradeFindings
         Func<DivergenceArm, Occurrence, Occurrence>? complete = null) =>
         from arm in Arms(result)
         where runs(arm.Arm) > 0
-        let one = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
-        select complete?.Invoke(arm.Arm, one) ?? one;
+        let occurrence = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
+        select complete?.Invoke(arm.Arm, occurrence) ?? occurrence;
 
-    public static (string What, Occurrence Where) Deviation(Occurrence one) => one switch
+    public static (string What, Occurrence Where) Deviation(Occurrence occurrence) => occurrence switch
     {
-        { IsByGate: true } => ("An upgraded node failed, so the health gate stopped the rollout", one),
-        _ when ProcedureFindings.MostLeft(one.Runs) is { } left => ("The procedure left nodes on the old image",
-            one with { Detail = $"up to {Count(left, "node")} in a run" }),
-        _ => ("Operators did not carry out planned actions", one),
+        { IsByGate: true } => ("An upgraded node failed, so the health gate stopped the rollout", occurrence),
+        _ when ProcedureFindings.MostLeft(occurrence.Runs) is { } left => ("The procedure left nodes on the old image",
+            occurrence with { Detail = $"up to {Count(left, "node")} in a run" }),
+        _ => ("Operators did not carry out planned actions", occurrence),
     };
 
     /// <summary>One occurrence per arm that has matching nodes, with their count by role.</summary>
@@ -142,10 +142,10 @@ internal static class UpgradeFindings
         ScenarioResult result, Func<DivergenceArm, IEnumerable<WindowedCase>> cases,
         Func<WindowedCase, bool>? isLate = null) =>
         from arm in Arms(result)
-        let nodes = cases(arm.Arm).DistinctBy(one => (one.Run, one.Case.Node)).ToArray()
+        let nodes = cases(arm.Arm).DistinctBy(windowed => (windowed.Run, windowed.Case.Node)).ToArray()
         where nodes.Length > 0
-        let runs = nodes.Select(one => one.Run).ToHashSet()
-        let late = isLate is null ? 0 : nodes.Where(isLate).DistinctBy(one => one.Run).Count()
+        let runs = nodes.Select(windowed => windowed.Run).ToHashSet()
+        let late = isLate is null ? 0 : nodes.Where(isLate).DistinctBy(windowed => windowed.Run).Count()
         select arm.Place with
         {
             Evidence = arm.Place.Evidence with { Runs = runs.Count, Count = nodes.Length },
@@ -156,8 +156,8 @@ internal static class UpgradeFindings
     /// <summary>The nodes of each role in the run that has the most of some cases.</summary>
     private static string InWorstRun(WindowedCase[] cases)
     {
-        var runs = cases.DistinctBy(one => (one.Run, one.Case.Node)).ToLookup(one => one.Run);
-        IEnumerable<string> roles = runs.MaxBy(run => run.Count())!.CountBy(one => one.Case.Role)
+        var runs = cases.DistinctBy(windowed => (windowed.Run, windowed.Case.Node)).ToLookup(windowed => windowed.Run);
+        IEnumerable<string> roles = runs.MaxBy(run => run.Count())!.CountBy(windowed => windowed.Case.Role)
             .OrderBy(role => role.Key).Select(role => Count(role.Value, $"{Strings.NameOf(role.Key)} node"));
         return Joined(roles, "and") + (runs.Count > 1 ? " in the worst run" : "");
     }
@@ -167,6 +167,6 @@ internal static class UpgradeFindings
 
     private static bool IsByGate(DivergenceArm arm) => arm.RunsStoppedByGate == arm.RunsWithSkippedAction.Count;
 
-    private static Occurrence Late(Occurrence one, int runs) =>
-        runs == 0 ? one : one with { Detail = Late(runs) };
+    private static Occurrence Late(Occurrence occurrence, int runs) =>
+        runs == 0 ? occurrence : occurrence with { Detail = Late(runs) };
 }

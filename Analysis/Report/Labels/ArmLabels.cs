@@ -22,8 +22,8 @@ internal sealed class ArmLabels
         labels = result.Sets.Union(result.Arms.Select(arm => arm.Set))
             .Select(set => (Set: set, Label: Mark(set,
                 result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)))
-            .Where(one => one.Set != one.Label)
-            .ToDictionary(one => one.Set, one => one.Label);
+            .Where(entry => entry.Set != entry.Label)
+            .ToDictionary(entry => entry.Set, entry => entry.Label);
     }
 
     /// <summary>Gives a result's only set another name.</summary>
@@ -41,49 +41,49 @@ internal sealed class ArmLabels
             : null;
 
     /// <summary>The set that a label stands for.</summary>
-    public string? SetOf(string? label) => labels.FirstOrDefault(one => one.Value == label).Key ?? label;
+    public string? SetOf(string? label) => labels.FirstOrDefault(pair => pair.Value == label).Key ?? label;
 
     public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
     {
         Sets = Relabel(result.Sets),
-        Levels = [.. result.Levels.Select(one => (Relabel(one.Set), one.Level))],
+        Levels = [.. result.Levels.Select(entry => (Relabel(entry.Set), entry.Level))],
         SetsWithRules = Relabel(result.SetsWithRules),
         SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
-        RuleRollouts = result.RuleRollouts?.Select(one => one with { Set = Relabel(one.Set) }).ToArray(),
+        RuleRollouts = result.RuleRollouts?.Select(rollout => rollout with { Set = Relabel(rollout.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm => arm with { Set = Relabel(arm.Set), Series = Mark(arm.Set, arm.Series) })],
-        Samples = [.. result.Samples.Select(one => one with { Scope = one.Scope with { Set = OfAny(one.Scope.Set) } })],
-        Problems = [.. result.Problems.Select(one => one with
+        Samples = [.. result.Samples.Select(sample => sample with { Scope = sample.Scope with { Set = OfAny(sample.Scope.Set) } })],
+        Problems = [.. result.Problems.Select(problem => problem with
         {
-            Set = OfAny(one.Set),
-            Challenged = one.Challenged is { } answer ? Relabel(answer) : null,
-            Bound = one.Bound?.Labelled(Relabel),
+            Set = OfAny(problem.Set),
+            Challenged = problem.Challenged is { } answer ? Relabel(answer) : null,
+            Bound = problem.Bound?.Labelled(Relabel),
         })],
-        Bounds = [.. result.Bounds.Select(one => one.Labelled(Relabel))],
-        Expectations = [.. result.Expectations.Select(one => one with { Set = OfAny(one.Set) })],
-        OverriddenConditions = [.. result.OverriddenConditions.Select(one => one with { Set = Relabel(one.Set) })],
+        Bounds = [.. result.Bounds.Select(bound => bound.Labelled(Relabel))],
+        Expectations = [.. result.Expectations.Select(expectation => expectation with { Set = OfAny(expectation.Set) })],
+        OverriddenConditions = [.. result.OverriddenConditions.Select(cancelled => cancelled with { Set = Relabel(cancelled.Set) })],
         Unchanged = result.Unchanged with
         {
-            Inputs = [.. result.Unchanged.Inputs.Select(one => one.Kind is not VariedKind.Set ? one
-                : one with { Name = Relabel(one.Name), Reference = OfAny(one.Reference) })],
+            Inputs = [.. result.Unchanged.Inputs.Select(input => input.Kind is not VariedKind.Set ? input
+                : input with { Name = Relabel(input.Name), Reference = OfAny(input.Reference) })],
         },
         Decision = Relabel(result.Decision),
         BestInFlowGo = Relabel(result.BestInFlowGo),
         Downtime = result.Downtime is not { } terms ? null : terms with
         {
             Arms = [.. terms.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })],
-            BreakEvens = [.. terms.BreakEvens.Select(one => one with { Below = Relabel(one.Below), Above = Relabel(one.Above) })],
+            BreakEvens = [.. terms.BreakEvens.Select(breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })],
         },
         HaltRisk = result.HaltRisk is not { } risk ? null : new HaltRiskResult(
             [.. risk.Arms.Select(arm => arm with { Set = Relabel(arm.Set), SaferThan = Relabel(arm.SaferThan) })],
-            [.. risk.BreakEvens.Select(one => one with { Below = Relabel(one.Below), Above = Relabel(one.Above) })]),
+            [.. risk.BreakEvens.Select(breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })]),
         Contrasts = Relabel(result.Contrasts),
         DivergedRuns = result.DivergedRuns.Labelled(Relabel, label => SetOf(label)!),
-        Drawbacks = [.. result.Drawbacks.Select(one => one with { Contrast = Relabel(one.Contrast) })],
+        Drawbacks = [.. result.Drawbacks.Select(drawback => drawback with { Contrast = Relabel(drawback.Contrast) })],
         Limits = [.. result.Limits.Select(Relabel)],
         Estimates = Relabel(result.Estimates),
         ClientFinality = Relabel(result.ClientFinality),
         Causes = Relabel(result.Causes),
-        ScheduleEstimates = result.ScheduleEstimates?.Select(one => one with { Set = Relabel(one.Set) }).ToArray(),
+        ScheduleEstimates = result.ScheduleEstimates?.Select(estimate => estimate with { Set = Relabel(estimate.Set) }).ToArray(),
         Divergence = result.Divergence is { } rates ? Relabel(rates) : null,
         RareCause = result.RareCause is not { } cause ? null : cause with
         {
@@ -94,16 +94,16 @@ internal sealed class ArmLabels
             Answers = [.. varied.Answers.Select(Relabel)],
             Inputs = varied.Inputs is not { } inputs ? null : inputs with
             {
-                Reversals = [.. inputs.Reversals.Select(one =>
-                    one with { Set = Relabel(one.Set), Reference = Relabel(one.Reference) })],
+                Reversals = [.. inputs.Reversals.Select(reversal =>
+                    reversal with { Set = Relabel(reversal.Set), Reference = Relabel(reversal.Reference) })],
             },
-            Decisions = [.. varied.Decisions.Select(one => one with { Winners = Relabel(one.Winners) })],
+            Decisions = [.. varied.Decisions.Select(decision => decision with { Winners = Relabel(decision.Winners) })],
         },
         Robustness = result.Robustness is not { } tested ? null : tested with
         {
             Tested = Relabel(tested.Tested),
             Cases = [.. tested.Cases.Select(Relabel)],
-            WorstCases = [.. tested.WorstCases.Select(one => one with { Set = Relabel(one.Set) })],
+            WorstCases = [.. tested.WorstCases.Select(worstCase => worstCase with { Set = Relabel(worstCase.Set) })],
         },
     };
 
@@ -132,14 +132,14 @@ internal sealed class ArmLabels
 
     private Contrast[] Relabel(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(Relabel)];
 
-    private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(one =>
-        one with { Set = Relabel(one.Set), VersusBaseline = one.VersusBaseline is { } versus ? Relabel(versus) : null })];
+    private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(estimate =>
+        estimate with { Set = Relabel(estimate.Set), VersusBaseline = estimate.VersusBaseline is { } versus ? Relabel(versus) : null })];
 
     private Decision? Relabel(Decision? decision) => decision is null ? null : decision with
     {
-        Ranking = [.. decision.Ranking.Select(one => one with { Set = Relabel(one.Set), Beats = Relabel(one.Beats) })],
+        Ranking = [.. decision.Ranking.Select(placedSet => placedSet with { Set = Relabel(placedSet.Set), Beats = Relabel(placedSet.Beats) })],
         Contenders = Relabel(decision.Contenders),
-        FailsMore = [.. decision.FailsMore.Select(one => (Relabel(one.Set), one.Harm))],
+        FailsMore = [.. decision.FailsMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
         Best = Relabel(decision.Best),
         NotRuledOut = Relabel(decision.NotRuledOut),
         Leader = OfAny(decision.Leader),
@@ -157,15 +157,15 @@ internal sealed class ArmLabels
             Equivalent = Relabel(decision.Standing.Equivalent),
             Trailing = Relabel(decision.Standing.Trailing),
         },
-        Leads = new(() => [.. decision.Leads.Value.Select(one =>
-            one with { Set = Relabel(one.Set), Rivals = Relabel(one.Rivals), RuledOut = Relabel(one.RuledOut) })]),
+        Leads = new(() => [.. decision.Leads.Value.Select(lead =>
+            lead with { Set = Relabel(lead.Set), Rivals = Relabel(lead.Rivals), RuledOut = Relabel(lead.RuledOut) })]),
     };
 
     private RobustnessCase Relabel(RobustnessCase tested) => tested with
     {
         Winners = Relabel(tested.Winners),
-        Losses = [.. tested.Losses.Select(one =>
-            one with { Set = Relabel(one.Set), BeatenBy = one.BeatenBy is { } gain ? Relabel(gain) : null })],
+        Losses = [.. tested.Losses.Select(loss =>
+            loss with { Set = Relabel(loss.Set), BeatenBy = loss.BeatenBy is { } gain ? Relabel(gain) : null })],
         Estimates = Relabel(tested.Estimates),
     };
 

@@ -65,21 +65,21 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     private static CurveLine[] Along(ScenarioResult result, string axis)
     {
         // A set whose runs all violated an invariant has only a problem.
-        HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(one => one.Set)];
+        HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(problem => problem.Set)];
         return
         [
-            .. result.Levels.Where(one => one.Level.Factor == axis && run.Contains(one.Set))
-                .GroupBy(one => NameOf(result, one.Set, level => level.Factor != axis))
-                .Select(line => new CurveLine(line.Key, [.. line.OrderBy(one => Harshness(one.Level))])),
+            .. result.Levels.Where(entry => entry.Level.Factor == axis && run.Contains(entry.Set))
+                .GroupBy(entry => NameOf(result, entry.Set, level => level.Factor != axis))
+                .Select(line => new CurveLine(line.Key, [.. line.OrderBy(entry => Harshness(entry.Level))])),
         ];
     }
 
     private static CurveLine[] OfSizes(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
         CommitteeResult[][] lines =
-            [.. committees.GroupBy(one => one.Settings).Select(line => line.OrderBy(one => one.Size).ToArray())];
+            [.. committees.GroupBy(committee => committee.Settings).Select(line => line.OrderBy(committee => committee.Size).ToArray())];
         return [.. lines.Select(line => new CurveLine(
-            Marked(result, line[0].Set, Name(line)), [.. line.Select(one => (one.Set, SizeOf(one)))]))];
+            Marked(result, line[0].Set, Name(line)), [.. line.Select(committee => (committee.Set, SizeOf(committee)))]))];
 
         string Name(CommitteeResult[] line) => line switch
         {

@@ -36,10 +36,10 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
     /// <summary>The sets by the words for their conditions.</summary>
     private IEnumerable<IGrouping<string, string>> GroupSets(IEnumerable<FindingScope> scopes, string everywhere) =>
         scopes.Select(result.AsSampled).Distinct().GroupBy(scope => scope.Set ?? result.Sets[0])
-            .GroupBy(own => IsWhole(own) ? everywhere : NameConditions(own), own => own.Key);
+            .GroupBy(group => IsWhole(group) ? everywhere : NameConditions(group), group => group.Key);
 
-    private bool IsWhole(IGrouping<string, FindingScope> own) =>
-        result.RareCause is null && own.Count() > 1 && own.Count() == result.SamplesOf(own.Key).Count();
+    private bool IsWhole(IGrouping<string, FindingScope> group) =>
+        result.RareCause is null && group.Count() > 1 && group.Count() == result.SamplesOf(group.Key).Count();
 
     private string NameConditions(IEnumerable<FindingScope> scopes) =>
         string.Join(" and", scopes.Select(scope => Under(result, scope)).Distinct());

@@ -16,14 +16,14 @@ internal sealed class SetDescriptions(ScenarioResult result)
     private const int MaxColumns = 4;
 
     public IReadOnlyDictionary<string, string> ByName { get; } = (result.Descriptions?.AsEnumerable() ?? [])
-        .SelectMany(one => result.Arms.Where(arm => arm.Set == one.Key)
+        .SelectMany(description => result.Arms.Where(arm => arm.Set == description.Key)
             .SelectMany(arm => new[] { arm.Label, arm.Series })
             .Concat(from sample in result.RareCause?.Samples ?? []
                     from arm in sample.Result.Arms
-                    where arm.Set == one.Key
+                    where arm.Set == description.Key
                     select arm.Name)
-            .Concat(SeriesOf(result, one.Key)).Prepend(one.Key), (one, name) => (name, one.Value))
-        .DistinctBy(one => one.name).ToDictionary();
+            .Concat(SeriesOf(result, description.Key)).Prepend(description.Key), (description, name) => (name, description.Value))
+        .DistinctBy(entry => entry.name).ToDictionary();
 
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
     /// set's label has them already, and so has a set that is named after its only value.</summary>
@@ -58,7 +58,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
             : Table(keys, sets, (key, set) => all[set][key]);
 
         static SummaryTable Table(string[] rows, string[] columns, Func<string, string, string> cell) => new(Title,
-            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(one => cell(row, one))])], []);
+            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(column => cell(row, column))])], []);
     }
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
@@ -72,7 +72,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     /// <summary>A label with the factors of a swept set instead of its name.</summary>
     public string ByFactors(string label) =>
-        Swept(label) is { } own ? own.Whole + label[NameIn(label).Length..] : label;
+        Swept(label) is { } sweepLabel ? sweepLabel.Whole + label[NameIn(label).Length..] : label;
 
     private SweepLabel? Swept(string label) => SweepLabels.Find(result, NameIn(label));
 
@@ -95,24 +95,24 @@ internal sealed class SetDescriptions(ScenarioResult result)
         var lines = result.SetValues!.SelectMany(set => SeriesOf(result, set.Key), (set, name) => (name, set.Value))
             .DistinctBy(line => line.name).ToArray();
         return from line in lines
-               let own = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
-               where own.Any()
-               select KeyValuePair.Create(line.name, Changes(own.ToDictionary()));
+               let ownPairs = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
+               where ownPairs.Any()
+               select KeyValuePair.Create(line.name, Changes(ownPairs.ToDictionary()));
     }
 
-    private string Changes(IReadOnlyDictionary<string, string> own)
+    private string Changes(IReadOnlyDictionary<string, string> ownLookup)
     {
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
-            result.Sets.FirstOrDefault(""), own);
-        string[] changed = [.. own.Keys.Where(key => own[key] != baseline.GetValueOrDefault(key))];
-        return string.Join(", ", (changed is [] ? own.Keys : changed).Select(key => $"{NameOf(key)} {own[key]}"));
+            result.Sets.FirstOrDefault(""), ownLookup);
+        string[] changed = [.. ownLookup.Keys.Where(key => ownLookup[key] != baseline.GetValueOrDefault(key))];
+        return string.Join(", ", (changed is [] ? ownLookup.Keys : changed).Select(key => $"{NameOf(key)} {ownLookup[key]}"));
 
         // A key's last part names it, unless another key ends alike. An upgrade study has many such parts.
         string NameOf(string key)
         {
             const string Study = "upgrade-study.";
             if (key.StartsWith(Study, StringComparison.Ordinal)) return key[Study.Length..];
-            return own.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
+            return ownLookup.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
         }
 
         static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
@@ -143,7 +143,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string ListChanges(ProposedSet set) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? NameProposal(set)
-        : string.Join(", ", set.Changes.Select((one, i) => $"{one.Name} {one.Value} (now {one.Today}"
+        : string.Join(", ", set.Changes.Select((parameter, i) => $"{parameter.Name} {parameter.Value} (now {parameter.Today}"
             + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
 
     private static string NameProposal(ProposedSet set) =>

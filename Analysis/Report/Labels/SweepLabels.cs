@@ -97,7 +97,7 @@ internal static class SweepLabels
 
         ranges.RemoveAll(range => range is []);
         if (ranges.All(range => range is [_]))
-            return $"at {Strings.Joined(ranges.Select(one => Name(one[0])), "and")}";
+            return $"at {Strings.Joined(ranges.Select(levels => Name(levels[0])), "and")}";
         return Strings.Joined(ranges.Select(range => range is [var first, .., var last]
             ? $"from {Name(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}"
             : $"at {Name(range[0])}"), "and");
@@ -115,8 +115,8 @@ internal static class SweepLabels
     public static FactorLevel Across(ScenarioResult result, FactorLevel level)
     {
         if (level.Simulated is not { } shown) return level;
-        ILookup<bool, FactorLevel> isSame = result.Levels.Select(one => one.Level)
-            .Where(one => one.Factor == level.Factor).ToLookup(one => one.Text == level.Text);
+        ILookup<bool, FactorLevel> isSame = result.Levels.Select(entry => entry.Level)
+            .Where(factorLevel => factorLevel.Factor == level.Factor).ToLookup(factorLevel => factorLevel.Text == level.Text);
         string text = Common(isSame[true]);
         if (isSame[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
         return shown with { Text = text, Nodes = null };
@@ -129,12 +129,12 @@ internal static class SweepLabels
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
     {
         if (result.Levels.Count == 0) return null;
-        var all = result.Levels.Select(one => one.Set).Distinct().ToDictionary(set => set, set => Find(result, set)!);
+        var all = result.Levels.Select(level => level.Set).Distinct().ToDictionary(set => set, set => Find(result, set)!);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
         {
-            if (!all.TryGetValue(arm.OwnName, out SweepLabel? own)) continue;
+            if (!all.TryGetValue(arm.OwnName, out SweepLabel? label)) continue;
             string under = $"@{arm.Condition}";
-            all.TryAdd(arm.Name, own with { Whole = own.Whole + under, Values = own.Values + under });
+            all.TryAdd(arm.Name, label with { Whole = label.Whole + under, Values = label.Values + under });
         }
 
         return all;
@@ -145,9 +145,9 @@ internal static class SweepLabels
     public static string[] Ends(ScenarioResult result, IEnumerable<string> sets)
     {
         var all = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
-            .Where(one => one.level.Value is not null).GroupBy(one => one.level.Factor);
+            .Where(entry => entry.level.Value is not null).GroupBy(entry => entry.level.Factor);
         return [.. all.SelectMany(factor => (string[])
-            [factor.MinBy(one => one.level.Value).set, factor.MaxBy(one => one.level.Value).set])
+            [factor.MinBy(entry => entry.level.Value).set, factor.MaxBy(entry => entry.level.Value).set])
             .Distinct()];
     }
 }

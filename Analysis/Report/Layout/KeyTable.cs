@@ -6,8 +6,8 @@ namespace FlowSim.Analysis.Report;
 internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 {
     /// <summary>A narrow cell with a figure and its interval.</summary>
-    public KeyCell(FormattedValue figure)
-        : this(figure.Compact) => Value = figure;
+    public KeyCell(FormattedValue value)
+        : this(value.Compact) => Value = value;
 
     /// <summary>The estimate that the text gives; null for a label or a count.</summary>
     public FormattedValue? Value { get; init; }

@@ -19,7 +19,7 @@ internal static class PlainTable
             AlignRates(lines.Select(line => line.Cells), column);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
-        int room = width - widths.Skip(1).Sum(one => one + Gap - 1);
+        int room = width - widths.Skip(1).Sum(number => number + Gap - 1);
         int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], MinLabel) ? Gap : Gap - 1;
         if (gap < Gap && room < widths[0])
         {
@@ -34,7 +34,7 @@ internal static class PlainTable
         {
             count = 1;
             while (first + count < widths.Length
-                && widths[0] + widths[first..(first + count + 1)].Sum(one => one + gap) <= width) count++;
+                && widths[0] + widths[first..(first + count + 1)].Sum(number => number + gap) <= width) count++;
             int last = first + count - 1;
             int[] before = [0, .. Enumerable.Range(first, count - 1)];
             foreach ((string[] cells, Tone tone) in lines)

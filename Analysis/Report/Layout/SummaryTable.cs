@@ -127,12 +127,12 @@ internal sealed record SummaryTable(
 
     /// <summary>Whether a metric gets a row. Scenario-specific metrics get one only if a set measured them.</summary>
     public static bool IsListed(MetricComparison comparison) =>
-        !comparison.Metric.IsHiddenIfUnmeasured || comparison.Sets.Any(figure => figure.Estimate is not null);
+        !comparison.Metric.IsHiddenIfUnmeasured || comparison.Sets.Any(estimate => estimate.Estimate is not null);
 
     private static List<string> RowOf(MetricComparison comparison)
     {
         MetricDefinition metric = comparison.Metric;
-        return [metric.Name, metric.Unit, .. comparison.Sets.Select(figure => FigureText(figure, metric))];
+        return [metric.Name, metric.Unit, .. comparison.Sets.Select(estimate => FigureText(estimate, metric))];
     }
 
     /// <summary>A set's estimate, plus what its confidence interval hides: unmeasured runs, runs with a failure, and an
@@ -176,7 +176,7 @@ internal sealed record SummaryTable(
     {
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
             + "\"-\" is not measured";
-        if (study.Metrics.Any(metric => metric.Sets.Any(figure => figure.Any is not null))) yield return CountText.Note;
+        if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.Any is not null))) yield return CountText.Note;
         if (study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name).ToArray()
             is [_, ..] means)
             yield return $"means with 95% CIs, whose verdicts are about means at any n: {string.Join(", ", means)}";
@@ -194,26 +194,26 @@ internal sealed record SummaryTable(
     public static IEnumerable<string> LoadNotes(Study study) =>
         from metric in study.Metrics
         where StageLoads.All.Contains(metric.Metric)
-        from figure in metric.Sets
-        let load = figure.Estimate?.Value ?? 1
+        from estimate in metric.Sets
+        let load = estimate.Estimate?.Value ?? 1
         where load > 1
-        select FormattableString.Invariant($"overload: {figure.Set}: {metric.Metric.Name} is ")
+        select FormattableString.Invariant($"overload: {estimate.Set}: {metric.Metric.Name} is ")
             + $"{Notation.Tenths.Text(load)}, so latencies behind that stage grow "
             + "with the length of the run and are marked ≥";
 
-    private static bool IsAlike(SetEstimate figure) =>
-        figure is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
+    private static bool IsAlike(SetEstimate estimate) =>
+        estimate is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
 
     /// <summary>Notes with tail quantiles of a metric's magnitude, which the mean hides.</summary>
     public static IEnumerable<string> MagnitudeNotes(Study study)
     {
-        foreach ((MetricDefinition metric, SetEstimate figure) in study.Metrics.SelectMany(
+        foreach ((MetricDefinition metric, SetEstimate estimate) in study.Metrics.SelectMany(
             comparison => comparison.Sets.Select(figure => (comparison.Metric, figure))))
         {
-            if (figure.Magnitudes.Count == 0) continue;
-            string quantiles = string.Join(", ", figure.Magnitudes.Select(q => q.ToText(metric.Decimals)));
-            string runs = figure.Magnitudes[0].N.ToString(CultureInfo.InvariantCulture);
-            yield return $"|{metric.Name}| over {runs} runs of {figure.Set}: {quantiles} {metric.Unit}";
+            if (estimate.Magnitudes.Count == 0) continue;
+            string quantiles = string.Join(", ", estimate.Magnitudes.Select(q => q.ToText(metric.Decimals)));
+            string runs = estimate.Magnitudes[0].N.ToString(CultureInfo.InvariantCulture);
+            yield return $"|{metric.Name}| over {runs} runs of {estimate.Set}: {quantiles} {metric.Unit}";
         }
     }
 

@@ -25,35 +25,35 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     }
 
     /// <summary>What to say of a set and condition that has no fact of its own.</summary>
-    /// <param name="gravest">What other sets had.</param>
+    /// <param name="mostSevere">What other sets had.</param>
     /// <param name="sharesHarm">Whether it has the harms that all sets have.</param>
-    public string Deny(FindingScope scope, Fact gravest, bool sharesHarm)
+    public string Deny(FindingScope scope, Fact mostSevere, bool sharesHarm)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
         if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
-        if (DenyDivergence(scope, gravest) is { } denial) return denial;
+        if (DenyDivergence(scope, mostSevere) is { } denial) return denial;
         if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
-        return gravest.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
+        return mostSevere.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
             ? absence
             : "only what all have";
     }
 
     /// <summary>What to say first of a set and condition that has other facts, but not the fatal one of other sets.
     /// Null if it has that too, or may have.</summary>
-    public string? DenyFatal(FindingScope scope, Fact gravest)
+    public string? DenyFatal(FindingScope scope, Fact mostSevere)
     {
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
-        if (gravest is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
+        if (mostSevere is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
             .SelectMany(finding => finding.Occurrences).Any(found => result.AsSampled(found.Scope) == scope);
         if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
         if (rule.Rate == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
-        return DenyDivergence(scope, gravest) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.Absence : null);
+        return DenyDivergence(scope, mostSevere) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.Absence : null);
     }
 
-    private string? DenyDivergence(FindingScope scope, Fact gravest)
+    private string? DenyDivergence(FindingScope scope, Fact mostSevere)
     {
-        if (gravest.Finding?.Rule.Rate != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+        if (mostSevere.Finding?.Rule.Rate != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
             return null;
         return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }

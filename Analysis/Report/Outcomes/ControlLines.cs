@@ -48,7 +48,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         foreach (Fact fate in fates) yield return Describe(fate, null);
         foreach (Fact step in kept) yield return Describe(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
-            && !effects.Concat(shared).Any(own => own.Topic == fact.Topic)))
+            && !effects.Concat(shared).Any(effect => effect.Topic == fact.Topic)))
             yield return $"Only without {NameMishaps()}, {lines.DescribeFacts([avoided])}.";
         if (!failsAnyway) yield return DescribeShared(shared);
     }
@@ -104,8 +104,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     {
         RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        return (ClientWaits.ReadTypical(set, latency), ClientWaits.ReadTypical(control, latency)) is ({ } own, { } other)
-            ? verdict + RichText.Say($": {latency!.DisplayName} was {own.Median} ({other.Median} without).")
+        return (ClientWaits.ReadTypical(set, latency), ClientWaits.ReadTypical(control, latency)) is ({ } ownTime, { } other)
+            ? verdict + RichText.Say($": {latency!.DisplayName} was {ownTime.Median} ({other.Median} without).")
             : verdict + ".";
     }
 

@@ -26,8 +26,8 @@ internal static class FateFacts
         where ofKind.Length <= MaxEndings || nodes == ofKind[0]
         group (sample, nodes: ofKind.Length <= MaxEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
         orderby same.Key descending
-        let groups = same.ToDictionary(own => own.sample.Scope, own => own.nodes)
-        from fact in Fact.Graded(same.Select(own => Describe(own.sample, groups)), Factor)
+        let groups = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
+        from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), Factor)
         select fact with { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
@@ -56,21 +56,21 @@ internal static class FateFacts
 
     private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
     {
-        FateText own = groups[sample.Scope];
-        bool hasCaughtUp = own.Key.Ending is FateEnding.CaughtUp;
-        return new(sample.Scope, own.Topic, alike => FateText.Merge(alike.Select(fact => groups[fact.Scope])).Clause())
+        FateText text = groups[sample.Scope];
+        bool hasCaughtUp = text.Key.Ending is FateEnding.CaughtUp;
+        return new(sample.Scope, text.Topic, alike => FateText.Merge(alike.Select(fact => groups[fact.Scope])).Clause())
         {
             Most = " last",
 
             // Shorter times do not differ in any way that matters.
-            Size = own.LongestCatchUp is { } seconds
+            Size = text.LongestCatchUp is { } seconds
                 ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / Factor))
                 : null,
-            Runs = own.Runs == sample.Runs.Count ? "" : Invariant($" in {own.Runs} of {sample.Runs.Count} runs"),
-            Metric = hasCaughtUp && own.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
-            IsRequested = !own.Key.IsRandom,
-            IsQuickReturn = hasCaughtUp && own.Key.Kind is FateKind.Offline or FateKind.CutOff
-                && own.LongestCatchUp < RunStall.Minute && own.Runs == sample.Runs.Count,
+            Runs = text.Runs == sample.Runs.Count ? "" : Invariant($" in {text.Runs} of {sample.Runs.Count} runs"),
+            Metric = hasCaughtUp && text.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
+            IsRequested = !text.Key.IsRandom,
+            IsQuickReturn = hasCaughtUp && text.Key.Kind is FateKind.Offline or FateKind.CutOff
+                && text.LongestCatchUp < RunStall.Minute && text.Runs == sample.Runs.Count,
         };
     }
 }

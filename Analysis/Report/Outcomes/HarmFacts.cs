@@ -51,28 +51,28 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     private IEnumerable<Fact> ListFacts(FindingGroup finding) => Fact.Graded(
         finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
-            .Select(own => Describe(finding, own.Key, [.. own])),
+            .Select(group => Describe(finding, group.Key, [.. group])),
         FactorOf(finding.Rule.Rank));
 
-    private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] own)
+    private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] ownOccurrences)
     {
         FindingRule rule = finding.Rule;
-        RunCount count = ProblemRows.Counts(result, own)[scope];
-        bool hasDetail = own is [{ Detail: not null, Label: null, IsTrendOnly: false }]
-            && rule.Clause?.Invoke(own) is null && rule.Severity is not FindingSeverity.Error;
+        RunCount count = ProblemRows.Counts(result, ownOccurrences)[scope];
+        bool hasDetail = ownOccurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
+            && rule.Clause?.Invoke(ownOccurrences) is null && rule.Severity is not FindingSeverity.Error;
         Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
         {
             Rank = rule.Rank,
             Finding = finding,
-            Label = MarkIfLate(ProblemLabels.Name(finding, own)),
-            Size = own.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
+            Label = MarkIfLate(ProblemLabels.Name(finding, ownOccurrences)),
+            Size = ownOccurrences.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
             Count = count,
-            AccompaniesHalt = own.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
+            AccompaniesHalt = ownOccurrences.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
             // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
             Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
                 && finding.Code is not LossFindings.Code)),
-            Cause = rule.Reason?.Invoke(own) ?? AffectedRuns.Because(rule, own) ?? "",
-            Sequel = (hasDetail ? $" ({own[0].Detail})" : "") + rule.Ending?.Invoke(own),
+            Cause = rule.Reason?.Invoke(ownOccurrences) ?? AffectedRuns.Because(rule, ownOccurrences) ?? "",
+            Sequel = (hasDetail ? $" ({ownOccurrences[0].Detail})" : "") + rule.Ending?.Invoke(ownOccurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
         return rule.Rate == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
@@ -117,12 +117,12 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<StageStalls> ListStalls()
     {
         StageStalls[][] chosen = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
-        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null) return chosen.SelectMany(own => own);
+        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null) return chosen.SelectMany(stalls => stalls);
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
-        StageStalls[] longest = [.. chosen.SelectMany(own => own.Take(1))];
+        StageStalls[] longest = [.. chosen.SelectMany(stalls => stalls.Take(1))];
         IEnumerable<StageStalls> asLong = all.Where(stalls => (stalls.HasOwnCause || IsInAll(stalls))
             && longest.Any(other => IsAsLong(stalls, other)));
-        IEnumerable<StageStalls> lesser = chosen.SelectMany(own => own.Skip(1))
+        IEnumerable<StageStalls> lesser = chosen.SelectMany(stalls => stalls.Skip(1))
             .Where(stalls => stalls.Size.Value >= RunStall.Minute || !IsInAll(stalls));
         return longest.Concat(lesser).Concat(asLong)
             .DistinctBy(stalls => (stalls.Sample.Scope, stalls.Stage, stalls.IsPlanned));

@@ -11,16 +11,16 @@ internal static class HeldRolloutText
         OtherOutcomes.InRuns(result, run => run.HeldRollouts is not []);
 
     /// <summary>How far the rollout of each image got.</summary>
-    public static RichText Clause(Occurrence[] some) => Joined(
-        from rollout in HeldIn(some)
+    public static RichText Clause(Occurrence[] occurrences) => Joined(
+        from rollout in HeldIn(occurrences)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
         select RichText.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
             + $" of {Count(same.Key.Planned, "node")}", "and");
 
-    public static string Reason(Occurrence[] some) => HeldIn(some).All(rollout => rollout.IsOver)
+    public static string Reason(Occurrence[] occurrences) => HeldIn(occurrences).All(rollout => rollout.IsOver)
         ? ", because it met a node that is stuck for good"
         : ", because it waits for a node that falls further behind";
 
-    private static IEnumerable<HeldRollout> HeldIn(Occurrence[] some) =>
-        some.SelectMany(one => one.Runs).SelectMany(run => run.HeldRollouts);
+    private static IEnumerable<HeldRollout> HeldIn(Occurrence[] occurrences) =>
+        occurrences.SelectMany(occurrence => occurrence.Runs).SelectMany(run => run.HeldRollouts);
 }

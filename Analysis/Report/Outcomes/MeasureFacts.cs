@@ -186,12 +186,12 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             double error = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
 
             // The finding on the schedule has the size of a larger error.
-            bool isTold = Math.Abs(error) > OnTime && !harms.Any(harm =>
+            bool isReported = Math.Abs(error) > OnTime && !harms.Any(harm =>
                 harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is Comparison.SymptomKind.OffSchedule);
             string offset = $"{FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
             if (counts is [])
             {
-                if (isTold) yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
+                if (isReported) yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
                 continue;
             }
 
@@ -201,7 +201,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
                 Label = label,
                 Runs = counts.Length == sample.Runs.Count ? ""
                     : Say($" in {counts.Length} of {sample.Runs.Count} runs").Text,
-                Sequel = isTold ? $" {offset}" : "",
+                Sequel = isReported ? $" {offset}" : "",
             };
         }
     }

@@ -34,8 +34,8 @@ internal static class OtherOutcomes
         Rank = OutcomeRank.Losses,
         Mention = Mention.IfGravest,
         Size = new OutcomeSize("scripts in the worst run"),
-        Clause = some => LossText.SayScripts(FormattedValue.Largest(some.Select(one => one.Size!)))
-            + (some.Sum(one => one.Evidence.Runs) > 1 ? " per run failed" : " failed"),
+        Clause = occurrences => LossText.SayScripts(FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!)))
+            + (occurrences.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? " per run failed" : " failed"),
         Reason = _ => LossText.WhyScriptsFailed,
         Absence = "no script failed",
         CanShow = run => run[DivergenceMetrics.ScriptsRefused.Name] is not null && run.Clock is null,
@@ -60,5 +60,5 @@ internal static class OtherOutcomes
 
     private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
         InRuns(result, LossText.HasFailedScripts)
-            .Select(one => one with { Size = FormattedValue.Largest(one.Runs.Select(LossText.CountFailedScripts)) });
+            .Select(occurrence => occurrence with { Size = FormattedValue.Largest(occurrence.Runs.Select(LossText.CountFailedScripts)) });
 }

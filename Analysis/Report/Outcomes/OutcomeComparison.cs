@@ -22,7 +22,7 @@ internal sealed class OutcomeComparison
         Fact[] differing = [.. facts.Intersect(isCommon[false].SelectMany(alike => alike))];
 
         // If every set halts or diverges, its short stalls and its waits would only distract.
-        bool areAllGrave = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
+        bool areAllSevere = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
 
         // A harm that differs is the answer. The table has the values of what all sets share.
         Fact? harm = outcomes.Result.AsksVerdict || differing is not [{ Rank: not null }, ..] ? null : differing[0];
@@ -34,7 +34,7 @@ internal sealed class OutcomeComparison
         [
             .. from alike in isCommon[true]
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
-               where !((areAllGrave || harm is { IsFatal: true }) && IsSlight(alike))
+               where !((areAllSevere || harm is { IsFatal: true }) && IsSlight(alike))
                where harm is null || alike[0] is not { Rank: null, IsRequested: false, Size: not null }
                orderby alike[0].IsTypical
                select harm is null || !IsSlight(alike) ? alike : [.. alike.Select(fact => fact with { Cause = "" })],

@@ -39,9 +39,9 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     private readonly ScenarioResult result = outcomes.Result;
 
     /// <summary>The runs of each set and condition that has an outcome, with those that have no measurement.</summary>
-    private ILookup<FindingScope, int> Totals => field ??= outcomes.All.Where(one => one.CountsRuns)
+    private ILookup<FindingScope, int> Totals => field ??= outcomes.All.Where(finding => finding.CountsRuns)
         .SelectMany(outcome => outcome.Occurrences)
-        .ToLookup(one => result.AsSampled(one.Scope), one => one.Evidence.OfRuns!.Value);
+        .ToLookup(occurrence => result.AsSampled(occurrence.Scope), occurrence => occurrence.Evidence.OfRuns!.Value);
 
     public OutcomeRow[] All() =>
         [.. outcomes.All.Where(HasRow).SelectMany(OfOutcome), .. new MeasureRows(result).List()];
@@ -53,7 +53,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     private IEnumerable<OutcomeRow> OfOutcome(FindingGroup outcome)
     {
         IEnumerable<OutcomeRow> counts = ProblemRows.List(result, outcome).Select(row =>
-            new OutcomeRow(row.Label, row.Counts.ToDictionary(one => one.Key, one => CellOf(row, one.Value)),
+            new OutcomeRow(row.Label, row.Counts.ToDictionary(count => count.Key, count => CellOf(row, count.Value)),
                 scope => CanShow(outcome, scope) ? Invariant($"0 of {Judged(outcome, scope)}") : Unknown)
             { IsPart = row.IsPart });
 
@@ -63,7 +63,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         if (outcome.Rule.Size is not { } size || outcome.Code is LossFindings.Code) return counts;
         var sizes = outcome.Occurrences.Where(found => size.Read(found) is not null)
             .GroupBy(found => result.AsSampled(found.Scope), found => size.Read(found)!)
-            .ToDictionary(own => own.Key, own => OutcomeCell.Of(FormattedValue.Largest(own)));
+            .ToDictionary(group => group.Key, group => OutcomeCell.Of(FormattedValue.Largest(group)));
         return sizes.Count == 0 ? counts : counts.Append(new(size.Row, sizes, _ => "-") { IsPart = true });
     }
 
@@ -87,10 +87,10 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     private OutcomeCell CellOf(ProblemRow row, RunCount count)
     {
-        bool isGrave = !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
+        bool isSevere = !row.IsPart && row.Finding.Severity <= FindingSeverity.Critical;
         string text = Invariant($"{(count.IsLowerBound ? "≥" : "")}{count.Runs} of {count.OfRuns}");
         if (ProblemLabels.IsAboutOneRun(result) && Totals.All(runs => runs.Max() == 1)) text = "yes";
-        KeyCell cell = new(text, isGrave ? Tone.Bad : Tone.Plain) { Run = count.Example, Event = row.Event };
+        KeyCell cell = new(text, isSevere ? Tone.Bad : Tone.Plain) { Run = count.Example, Event = row.Event };
         return new OutcomeCell(cell, count.Share, count.IsLowerBound);
     }
 

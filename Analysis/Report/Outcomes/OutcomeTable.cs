@@ -30,13 +30,13 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     /// <summary>Null if there are neither findings nor runs.</summary>
     public KeyTable? Table()
     {
-        string[] sentences = [.. outcomes.All.Where(one => !one.CountsRuns && one.Code.Length > 0)
-            .Select(one => $"{one.Text} [{one.Code}]")
-            .Concat(outcomes.All.Where(one => one.CountsRuns && !OutcomeRows.HasRow(one))
-                .Select(one => $"{one.Rule.Label} for a minute or more, which is a symptom. [{one.Code}]"))];
+        string[] sentences = [.. outcomes.All.Where(finding => !finding.CountsRuns && finding.Code.Length > 0)
+            .Select(finding => $"{finding.Text} [{finding.Code}]")
+            .Concat(outcomes.All.Where(finding => finding.CountsRuns && !OutcomeRows.HasRow(finding))
+                .Select(finding => $"{finding.Rule.Label} for a minute or more, which is a symptom. [{finding.Code}]"))];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
         KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
-        bool isHealthy = rows is [] && result.Runs > 0 && outcomes.All.All(one => one.Severity is FindingSeverity.Note);
+        bool isHealthy = rows is [] && result.Runs > 0 && outcomes.All.All(finding => finding.Severity is FindingSeverity.Note);
         string none = $"no problem {(AreStored ? "" : "was recorded ")}in {Count(result.Runs, "run")}";
         return isHealthy ? table with { Caption = none } : table;
     }
@@ -122,7 +122,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
-        return result.Sensitivity?.Combined.FirstOrDefault(one => string.Join(',', one.Variants) == name)?.Name
+        return result.Sensitivity?.Combined.FirstOrDefault(variant => string.Join(',', variant.Variants) == name)?.Name
             ?? name.Replace(",", " with ");
     }
 
@@ -135,8 +135,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))
             yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
-        foreach (string remark in outcomes.All.Where(one => one.CountsRuns).SelectMany(Remarks)) yield return remark;
-        if (outcomes.All.Where(one => one.Fails).Select(one => one.Code).Distinct().ToArray() is [_, ..] codes)
+        foreach (string remark in outcomes.All.Where(finding => finding.CountsRuns).SelectMany(Remarks)) yield return remark;
+        if (outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code).Distinct().ToArray() is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";
@@ -149,11 +149,11 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     private string? Unaffected()
     {
         FindingScope[] left =
-            [.. result.Samples.Select(one => one.Scope).Except(Scopes).Where(one => !IsUntested(one))];
+            [.. result.Samples.Select(sample => sample.Scope).Except(Scopes).Where(scope => !IsUntested(scope))];
         if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
         if (rows is [] || left is []) return null;
         HashSet<string?> affected =
-            [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(one => one.Set)];
+            [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(cancelled => cancelled.Set)];
         ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];

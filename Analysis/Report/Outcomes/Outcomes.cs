@@ -16,9 +16,9 @@ internal sealed class Outcomes
         All = Sort(scoped);
     }
 
-    private Outcomes(Outcomes own, Outcomes control)
+    private Outcomes(Outcomes ownOutcomes, Outcomes control)
     {
-        (ScenarioResult set, ScenarioResult other) = (own.Result, control.Result);
+        (ScenarioResult set, ScenarioResult other) = (ownOutcomes.Result, control.Result);
         Result = set with
         {
             Sets = [.. set.Sets, .. other.Sets],
@@ -27,7 +27,7 @@ internal sealed class Outcomes
             Divergence = set.Divergence is not { } rates ? null
                 : rates with { Arms = [.. rates.Arms, .. other.Divergence?.Arms ?? []] },
         };
-        ILookup<bool, FindingGroup> isCounted = own.All.ToLookup(finding => finding.CountsRuns);
+        ILookup<bool, FindingGroup> isCounted = ownOutcomes.All.ToLookup(finding => finding.CountsRuns);
         IEnumerable<FindingGroup> counted = isCounted[true].Concat(control.All.Where(finding => finding.CountsRuns))
             .GroupBy(finding => (finding.Rule.Label, finding.IsLate))
             .Select(same => same.First() with { Occurrences = [.. same.SelectMany(finding => finding.Occurrences)] });
@@ -53,9 +53,9 @@ internal sealed class Outcomes
     [
         .. from outcome in All
            where outcome is { CountsRuns: true, Rule.Rank: not null }
-           let own = outcome.Occurrences.Where(one => !IsExplained(outcome.Rule, one)).ToArray()
-           where own.Length > 0
-           select outcome with { Occurrences = own },
+           let occurrences = outcome.Occurrences.Where(occurrence => !IsExplained(outcome.Rule, occurrence)).ToArray()
+           where occurrences.Length > 0
+           select outcome with { Occurrences = occurrences },
     ];
 
     /// <summary>The same with the control as a second set; these themselves if there is none.</summary>
@@ -98,7 +98,7 @@ internal sealed class Outcomes
     public IEnumerable<FindingRule> Escalations() =>
         from rule in FindingCatalogue.All
         where IsAtStake(rule)
-        where All.All(one => one.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
+        where All.All(finding => finding.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
 
     /// <summary>Byzantine nodes put a fork at stake, even if no run shows a sign of it.</summary>
@@ -106,14 +106,14 @@ internal sealed class Outcomes
         (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
         || (rule.Code is "fork" && Result.HasByzantineNodes);
 
-    private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(one =>
-        (one.Severity is not FindingSeverity.Error, one.Rule.Rank is null, one.Rule.Rank, one.Rule.Rate is null))];
+    private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(finding =>
+        (finding.Severity is not FindingSeverity.Error, finding.Rule.Rank is null, finding.Rule.Rank, finding.Rule.Rate is null))];
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>
     private static bool Denies(Measurement run, FindingRule rule) =>
-        rule.CanShow(run) && (rule.Symptom is null || Symptoms.Alone(run).All(one => one.Kind != rule.Symptom));
+        rule.CanShow(run) && (rule.Symptom is null || Symptoms.Alone(run).All(symptom => symptom.Kind != rule.Symptom));
 
-    private static bool IsExplained(FindingRule rule, Occurrence one) =>
-        one.IsConsequence || one.IsExplained || one.FollowsDivergence || rule.IsRetold(one);
+    private static bool IsExplained(FindingRule rule, Occurrence occurrence) =>
+        occurrence.IsConsequence || occurrence.IsExplained || occurrence.FollowsDivergence || rule.IsRetold(occurrence);
 }

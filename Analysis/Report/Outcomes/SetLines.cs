@@ -124,7 +124,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         if (leading[0].Metric is MeasureFacts.Timeouts) return "only the local timeouts differ clearly";
 
         // The longest stall of each set stands for it.
-        Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, own) => own.MinBy(fact => fact.Grade)!)];
+        Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];
         string label = NameAll(each);
         if (each.All(fact => fact.Label == label)) opened = label;
         string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
@@ -176,18 +176,18 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;
-        List<FindingScope>[] byGravity = [.. lines.OrderBy(line => facts[line[0]].FirstOrDefault() is { } first
+        List<FindingScope>[] bySeverity = [.. lines.OrderBy(line => facts[line[0]].FirstOrDefault() is { } first
             ? (first.Rank is null, first.Rank, -first.Count?.Share, first.Grade)
             : (true, null, 0, int.MaxValue))];
         IEnumerable<List<FindingScope>> ofEachHarm =
-            from line in byGravity
+            from line in bySeverity
             from fact in facts[line[0]]
             where fact.Rank <= OutcomeRank.Halt
             group line by fact.Topic into same
             select same.First();
         IEnumerable<List<FindingScope>> ofFavoured = Recommended.Take(Strings.MaxNamedSets)
-            .SelectMany(set => byGravity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
-        return [.. byGravity.Take(MaxLines), .. ofEachHarm, .. ofFavoured];
+            .SelectMany(set => bySeverity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
+        return [.. bySeverity.Take(MaxLines), .. ofEachHarm, .. ofFavoured];
     }
 
     private RichText WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)

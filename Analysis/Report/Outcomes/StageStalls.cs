@@ -33,7 +33,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
         from stall in List(run)
         group stall by (stall.Stage, stall.IsPlanned) into same
         select new StageStalls(sample, same.Key.Stage, same.Key.IsPlanned,
-            [.. same.GroupBy(stall => stall.Run.Key, (_, own) => own.MaxBy(stall => stall.Length.Seconds.Value)!)]);
+            [.. same.GroupBy(stall => stall.Run.Key, (_, stalls) => stalls.MaxBy(stall => stall.Length.Seconds.Value)!)]);
 
     /// <summary>Whether a run would show a stall.</summary>
     public static bool CanShow(Measurement run) =>

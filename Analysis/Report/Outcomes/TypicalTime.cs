@@ -26,7 +26,7 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
         double size = Math.Abs(median.Value);
         Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
         return new(sample, metric, new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
-            values.ToDictionary(one => one.Key, one => one.Value.Value));
+            values.ToDictionary(value => value.Key, value => value.Value.Value));
     }
 
     /// <summary>Whether it is clearly longer: the ranges of the runs are apart, or the paired change has a direction.
@@ -39,8 +39,8 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
         if (isFar && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
         double[] changes =
             [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
-        return Statistics.Median.Compute(changes, "s") is { HasInterval: true, Low: var least }
-            && least > MinPairedChange * size;
+        return Statistics.Median.Compute(changes, "s") is { HasInterval: true, Low: var min }
+            && min > MinPairedChange * size;
     }
 
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.

@@ -49,9 +49,9 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
     public Overview At(IReadOnlyList<string> sets)
     {
-        StudyArm[] own = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
+        StudyArm[] arms = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
         return Overview.From([.. Charted.Select(Chart)])
-            .WithCards(result, own.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
+            .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
 
         Intervals Chart(string shown)
         {
@@ -59,9 +59,9 @@ internal sealed class ArmOverview(ScenarioResult result)
             string condition = result.Conditions[0];
             Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
             IEnumerable<ChartRow> rows =
-                own.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
+                arms.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
             return new Intervals(values.Label, $"{MetricFormatter.Capitalized(values.Label)}: {values.Summary}",
-                [.. own.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
+                [.. arms.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
                 [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
         }
     }
@@ -69,10 +69,10 @@ internal sealed class ArmOverview(ScenarioResult result)
     /// <summary>A set's key numbers. They have the baseline of Results and the details.</summary>
     public IEnumerable<KeyNumber> Cards(string set)
     {
-        StudyArm[] own = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
+        StudyArm[] arms = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
         // The arms of a study's only set do not carry its name.
-        if (own.Length == 0) own = Arms;
-        if (own is [{ Factors: [] } only])
+        if (arms.Length == 0) arms = Arms;
+        if (arms is [{ Factors: [] } only])
         {
             Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
             string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Actions.Name;
@@ -80,14 +80,14 @@ internal sealed class ArmOverview(ScenarioResult result)
                 .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
         }
 
-        IEnumerable<(StudyArm Arm, Contrast? Change)> changes = own.Select(arm => (arm, Change(arm)))
-            .OrderByDescending(one => Math.Abs(one.Item2?.Difference?.Value ?? 0));
-        return own is [{ Factors: [_, ..] }, ..]
+        IEnumerable<(StudyArm Arm, Contrast? Change)> changes = arms.Select(arm => (arm, Change(arm)))
+            .OrderByDescending(entry => Math.Abs(entry.Item2?.Difference?.Value ?? 0));
+        return arms is [{ Factors: [_, ..] }, ..]
             ? [
-                .. changes.Take(1).Select(one => Number(one.Arm, metric, one.Change, "Largest change")),
-                .. own.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
+                .. changes.Take(1).Select(entry => Number(entry.Arm, metric, entry.Change, "Largest change")),
+                .. arms.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
             ]
-            : changes.Select(one => Number(one.Arm, metric, one.Change));
+            : changes.Select(entry => Number(entry.Arm, metric, entry.Change));
 
         Contrast? Change(StudyArm arm) => result.Find(metric, arm.Set)?.VersusBaseline;
     }

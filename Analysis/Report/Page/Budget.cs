@@ -13,7 +13,7 @@ internal sealed record Budget(IReadOnlyList<StageChart> Charts) : Chart
         Budget budget = new(charts);
 
         // The chart of a limit that decides the answer keeps its place.
-        bool isShown = StageBudget.IsRequested(result) && result.Limits.All(one => one.State is LimitState.Met);
+        bool isShown = StageBudget.IsRequested(result) && result.Limits.All(limit => limit.State is LimitState.Met);
         if (!isShown) return overview with { More = [.. overview.More, budget] };
         return overview with
         {

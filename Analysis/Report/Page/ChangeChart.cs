@@ -18,7 +18,7 @@ internal static class ChangeChart
             .. from sets in result.Samples.GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0])
                where Disturbances(sets).Any() || Switchovers(sets).Any()
                from chart in TimeCharts.InGroups(
-                   result, sets.Key, sets, set => set.Scope.Set!, some => Chart(result, sets.Key, some, only))
+                   result, sets.Key, sets, set => set.Scope.Set!, scopes => Chart(result, sets.Key, scopes, only))
                where chart.Lines is not []
                select chart,
         ];
@@ -68,7 +68,7 @@ internal static class ChangeChart
         IEnumerable<LatencyTimeline> courses = hasWaits
             ? LatencySubject.Latencies(result).Select(LatencyTimeline.Of)
             : Enum.GetValues<ChangeMeasure>().Select(LatencyTimeline.Of);
-        return courses.DistinctBy(one => one.Axis);
+        return courses.DistinctBy(timeline => timeline.Axis);
     }
 
     private static IEnumerable<TimeChart> Panes(
@@ -83,9 +83,9 @@ internal static class ChangeChart
             string set = sample.Scope.Set!, name = Series.LabelOf(result, set);
             string[] label = Array.FindAll([name, SymptomLabel.InLegend(result, set, condition)], row => row is not "");
             TimeLine line = new(name, Pen.OfSet(Series.OfSet(result, set, name)), []) { Label = label };
-            waits.AddRange(line.Through(points.Select(one => one.Value), seconds));
-            if (points.Any(one => one.Unfinished > 0))
-                unfinished.AddRange(line.Through(points.Select(one => 100 * one.Unfinished), seconds));
+            waits.AddRange(line.Through(points.Select(point => point.Value), seconds));
+            if (points.Any(point => point.Unfinished > 0))
+                unfinished.AddRange(line.Through(points.Select(point => 100 * point.Unfinished), seconds));
             dropouts.AddRange(
                 from at in Enumerable.Range(0, points.Length)
                 where points[at].Value is not null
@@ -109,8 +109,8 @@ internal static class ChangeChart
         where run.Index == 0 || step.From < step.Until
         select step);
 
-    private static IEnumerable<RunPeriod> StepsOf(Measurement run) => run.Periods?.Disturbances.Select(one =>
-        new RunPeriod(one.From.TotalSeconds, SimTime.Min(one.Until, run.Periods.End).TotalSeconds))
+    private static IEnumerable<RunPeriod> StepsOf(Measurement run) => run.Periods?.Disturbances.Select(disturbance =>
+        new RunPeriod(disturbance.From.TotalSeconds, SimTime.Min(disturbance.Until, run.Periods.End).TotalSeconds))
         ?? run.Change?.Steps ?? [];
 
     /// <summary>Each switchover of a set, from its earliest run to its latest.</summary>
@@ -123,7 +123,7 @@ internal static class ChangeChart
     private static List<TimeBand> Merged(string label, IEnumerable<RunPeriod> periods)
     {
         List<TimeBand> bands = [];
-        foreach (RunPeriod next in periods.OrderBy(one => one.From))
+        foreach (RunPeriod next in periods.OrderBy(period => period.From))
         {
             if (bands is [.., var last] && next.From <= last.Until)
                 bands[^1] = last with { Until = Math.Max(last.Until, next.Until) };

@@ -84,13 +84,13 @@ internal sealed record EffectSizeChart(
 
     /// <summary>A study's metrics, in the terminal table's order.</summary>
     /// <param name="named">Metrics that the scenario names besides the primary ones.</param>
-    public static EffectSizeChart Of(StudyComparison judged, IReadOnlySet<string> named)
+    public static EffectSizeChart Of(StudyComparison study, IReadOnlySet<string> named)
     {
-        HashSet<MetricDefinition> listed = [.. judged.Study.Metrics.Where(SummaryTable.IsListed)
+        HashSet<MetricDefinition> listed = [.. study.Study.Metrics.Where(SummaryTable.IsListed)
             .Select(comparison => comparison.Metric)];
-        ComparedMetric[] main = [.. SetEvaluation.InOrder(judged, named)];
-        IEnumerable<ComparedMetric> others = judged.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(main);
-        IReadOnlyList<string> sets = judged.Study.Sets;
+        ComparedMetric[] main = [.. SetEvaluation.InOrder(study, named)];
+        IEnumerable<ComparedMetric> others = study.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(main);
+        IReadOnlyList<string> sets = study.Study.Sets;
         return new EffectSizeChart(sets[0], sets.Count == 1 ? sets : [.. sets.Skip(1)],
             [.. main.Concat(others).Select(MarginRow.Of)], Math.Min(MaxShown, main.Length));
     }
@@ -108,17 +108,17 @@ internal sealed record MarginRow(
 
     public static MarginRow Of(ComparedMetric metric)
     {
-        MetricDefinition of = metric.Metric;
-        MetricFormatter format = new(of.Name,
+        MetricDefinition sourceMetric = metric.Metric;
+        MetricFormatter format = new(sourceMetric.Name,
             [ForDisplay(metric.Baseline)?.Value, .. metric.Others.Select(other => ForDisplay(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
-        return new MarginRow(of.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
-            of.Meaning,
-            $"Equivalence margin {metric.Criterion.Margin.Text(of.Unit)}, {metric.Criterion.Direction}",
+        return new MarginRow(sourceMetric.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
+            sourceMetric.Meaning,
+            $"Equivalence margin {metric.Criterion.Margin.Text(sourceMetric.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    format.Paired(IntervalEstimate.Of(other.Difference, of)?.Between(other.Figure, metric.Baseline))
+                    format.Paired(IntervalEstimate.Of(other.Difference, sourceMetric)?.Between(other.Figure, metric.Baseline))
                         .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(metric, other)
@@ -131,12 +131,12 @@ internal sealed record MarginRow(
                 })])
         { Baseline = ValueOf(metric.Baseline) };
 
-        string ValueOf(SetEstimate figure) => figure.Any is { } any
-            ? CountText.Short(figure, any, of) + CountText.Censoring(figure, of)
-            : format.Cell(ForDisplay(figure)).Text;
+        string ValueOf(SetEstimate estimate) => estimate.Any is { } any
+            ? CountText.Short(estimate, any, sourceMetric) + CountText.Censoring(estimate, sourceMetric)
+            : format.Cell(ForDisplay(estimate)).Text;
 
-        IntervalEstimate? ForDisplay(SetEstimate figure) =>
-            IntervalEstimate.Of(metric.Others.Count == 0 ? figure.Estimate : figure.Compared, of);
+        IntervalEstimate? ForDisplay(SetEstimate estimate) =>
+            IntervalEstimate.Of(metric.Others.Count == 0 ? estimate.Estimate : estimate.Compared, sourceMetric);
     }
 
     /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
@@ -192,11 +192,11 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
     internal ConditionChart With(ScenarioResult result)
     {
         ConditionPoint untested = new(ContrastText.NotTested, null, "", 0, MayBeChance: false);
-        return this with { Metrics = [.. Metrics.Select(one => one with { Sets = [.. one.Sets.Select(Tested)] })] };
+        return this with { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(Tested)] })] };
 
-        ConditionRow Tested(ConditionRow own) => own with
+        ConditionRow Tested(ConditionRow row) => row with
         {
-            There = [.. own.There.Zip(Conditions, (one, name) => result.IsCancelled(own.Set, name) ? untested : one)],
+            There = [.. row.There.Zip(Conditions, (point, name) => result.IsCancelled(row.Set, name) ? untested : point)],
         };
     }
 }
@@ -207,15 +207,15 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
     internal static ConditionMetric Of(CostStudy study, Shortlist? shortlist, RobustnessStudy? robustness)
     {
         MetricDefinition metric = study.Metric;
-        double most = study.Sets.SelectMany(set => set.ByCondition).Select(there => Math.Abs(there?.Cost?.Value ?? 0))
+        double max = study.Sets.SelectMany(set => set.ByCondition).Select(impact => Math.Abs(impact?.Cost?.Value ?? 0))
             .DefaultIfEmpty(0).Max();
         return new ConditionMetric(metric.DisplayName, metric.Unit,
         [
             .. CostTable.InOrder(study, shortlist).Select(set => new ConditionRow(set.BaseCase.Set,
                 shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, set), isShort: true),
                 [
-                    ConditionPoint.Of(set.BaseCase, null, metric, most) with { Range = RangeOf(set.BaseCase.Set, study.Here) },
-                    .. set.ByCondition.Select((there, i) => ConditionPoint.Of(there?.Figure, there?.Cost, metric, most) with
+                    ConditionPoint.Of(set.BaseCase, null, metric, max) with { Range = RangeOf(set.BaseCase.Set, study.Here) },
+                    .. set.ByCondition.Select((impact, i) => ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
                     {
                         Range = RangeOf(set.BaseCase.Set, study.Conditions[i]),
                     }),
@@ -227,9 +227,9 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             if (robustness is null || robustness.Metric != metric) return null;
             double[] figures =
             [
-                .. robustness.Sets.Single(one => one.Set == set).ByVariant
-                    .Where(there => there.Variant.Condition == condition)
-                    .Select(there => there.Figure.Estimate?.Value).OfType<double>(),
+                .. robustness.Sets.Single(entry => entry.Set == set).ByVariant
+                    .Where(variant => variant.Variant.Condition == condition)
+                    .Select(variant => variant.Figure.Estimate?.Value).OfType<double>(),
             ];
             return figures.Length < 2 ? null : [figures.Min(), figures.Max()];
         }
@@ -252,10 +252,10 @@ internal sealed record ConditionPoint(string Text, double? Value, string Cost, d
     /// <summary>The minimum and maximum over model variants; null if none measured this metric.</summary>
     public IReadOnlyList<double>? Range { get; init; }
 
-    internal static ConditionPoint Of(SetEstimate? there, Estimate? cost, MetricDefinition metric, double most) => new(
-        MetricFormatter.Alone(there?.Estimate, metric), there?.Estimate?.Value,
+    internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric, double max) => new(
+        MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
         cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
-        cost is null || most == 0 ? 0 : Math.Abs(cost.Value) / most, CostTable.MayBeChance(cost));
+        cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
 }
 
 /// <summary>Transaction latency at each stage from submission to seal.</summary>

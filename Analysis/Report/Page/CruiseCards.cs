@@ -23,12 +23,12 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber? Schedule()
     {
         MetricEstimate? worst = result.Estimates
-            .Where(one => (one.Metric, one.Set) == (ScheduleDrift.Drift.Name, set))
-            .Where(one => RunsOf(one).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
+            .Where(estimate => (estimate.Metric, estimate.Set) == (ScheduleDrift.Drift.Name, set))
+            .Where(estimate => RunsOf(estimate).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
         bool isAlways =
-            result.Conditions.All(one => KeyMetricText.Schedule(result, set, one).Text is KeyMetricText.OnTime);
+            result.Conditions.All(condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
         return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
@@ -51,7 +51,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
     private KeyNumber? Latency(string metric) =>
         Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
-        : Compared(first, [Versus(first), .. others.Select(one => $"{one.Condition}: {Judged(one)}"), Limit(metric)]);
+        : Compared(first, [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {Judged(estimate)}"), Limit(metric)]);
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
     private KeyNumber? Recovering()
@@ -70,13 +70,13 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
             Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
 
-        MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(one => one.Estimate!.Value);
+        MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
     }
 
-    private KeyNumber Compared(MetricEstimate one, params string?[] notes)
+    private KeyNumber Compared(MetricEstimate estimate, params string?[] notes)
     {
-        KeyNumber card = Card(one, Text(one), notes);
-        return one.VersusBaseline is not { } contrast ? card : card with
+        KeyNumber card = Card(estimate, Text(estimate), notes);
+        return estimate.VersusBaseline is not { } contrast ? card : card with
         {
             Contrast = contrast,
             Change = contrast.Verdict is VerdictKind.Identical ? "="
@@ -85,32 +85,32 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         };
     }
 
-    private KeyNumber Card(MetricEstimate one, string value, params string?[] notes) => new(
-        KeyMetricText.Heading(PeriodMetrics.Plain(one.Metric)) + (IsAfterDisturbance(one) ? " after recovery" : ""),
+    private KeyNumber Card(MetricEstimate estimate, string value, params string?[] notes) => new(
+        KeyMetricText.Heading(PeriodMetrics.Plain(estimate.Metric)) + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
         string.Join('\n', notes.OfType<string>()))
     { Set = set };
 
-    private bool IsAfterDisturbance(MetricEstimate one) =>
-        PeriodMetrics.Find(one.Metric) is not null && RunsOf(one).Any(run => run.IsDisturbed);
+    private bool IsAfterDisturbance(MetricEstimate estimate) =>
+        PeriodMetrics.Find(estimate.Metric) is not null && RunsOf(estimate).Any(run => run.IsDisturbed);
 
-    private static string? Versus(MetricEstimate one) => one.VersusBaseline is not { } contrast ? null
+    private static string? Versus(MetricEstimate estimate) => estimate.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
 
-    private static string Judged(MetricEstimate one) =>
-        Text(one) + (one.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
+    private static string Judged(MetricEstimate estimate) =>
+        Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
-    private static string Text(MetricEstimate one) => DigitsOf(one).Cell(one.Estimate).Text;
+    private static string Text(MetricEstimate metricEstimate) => DigitsOf(metricEstimate).Cell(metricEstimate.Estimate).Text;
 
-    private static MetricFormatter DigitsOf(MetricEstimate one) => new(one.Metric, [one.Estimate?.Value]);
+    private static MetricFormatter DigitsOf(MetricEstimate metricEstimate) => new(metricEstimate.Metric, [metricEstimate.Estimate?.Value]);
 
-    private string? Where(MetricEstimate one) =>
+    private string? Where(MetricEstimate estimate) =>
         result.Conditions.Count == 1 ? null
-        : one.Condition is VariantComparison.BaseCase ? "in the base case"
-        : $"under {one.Condition}";
+        : estimate.Condition is VariantComparison.BaseCase ? "in the base case"
+        : $"under {estimate.Condition}";
 
     private string? Limit(string metric) =>
-        result.Limits.Where(one => (one.Set, one.Metric) == (set, metric)).Max(one => (LimitState?)one.State) switch
+        result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric)).Max(limit => (LimitState?)limit.State) switch
         {
             LimitState.Broken => "breaks limit",
             LimitState.Unconfirmed => "may break limit",
@@ -119,9 +119,9 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         };
 
     private MetricEstimate[] Measured(string metric) =>
-        [.. result.Estimates.Where(one => (one.Metric, one.Set) == (metric, set) && one.Estimate is not null)];
+        [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set) && metricEstimate.Estimate is not null)];
 
-    private Measurement[] RunsOf(MetricEstimate one) => KeyMetricText.RunsOf(result, set, one.Condition);
+    private Measurement[] RunsOf(MetricEstimate estimate) => KeyMetricText.RunsOf(result, set, estimate.Condition);
 
     private static bool Is(string name, MetricDefinition metric) => name == metric.Name;
 }

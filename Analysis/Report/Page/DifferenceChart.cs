@@ -19,10 +19,10 @@ internal static class DifferenceChart
 
     private static IEnumerable<Facet> FacetsOf(ScenarioResult result, string metric)
     {
-        Contrast[] all = [.. result.Estimates.Where(one => one.Metric == metric)
-            .Select(one => one.VersusBaseline).OfType<Contrast>()
-            .Select(one => ExposureValues.ForDisplay(result, one))];
-        if (all.Select(one => one.Difference).MaxBy(one => one?.Level ?? (one is null ? -1 : 0)) is not { } sample)
+        Contrast[] all = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
+            .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
+            .Select(contrast => ExposureValues.ForDisplay(result, contrast))];
+        if (all.Select(contrast => contrast.Difference).MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
             yield break;
         MetricFormatter names = new(result.Labelled(all[0].Metric), []);
         MetricMarks values = new(result, null, metric);
@@ -31,8 +31,8 @@ internal static class DifferenceChart
             + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
         foreach (string condition in values.Conditions)
         {
-            var there = all.Where(one => one.Condition == condition).ToLookup(one => one.Set);
-            double? margin = there.SelectMany(set => set).Min(one => one.Margin) * names.Scale;
+            var lookup = all.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
+            double? margin = lookup.SelectMany(set => set).Min(contrast => contrast.Margin) * names.Scale;
             yield return new Facet(values.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
             {
                 IsDifference = true,
@@ -42,37 +42,37 @@ internal static class DifferenceChart
             // The baseline has a row only if its own runs need a remark.
             ChartRow[] RowsOf(string set, int series)
             {
-                ChartRow own = values.RowOf(series, set, condition);
+                ChartRow row = values.RowOf(series, set, condition);
                 if (series == 0)
-                    return own is { Badge: "", Problems: "" } ? [] : [own with { Text = "baseline", Marks = [] }];
-                bool isPaired = own.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
-                if (isPaired && there[set].FirstOrDefault() is { Difference: not null } change)
-                    return [RowOf(result, own, change, names)];
-                return [own.Marks is [] ? own : own with { Text = "not compared", Marks = [] }];
+                    return row is { Badge: "", Problems: "" } ? [] : [row with { Text = "baseline", Marks = [] }];
+                bool isPaired = row.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
+                if (isPaired && lookup[set].FirstOrDefault() is { Difference: not null } change)
+                    return [RowOf(result, row, change, names)];
+                return [row.Marks is [] ? row : row with { Text = "not compared", Marks = [] }];
             }
         }
     }
 
-    /// <param name="own">The row of the set's own value.</param>
-    private static ChartRow RowOf(ScenarioResult result, ChartRow own, Contrast change, MetricFormatter names)
+    /// <param name="row">The row of the set's own value.</param>
+    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter names)
     {
-        FormattedValue figure =
+        FormattedValue value =
             names.IsWindowMetric ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
         string story =
-            $"{own.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
-            + $"{names.Label}: {figure.Wide.Text}; {verdict}.";
-        Mark mark = Mark.Of(own.Marks[0].Series, change.Difference!, names.Scale, story) with
+            $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
+            + $"{names.Label}: {value.Wide.Text}; {verdict}.";
+        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, names.Scale, story) with
         {
             Set = change.Set,
-            Scenario = own.Marks[0].Scenario,
+            Scenario = row.Marks[0].Scenario,
         };
         Tone tone = ContrastText.ToneOf(change);
-        bool isFlawed = !result.MayBeBest(change.Set) || own.Problems is not "";
-        return new ChartRow(own.Label, figure.Cell.Text, figure.IsUnknown ? [] : [mark])
+        bool isFlawed = !result.MayBeBest(change.Set) || row.Problems is not "";
+        return new ChartRow(row.Label, value.Cell.Text, value.IsUnknown ? [] : [mark])
         {
             Badge = verdict,
             Tone = tone is Tone.Good && isFlawed ? Tone.Plain : tone,
-        }.With(own.Problems);
+        }.With(row.Problems);
     }
 }

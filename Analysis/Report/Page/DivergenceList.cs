@@ -32,12 +32,12 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
         result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
         [
             .. from arm in result.Arms
-               let kinds = arm.Cases.Where(one => one.DivergedInWindow)
-                   .GroupBy(one => (one.Case.Role, one.Case.Kind)).ToArray()
+               let kinds = arm.Cases.Where(windowed => windowed.DivergedInWindow)
+                   .GroupBy(windowed => (windowed.Case.Role, windowed.Case.Kind)).ToArray()
                select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MaxOfKind),
                [
                    .. kinds.SelectMany(kind => kind.Take(MaxOfKind))
-                       .OrderBy(one => (one.Run.Seed, one.Case.Divergence!.At))
+                       .OrderBy(windowed => (windowed.Run.Seed, windowed.Case.Divergence!.At))
                        .Select(ListedCase.Of),
                ]),
         ])
@@ -56,10 +56,10 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? RealAt { get; private init; }
 
-    public static ListedCase Of(WindowedCase one) =>
-        new(one.Run.Seed, one.IsCounted, DrawnDivergence.Of((one.Simulated ?? one).Case))
+    public static ListedCase Of(WindowedCase windowed) =>
+        new(windowed.Run.Seed, windowed.IsCounted, DrawnDivergence.Of((windowed.Simulated ?? windowed).Case))
         {
-            RealAt = one.Simulated is null ? null : Short(one.Case.Divergence!.At),
+            RealAt = windowed.Simulated is null ? null : Short(windowed.Case.Divergence!.At),
         };
 }
 
@@ -72,14 +72,14 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
     /// <summary>Whether the node started with an old or new image and state.</summary>
     public string? Group { get; private init; }
 
-    public static DrawnDivergence Of(DivergenceCase one)
+    public static DrawnDivergence Of(DivergenceCase nodeCase)
     {
-        NodeDivergence divergence = one.Divergence!;
-        return new DrawnDivergence(one.Node, Strings.NameOf(one.Role), DivergenceTable.Label(one.Kind),
-            Short(one.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
+        NodeDivergence divergence = nodeCase.Divergence!;
+        return new DrawnDivergence(nodeCase.Node, Strings.NameOf(nodeCase.Role), DivergenceTable.Label(nodeCase.Kind),
+            Short(nodeCase.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
             Short(divergence.RepairedAt))
-        { Group = one.Group?.Label };
+        { Group = nodeCase.Group?.Label };
     }
 }
 
@@ -104,16 +104,16 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
     {
         (IReadOnlyList<EpochPeriod> epochs, DivergenceLog? log) = (run.Epochs(), run.Run.Divergence);
         return new RunEvents(
-            [.. epochs.Select((one, i) => PhaseOf(one, i + 1 < epochs.Count ? epochs[i + 1].From : run.End))],
+            [.. epochs.Select((period, i) => PhaseOf(period, i + 1 < epochs.Count ? epochs[i + 1].From : run.End))],
             [.. run.Switchovers.Select(at => Short(at)!.Value)],
             log is null ? [] : [.. RolloutsOf(log, run.End)],
-            [.. (log?.Cases ?? []).Where(one => one.Divergence is not null).Select(DrawnDivergence.Of)]);
+            [.. (log?.Cases ?? []).Where(nodeCase => nodeCase.Divergence is not null).Select(DrawnDivergence.Of)]);
     }
 
-    private static DrawnPeriod PhaseOf(EpochPeriod one, SimTime until) =>
-        new(one.Label, one.Text, Short(one.From)!.Value, Short(until)!.Value)
+    private static DrawnPeriod PhaseOf(EpochPeriod period, SimTime until) =>
+        new(period.Label, period.Text, Short(period.From)!.Value, Short(until)!.Value)
         {
-            IsBad = one.Phase is EpochPhase.Fallback,
+            IsBad = period.Phase is EpochPhase.Fallback,
         };
 
     /// <summary>
@@ -127,7 +127,7 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
             .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
         {
             if (!drawn.Any(other => waves[^1].Until <= other[^1].Until + Slack(other[^1])
-                && waves.All(wave => other.Any(one => Math.Abs(one.From - wave.From) <= Slack(one)))))
+                && waves.All(wave => other.Any(period => Math.Abs(period.From - wave.From) <= Slack(period)))))
                 drawn.Add(waves);
         }
 

@@ -92,7 +92,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
     private Intervals BySet()
     {
-        var conditions = result.Arms.Index().GroupBy(one => ConditionOf(one.Item)).ToArray();
+        var conditions = result.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
         IEnumerable<Facet> facets = NamedRates is []
             ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
             : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
@@ -145,12 +145,12 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
-        RoleDivergence? own = arm.Find(result.MainRole);
-        ChartRow row = WithStuck(Row(index, arm.Name, own?.Nodes, NodesOf(result.MainRole), result.MainRole,
-            zero: own?.ByConstruction), own?.Stuck?.Events ?? 0);
+        RoleDivergence? ownDivergence = arm.Find(result.MainRole);
+        ChartRow row = WithStuck(Row(index, arm.Name, ownDivergence?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: ownDivergence?.ByConstruction), ownDivergence?.Stuck?.Events ?? 0);
         if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureValues.CommonNodes(result) is null)
             row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
-        if (own?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
+        if (ownDivergence?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
         return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
     }
 
@@ -161,32 +161,32 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         Facet[] facets =
         [
-            .. ImpactText.ArmsOf(whole).SelectMany(arm => arm.Impact!.Measures, (arm, one) => (Row: ImpactRow(arm, one),
-                    Axis: $"change in {ImpactText.Label(one)} ({one.Change.Unit})"))
-                .GroupBy(one => one.Axis, one => one.Row)
+            .. ImpactText.ArmsOf(whole).SelectMany(arm => arm.Impact!.Measures, (arm, impact) => (Row: ImpactRow(arm, impact),
+                    Axis: $"change in {ImpactText.Label(impact)} ({impact.Change.Unit})"))
+                .GroupBy(entry => entry.Axis, entry => entry.Row)
                 .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
         ];
         return facets.Length == 0 ? null : new Intervals("Impact",
             "After the rollout minus before: median of runs, 90% CI", [Series.OfOther(whole, "change", 0)], facets);
 
-        static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact one)
+        static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact impact)
         {
-            int decimals = ImpactText.Decimals(one.Name);
-            string change = $"paired {one.Change.ToValueText(decimals, isDifference: true)} {one.Change.Unit}";
-            string values = $"{one.Before.ToValueText(decimals)} to {one.After.ToValueText(decimals)}";
-            bool isExact = one.Change.Censoring is CensoringKind.None;
+            int decimals = ImpactText.Decimals(impact.Name);
+            string change = $"paired {impact.Change.ToValueText(decimals, isDifference: true)} {impact.Change.Unit}";
+            string values = $"{impact.Before.ToValueText(decimals)} to {impact.After.ToValueText(decimals)}";
+            bool isExact = impact.Change.Censoring is CensoringKind.None;
             return new ChartRow(ArmLabels.Qualified(arm), change,
             [
-                new Mark(0, one.Change.Value, $"{arm.Name}: {ImpactText.Label(one)} from {values} ({change}).")
+                new Mark(0, impact.Change.Value, $"{arm.Name}: {ImpactText.Label(impact)} from {values} ({change}).")
                 {
-                    Low = isExact ? IntervalEstimate.Finite(one.Change.Low) : null,
-                    High = isExact ? IntervalEstimate.Finite(one.Change.High) : null,
+                    Low = isExact ? IntervalEstimate.Finite(impact.Change.Low) : null,
+                    High = isExact ? IntervalEstimate.Finite(impact.Change.High) : null,
                     IsCensored = !isExact,
                     Set = arm.Set,
                     Scenario = arm.Scenario,
                 },
             ])
-            { Badge = $"from {one.Before.ToValueText(decimals)}" };
+            { Badge = $"from {impact.Before.ToValueText(decimals)}" };
         }
     }
 
@@ -236,30 +236,30 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
         bool isCount = IsInNodes && role is not null;
-        FormattedValue figure = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
+        FormattedValue value = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
         double scale = isCount ? 1 : 100;
-        Mark mark = new(index, scale * figure.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
+        Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
             + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
                 : Interval(frequency) is { } interval ? $" ({interval})" : "")
             + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
         {
-            Low = HasRates && zero is null ? scale * figure.Low : null,
-            High = HasRates && zero is null ? scale * figure.High : null,
+            Low = HasRates && zero is null ? scale * value.Low : null,
+            High = HasRates && zero is null ? scale * value.High : null,
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
-            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } one ? Strings.NameOf(one) : null,
+            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);
-        if (isCount) return new ChartRow(label, figure.Cell.Text, [mark]);
+        if (isCount) return new ChartRow(label, value.Cell.Text, [mark]);
         string counts = DivergenceTable.Counts(frequency);
-        return new ChartRow(label, HasRates ? $"{figure.Cell.Text} = {counts}" : figure.Marked(counts).Text, [mark]);
+        return new ChartRow(label, HasRates ? $"{value.Cell.Text} = {counts}" : value.Marked(counts).Text, [mark]);
     }
 
     private static FormattedValue PerUpgrade(DivergenceArm arm, Frequency nodes) =>
-        arm.Exposure is { } own && ReferenceEquals(nodes, arm.Find(Role.Execution)?.Nodes)
-            ? FormattedValue.Of(own.Diverged, Notation.MeanCount)
+        arm.Exposure is { } exposure && ReferenceEquals(nodes, arm.Find(Role.Execution)?.Nodes)
+            ? FormattedValue.Of(exposure.Diverged, Notation.MeanCount)
             : FormattedValue.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>

@@ -21,7 +21,7 @@ internal sealed record DivergencePicture(
     /// <summary>The picture of a study of orderings, in which each square is an ordering.</summary>
     public static DivergencePicture Draw(string scenario, LimitationsResult orderings) =>
         new("Divergence by mechanism and ordering",
-            [new SeedGroup("", [.. orderings.Mechanisms.Select(one => SeedRow.Count(scenario, one))])], []);
+            [new SeedGroup("", [.. orderings.Mechanisms.Select(mechanism => SeedRow.Count(scenario, mechanism))])], []);
 
     /// <summary>Null without a counted run.</summary>
     public static DivergencePicture? Draw(ScenarioResult result, RecordedRuns runs)
@@ -68,7 +68,7 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     public static SeedRow Count(string scenario, MechanismResult mechanism)
     {
         SeedSquare?[] squares = [.. Ordering.All.Select(ordering =>
-            mechanism.Orderings.FirstOrDefault(one => one.Ordering == ordering) is { } known ? SquareOf(known) : null)];
+            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } known ? SquareOf(known) : null)];
         int stuck = mechanism.With(OrderingOutcome.Stuck).Length;
         string counts = Invariant($"{mechanism.With(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
             + (stuck == 0 ? "diverged" : Invariant($"diverged, {stuck} stuck"));
@@ -77,13 +77,13 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     }
 
     private static bool HasDivergedOutside(CountedRun run) =>
-        !run.HasDiverged && run.Cases.Any(one => one.Case.Divergence is not null);
+        !run.HasDiverged && run.Cases.Any(windowed => windowed.Case.Divergence is not null);
 
-    private static SeedSquare SquareOf(OrderingResult one)
+    private static SeedSquare SquareOf(OrderingResult result)
     {
-        bool isStuck = one.Outcome is OrderingOutcome.Stuck;
-        RunOutcome outcome = new(one.Outcome is OrderingOutcome.Diverges, isStuck, false, false);
-        return new SeedSquare(LimitationsTables.Label(one.Ordering), one.Run.Set, one.Run.Seed,
+        bool isStuck = result.Outcome is OrderingOutcome.Stuck;
+        RunOutcome outcome = new(result.Outcome is OrderingOutcome.Diverges, isStuck, false, false);
+        return new SeedSquare(LimitationsTables.Label(result.Ordering), result.Run.Set, result.Run.Seed,
             isStuck ? outcome with { Text = "stuck" } : outcome);
     }
 

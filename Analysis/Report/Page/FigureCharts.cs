@@ -5,10 +5,10 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>Selects the charts of estimates that both the HTML report and the exported figures draw.</summary>
-/// <param name="judged">The compared runs; null without parameter sets.</param>
-internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judged)
+/// <param name="comparison">The compared runs; null without parameter sets.</param>
+internal sealed class FigureCharts(ScenarioResult result, StudyComparison? comparison)
 {
-    public SetOverview Sets { get; } = new(result, judged);
+    public SetOverview Sets { get; } = new(result, comparison);
 
     /// <summary>Null without an upgrade.</summary>
     public DivergenceOverview? Rates { get; } = result.Divergence is null ? null : new DivergenceOverview(result);
@@ -18,14 +18,14 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judge
 
     public TradeOff[] TradeOffs => field ??=
         HasSets && result is { Subject: not AnswerSubject.Price, Curve: null }
-            ? new ValueCharts(result, judged).TradeOffs()
+            ? new ValueCharts(result, comparison).TradeOffs()
             : [];
 
     /// <summary>The trade-offs that the report shows: none unless the decision is one.</summary>
     public TradeOff[] DecidingTradeOffs => result.Decision?.Outcome is DecisionOutcome.TradeOff ? TradeOffs : [];
 
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
-    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, judged, Swept()) : [];
+    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, comparison, Swept()) : [];
 
     public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
 
@@ -51,13 +51,13 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judge
         if (!HasSets) return null;
         if (result.Arms is []) return Sets.Values;
         bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary) || !OfStudy.Any();
-        return isUsual ? null : new ValueCharts(result, judged).Values(OfStudy);
+        return isUsual ? null : new ValueCharts(result, comparison).Values(OfStudy);
     }
 
     private IEnumerable<string> Swept()
     {
-        IEnumerable<string> limited = judged?.Shortlist?.Limits.Where(one => !one.Limit.IsOnSymptoms())
-            .Select(one => one.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
+        IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())
+            .Select(setLimit => setLimit.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
         if (result is { Curve: not null, Arms: [] })
             return SweepCurve.ByPeriod(result, SweepCurve.MetricsOf(result)).Concat(limited);
         if (result.Arms is [])
@@ -69,7 +69,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? judge
 
         // The sweep's tables have halts only if there are any.
         IEnumerable<string> tabled = result.Decides is [] ? [] : SweepTable.Metrics(result);
-        IEnumerable<string> asked = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
-        return asked.Take(1).Concat(tabled).Concat(asked.Concat(limited).Except([WindowMetrics.Halted.Name]));
+        IEnumerable<string> requested = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
+        return requested.Take(1).Concat(tabled).Concat(requested.Concat(limited).Except([WindowMetrics.Halted.Name]));
     }
 }

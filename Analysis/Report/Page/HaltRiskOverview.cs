@@ -41,9 +41,9 @@ internal static class HaltRiskOverview
         return new Curves($"{MetricFormatter.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
-                .. points.GroupBy(point => point.Arm.Condition).Select(there =>
-                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(there.Key) : "", format.Axis,
-                        [.. there.GroupBy(point => point.Share)
+                .. points.GroupBy(point => point.Arm.Condition).Select(group =>
+                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(group.Key) : "", format.Axis,
+                        [.. group.GroupBy(point => point.Share)
                             .Select(level =>
                                 new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
             ])

@@ -16,8 +16,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         string name = metric.Latency.DisplayName.Split(' ', 2)[1];
         return new($"{(isTail ? "peak" : "mean")} {name} (s)", run =>
             WaitCurve.Of(run.Periods!.Curves, metric.Kind) is { } curve
-                ? (curve.Seconds, [.. curve.Points.Select((one, i) =>
-                    Point(isTail ? one.Longest : one.Mean, curve.Unfinished?.ElementAtOrDefault(i)))])
+                ? (curve.Seconds, [.. curve.Points.Select((point, i) =>
+                    Point(isTail ? point.Longest : point.Mean, curve.Unfinished?.ElementAtOrDefault(i)))])
                 : null);
 
         static TimelinePoint Point(double seconds, double? unfinished) =>
@@ -26,7 +26,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
 
     /// <summary>The means around a change, for runs whose waits are not stored, as in shard files.</summary>
     public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
-        run.Change?.Curves.FirstOrDefault(one => one.Measure == measure) is { } curve
+        run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
             ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
             : null);
 
@@ -62,8 +62,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         return point with { DroppedRuns = isHalted || isStuck || hasEnded ? 1 : 0 };
     }
 
-    private static TimelinePoint Mean(TimelinePoint[] points) => new(points.Average(one => one.Value),
-        points.Average(one => one.Unfinished), points.Sum(one => one.DroppedRuns));
+    private static TimelinePoint Mean(TimelinePoint[] points) => new(points.Average(point => point.Value),
+        points.Average(point => point.Unfinished), points.Sum(point => point.DroppedRuns));
 
     private static string AxisOf(ChangeMeasure measure) => measure switch
     {

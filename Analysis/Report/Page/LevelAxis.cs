@@ -61,7 +61,7 @@ internal sealed class LevelAxis
     {
         double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
         if (values.Length < 3 || values[0] == values[^1]) return (even, "");
-        double least = Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
+        double min = Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
         double[] linear = Placed(values);
         if (AreApart(linear)) return (linear, "");
         bool isNarrow = values[^1] <= WidestRatio * values.FirstOrDefault(value => value > 0);
@@ -70,8 +70,8 @@ internal sealed class LevelAxis
         return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
 
         double[] Placed(double[] all) =>
-            [.. all.Select(one => (all.Length - 1) * (one - all[0]) / (all[^1] - all[0])), .. even.Skip(all.Length)];
+            [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])), .. even.Skip(all.Length)];
 
-        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= least);
+        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= min);
     }
 }

@@ -12,27 +12,27 @@ internal static class LimitChart
     private const int MaxLimits = 2;
 
     /// <summary>Charts the limits that rule out a set, or else the first limits; null without limits.</summary>
-    public static Intervals? Build(ScenarioResult result, StudyComparison? judged, IReadOnlyList<string> sets)
+    public static Intervals? Build(ScenarioResult result, StudyComparison? comparison, IReadOnlyList<string> sets)
     {
-        if (judged?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
+        if (comparison?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
         SetLimit[] broken =
             [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
         return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
-            [.. judged.Variants.Select(condition => Series.OfCondition(result, condition.Name))],
+            [.. comparison.Variants.Select(condition => Series.OfCondition(result, condition.Name))],
             [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MaxLimits).Select(FacetOf)]);
 
         Facet FacetOf(SetLimit limit)
         {
             (string Set, LimitedValue[] Values)[] rows =
-                [.. sets.Select(set => (set, ValuesOf(result, judged, limit, set)))];
+                [.. sets.Select(set => (set, ValuesOf(result, comparison, limit, set)))];
             MetricFormatter format = new(limit.Quantity,
-                rows.SelectMany(row => row.Values).Select(one => (double?)one.Estimate.Value));
+                rows.SelectMany(row => row.Values).Select(value => (double?)value.Estimate.Value));
             return new Facet("", Named(limit, format.Axis),
             [
                 .. from row in rows
                    let badge = SetBadge.Of(result, row.Set)
                    select new ChartRow(row.Set, row.Values is [var only] ? format.Cell(only.Estimate).Text : "",
-                       [.. row.Values.Select(one => MarkOf(row.Set, one))])
+                       [.. row.Values.Select(value => MarkOf(row.Set, value))])
                    { Badge = badge.Rank, Tone = badge.Tone, Problems = badge.Problems },
             ])
             {
@@ -40,29 +40,29 @@ internal static class LimitChart
                     limit.Limit.Max * format.Scale),
             };
 
-            Mark MarkOf(string set, LimitedValue one) => Mark.Of(one.Variant, one.Estimate, format.Scale,
-                $"{set}{MetricFormatter.Under(one.Condition, result)}, {Named(limit, format.Label)}: "
-                + $"{SetOverview.WithInterval(format, one.Estimate, isSigned: false)}.") with
+            Mark MarkOf(string set, LimitedValue value) => Mark.Of(value.Variant, value.Estimate, format.Scale,
+                $"{set}{MetricFormatter.Under(value.Condition, result)}, {Named(limit, format.Label)}: "
+                + $"{SetOverview.WithInterval(format, value.Estimate, isSigned: false)}.") with
             {
                 Set = set,
-                Scenario = one.Variant == 0 ? null : $"{result.Scenario}@{one.Condition}",
+                Scenario = value.Variant == 0 ? null : $"{result.Scenario}@{value.Condition}",
             };
         }
     }
 
     /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
-    public static KeyNumber? Number(ScenarioResult result, StudyComparison? judged, string metric, string set)
+    public static KeyNumber? Number(ScenarioResult result, StudyComparison? comparison, string metric, string set)
     {
-        if (judged?.Shortlist?.Limits.FirstOrDefault(one => one.AppliesTo(set)
-            && one.Limit.Metric.Name == metric) is not { } limit) return null;
-        Breach? breach = judged.Shortlist.Sets.Where(one => one.Set == set)
-            .SelectMany(one => one.Breaches).Where(one => one.Limit == limit).MaxBy(one => one.IsSignificant);
-        LimitedValue? worst = ValuesOf(result, judged, limit, set).MaxBy(one => (
-            one.Condition == breach?.Condition,
-            limit.Limit.Excess(one.Estimate.Value)));
+        if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)
+            && setLimit.Limit.Metric.Name == metric) is not { } limit) return null;
+        Breach? breach = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
+            .SelectMany(standing => standing.Breaches).Where(candidate => candidate.Limit == limit).MaxBy(candidate => candidate.IsSignificant);
+        LimitedValue? worst = ValuesOf(result, comparison, limit, set).MaxBy(value => (
+            value.Condition == breach?.Condition,
+            limit.Limit.Excess(value.Estimate.Value)));
         if (worst is null) return null;
-        RareBreach? rare = judged.Shortlist.Sets.Where(one => one.Set == set)
-            .SelectMany(one => one.Rare).FirstOrDefault(one => one.Limit == limit);
+        RareBreach? rare = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
+            .SelectMany(standing => standing.Rare).FirstOrDefault(rareBreach => rareBreach.Limit == limit);
         MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
         return new KeyNumber(
             Named(limit, format.Label), result.Sets.Count > 1 ? set : null,
@@ -76,9 +76,9 @@ internal static class LimitChart
         };
     }
 
-    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison judged, SetLimit limit, string set) =>
+    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison comparison, SetLimit limit, string set) =>
     [
-        .. from condition in judged.Variants.Index()
+        .. from condition in comparison.Variants.Index()
            where !result.IsCancelled(set, condition.Item.Condition)
            where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
            let estimate = IntervalEstimate.OfLimited(

@@ -12,7 +12,7 @@ internal sealed record Mechanisms(
 {
     public static Overview OverviewOf(LimitationsResult result)
     {
-        string[] columns = [.. result.Mechanisms.Select(one => one.Name)];
+        string[] columns = [.. result.Mechanisms.Select(mechanism => mechanism.Name)];
         IReadOnlyList<MechanismRow> rows = LimitationsTables.Main(result);
         Mechanisms table =
             new("Limitations", "The four limitations of height-coordinated upgrades (HCUs)", columns, rows);

@@ -8,8 +8,8 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>One metric's estimates for any chart: as Results gives them, with the problems of their runs.</summary>
-/// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged, string asked)
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class MetricMarks(ScenarioResult result, StudyComparison? comparison, string asked)
 {
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MaxDots = 200;
@@ -17,14 +17,14 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     private readonly string metric = ExposureValues.ForDisplay(result, asked);
 
     private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
-        : ResultTables.SmallestGap(result.Estimates.Where(one => one.Metric == asked));
+        : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == asked));
 
     private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
 
     public string Label => (IsAbsolute ? Names.Absolute : "") + Names.DisplayName;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
-    public string Summary => StatisticName + (All.Max(one => one.Level) is { } level && result.Seeds > 1
+    public string Summary => StatisticName + (All.Max(estimate => estimate.Level) is { } level && result.Seeds > 1
         ? Invariant($", {100 * level:0}% CI")
         : "");
 
@@ -52,11 +52,11 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     };
 
     private IntervalEstimate[] All => field ??=
-        [.. Conditions.SelectMany(_ => result.Sets, (one, set) => EstimateOf(set, one)).OfType<IntervalEstimate>()];
+        [.. Conditions.SelectMany(_ => result.Sets, (condition, set) => EstimateOf(set, condition)).OfType<IntervalEstimate>()];
 
     /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
     private string? StallUnit => metric != WindowMetrics.FinalizationStall.Name ? null
-        : Notation.ForDuration(All.Select(one => one.Value).DefaultIfEmpty().Max()).Unit.Trim();
+        : Notation.ForDuration(All.Select(estimate => estimate.Value).DefaultIfEmpty().Max()).Unit.Trim();
 
     private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
 
@@ -80,9 +80,9 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
         get
         {
             if (Names.IsWindowMetric || All is []) return [0];
-            (double least, double most) = (All.Min(one => one.Value), All.Max(one => one.Value));
-            double margin = judged?.Metrics.FirstOrDefault(one => one.Metric.Name == metric)?.Margin ?? 0;
-            double middle = (least + most) / 2, from = least < 0 ? middle - margin : Math.Max(0, middle - margin);
+            (double min, double max) = (All.Min(estimate => estimate.Value), All.Max(estimate => estimate.Value));
+            double margin = comparison?.Metrics.FirstOrDefault(compared => compared.Metric.Name == metric)?.Margin ?? 0;
+            double middle = (min + max) / 2, from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
             return [Scale * from, Scale * (middle + margin)];
         }
     }
@@ -90,7 +90,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
     public static string SummaryOf(IEnumerable<MetricMarks> metrics)
     {
-        var kinds = metrics.GroupBy(one => one.Summary, one => one.Label).ToArray();
+        var kinds = metrics.GroupBy(marks => marks.Summary, marks => marks.Label).ToArray();
         return kinds is [var only] ? only.Key
             : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
     }
@@ -116,13 +116,13 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
         ChartRow row = new ChartRow(label, "not measured", []).With(problems);
         if (EstimateOf(set, condition) is not { } estimate) return row;
 
-        FormattedValue figure = FigureOf(estimate).WithInterval(result.Seeds > 1);
-        if (figure.Never is not null) return row with { Text = figure.Cell.Text };
-        string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : figure.Cell.Text;
+        FormattedValue value = FigureOf(estimate).WithInterval(result.Seeds > 1);
+        if (value.Never is not null) return row with { Text = value.Cell.Text };
+        string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : value.Cell.Text;
         string story =
             $"{SweepLabels.Find(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Label}: "
-            + text + (figure.Interval() is { } interval ? $" ({interval.Text})." : ".");
-        Mark mark = Mark.Of(series, estimate with { Low = figure.Low, High = figure.High }, Scale, story) with
+            + text + (value.Interval() is { } interval ? $" ({interval.Text})." : ".");
+        Mark mark = Mark.Of(series, estimate with { Low = value.Low, High = value.High }, Scale, story) with
         {
             Set = set,
             Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
@@ -152,13 +152,13 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
     {
         if (disturbed is [] || IsDisturbed(condition)) return true;
         if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
-            return !result.Decides.Any(one => one == PeriodMetrics.In(part.Latency.Name, Period.After).Name);
+            return !result.Decides.Any(text => text == PeriodMetrics.In(part.Latency.Name, Period.After).Name);
         bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.Has(metric);
         return !isOfRecovery || result.Decides.Count < 2
             || result.Sets.Any(set => EstimateOf(set, condition) is { Value: not 0 });
     }
 
-    private bool IsDisturbed(string condition) => Array.Exists(disturbed, one => one.Condition == condition);
+    private bool IsDisturbed(string condition) => Array.Exists(disturbed, sample => sample.Condition == condition);
 
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
@@ -168,33 +168,33 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? judged
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {
-        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } own) return null;
-        return LimitedCount(set, condition) ?? (IsAbsolute ? own.Compared : own.Estimate);
+        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate) return null;
+        return LimitedCount(set, condition) ?? (IsAbsolute ? metricEstimate.Compared : metricEstimate.Estimate);
     }
 
     /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
     private IntervalEstimate? LimitedCount(string set, string condition) => (
         from limit in LimitsIn(condition)
         where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsWindowMetric: false } }
-        from under in judged!.Variants
+        from under in comparison!.Variants
         where under.Name == condition
         select IntervalEstimate.OfLimited(
             limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
 
-    private IEnumerable<SetLimit> LimitsIn(string condition) => (judged?.Shortlist?.Limits ?? []).Where(one =>
-        one.Than is null && (one.Set is null || result.Sets.Count == 1) && one.HoldsIn(condition)
-        && (one.Limit.Metric.Name == metric || IsOnShare(one.Limit)));
+    private IEnumerable<SetLimit> LimitsIn(string condition) => (comparison?.Shortlist?.Limits ?? []).Where(setLimit =>
+        setLimit.Than is null && (setLimit.Set is null || result.Sets.Count == 1) && setLimit.HoldsIn(condition)
+        && (setLimit.Limit.Metric.Name == metric || IsOnShare(setLimit.Limit)));
 
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
     private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
 
-    private Zone? Allowed(string condition) => ZoneOf("within the limit", LimitsIn(condition).Select(one => one.Limit));
+    private Zone? Allowed(string condition) => ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
 
     private Zone? Expected(string condition) => ZoneOf("expected",
-        from one in result.Expectations
-        where one.Metric == metric && condition == result.Conditions[0]
-        where one.IsPlain && (one.Set is null || result.Sets.Count == 1)
-        select new Limit(MetricCatalogue.Named(metric), one.Min, one.Max));
+        from expectation in result.Expectations
+        where expectation.Metric == metric && condition == result.Conditions[0]
+        where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
+        select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
 
     /// <summary>The range that meets all limits. A limit on a signed value is no range of its absolute value.</summary>
     private Zone? ZoneOf(string label, IEnumerable<Limit> limits)

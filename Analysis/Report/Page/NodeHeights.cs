@@ -20,18 +20,18 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     {
         DivergenceResult rates = result.Divergence!;
         WindowedCase[] cases = [.. CommonestCause.BySet(rates).SelectMany(cause => cause.Cases)
-            .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(one => one.DivergedInWindow))
-            .Where(one => one.Case.Role is Role.Execution)];
-        WindowedCase? chosen = Array.Find(cases, one => UnaffectedRun(rates, one) is not null) ?? cases.FirstOrDefault();
+            .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(windowed => windowed.DivergedInWindow))
+            .Where(windowed => windowed.Case.Role is Role.Execution)];
+        WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null) ?? cases.FirstOrDefault();
         if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } harmed) return [];
 
         NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
-        NodeHeights? spared = UnaffectedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
+        NodeHeights? unaffected = UnaffectedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
 
         // A node that never got to the block was not spared by its set.
-        if (spared?.ReachedAfter(0, divergence.Height) is null) spared = null;
-        (double from, double until) = harmed.Window(divergence, spared);
-        TimeChart[] charts = [.. spared is null ? [] : (TimeChart[])[spared.Chart(result, from, until, null)],
+        if (unaffected?.ReachedAfter(0, divergence.Height) is null) unaffected = null;
+        (double from, double until) = harmed.Window(divergence, unaffected);
+        TimeChart[] charts = [.. unaffected is null ? [] : (TimeChart[])[unaffected.Chart(result, from, until, null)],
             harmed.Chart(result, from, until, divergence)];
         double[] heights =
             [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, at) => at[1])];
@@ -43,17 +43,17 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase harmed) =>
         rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
             .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
-            .Where(run => !run.Cases.Any(one => one.Case.Node == harmed.Case.Node && one.Case.Divergence is not null))
+            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == harmed.Case.Node && windowed.Case.Divergence is not null))
             .MinBy(run => run.HasDiverged)?.Key;
 
     /// <summary>Null if the record lacks the node's heights.</summary>
     private static NodeHeights? Read(PlayedRun? played, string node)
     {
         if (played?.Course is not { } timeline) return null;
-        Process[] processes = [.. timeline.Executions.Where(one => played.Nodes[one.Node].Name == node)
+        Process[] processes = [.. timeline.Executions.Where(heights => played.Nodes[heights.Node].Name == node)
             .Zip(played.Run.Starts.Where(start => start.Node == node))
-            .Where(one => one.First.Points.Count > 0)
-            .Select(one => new Process(one.Second, LineOf(one.First, one.Second, played.Run)))];
+            .Where(entry => entry.First.Points.Count > 0)
+            .Select(entry => new Process(entry.Second, LineOf(entry.First, entry.Second, played.Run)))];
         return processes is [] ? null : new NodeHeights(played, node, processes);
     }
 
@@ -92,12 +92,12 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     /// <summary>From the node's last stop before its divergence, until the spared node has passed that block and the
     /// change of the rules. If that is much later, it is left out, as the divergence would be too small to see.
     /// </summary>
-    private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? spared)
+    private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? unaffected)
     {
         double at = divergence.At.TotalSeconds;
-        double first = processes.LastOrDefault(one => one.Start.EndedAtSeconds < at)?.Last[0] ?? at;
-        ulong height = Math.Max(divergence.Height, spared?.ChangeNear(divergence.Height)?.Height ?? 0);
-        double last = Math.Max(at, spared?.ReachedAfter(first, height) ?? at);
+        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[0] ?? at;
+        ulong height = Math.Max(divergence.Height, unaffected?.ChangeNear(divergence.Height)?.Height ?? 0);
+        double last = Math.Max(at, unaffected?.ReachedAfter(first, height) ?? at);
         if (last - at > 2 * Math.Max(Margin, at - first)) last = at;
         double margin = Math.Max(Margin, (last - first) / 4);
         // The labels of the divergence need the room after it.
@@ -105,7 +105,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     }
 
     /// <summary>The first recorded time after another at which the node executed a height or a later one.</summary>
-    private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(one => one.Line.Points)
+    private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
         .FirstOrDefault(point => point[0] >= seconds && point[1] >= height)?[0];
 
     private RuleChange? ChangeNear(double height) => played.Run.Upgrade!.Changes
@@ -194,8 +194,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         return IsRestored(process) ? ["restores a backup,", setback] : [setback];
     }
 
-    private bool IsRestored(Process process) => played.Run.Divergence!.Cases.Any(one => one.Node == node
-        && one.Kind is CaseKind.Restore && one.BeganAt.TotalSeconds == process.Start.StartedAtSeconds);
+    private bool IsRestored(Process process) => played.Run.Divergence!.Cases.Any(nodeCase => nodeCase.Node == node
+        && nodeCase.Kind is CaseKind.Restore && nodeCase.BeganAt.TotalSeconds == process.Start.StartedAtSeconds);
 
     /// <summary>One label for each image, on the part that begins furthest behind the chain.</summary>
     /// <param name="hasBothRules">Whether a new image also executes old blocks correctly.</param>
@@ -204,7 +204,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         bool hasCaughtUp = false;
         foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Name.Split(',')[0]))
         {
-            TimeLine line = image.MaxBy(one => (one.Pen != Pen.Diverged, Lag(one)))!;
+            TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
             bool catchesUp = Lag(line) >= StartRecorder.Near;
             double[] at = catchesUp ? CatchingUp(line) : Middle(line);
             string verb = hasCaughtUp ? "then switches to" : catchesUp ? "catches up on" : "runs";

@@ -36,7 +36,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
     [
         .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
-            FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(one => text.Total(one, outcome))],
+            FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(strategy => text.Total(strategy, outcome))],
                 risk => risk.Strategy)),
     ]);
 
@@ -51,7 +51,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
             : risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
         string runs = Invariant($"{risk.Events}/{risk.Runs}");
         int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
-            .ToList().FindIndex(one => one.Set == risk.Set);
+            .ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
         return new ChartRow(label, size,
         [
             Mark.Of(0, risk.Risk, 100, $"{label}: 95% CI {Ends(risk)}.") with

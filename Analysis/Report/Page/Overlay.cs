@@ -19,14 +19,14 @@ internal sealed record OverlaidCondition(
     /// <summary>Draws until every run has recovered, or else to the end; null without per-view data.</summary>
     public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs)
     {
-        (Measurement Run, RunSpec? Spec)[] known = [.. runs.Where(one => one.Run.Views.Rows.Count > 0)];
+        (Measurement Run, RunSpec? Spec)[] known = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
         if (known.Length == 0) return null;
-        double until = known.Max(one => new ControllerRun(one.Run, one.Spec).Settled?.EnteredSeconds
-            ?? one.Run.Views.Rows.Select(row => row.EnteredSeconds).LastOrDefault(double.IsFinite));
+        double until = known.Max(entry => new ControllerRun(entry.Run, entry.Spec).Settled?.EnteredSeconds
+            ?? entry.Run.Views.Rows.Select(row => row.EnteredSeconds).LastOrDefault(double.IsFinite));
         if (until <= 0) return null;
         double[][] faults =
         [
-            .. known.Select(one => one.Spec).OfType<RunSpec>()
+            .. known.Select(entry => entry.Spec).OfType<RunSpec>()
                 .SelectMany(spec => spec.NodeFaults.Select(fault => fault.During)
                     .Concat(spec.LinkFaults.Select(fault => fault.During)))
                 .Where(during => during.Until != SimTime.Never && during.From.TotalSeconds < until).Distinct()
@@ -34,21 +34,21 @@ internal sealed record OverlaidCondition(
         ];
 
         // The longest recovery may follow a disturbance that precedes the faults, such as a start off schedule.
-        bool hasOnlyFaults = known.All(one => RecoveryTimes.HasOneStart(one.Run.Periods?.Disturbances ?? []));
+        bool hasOnlyFaults = known.All(entry => RecoveryTimes.HasOneStart(entry.Run.Periods?.Disturbances ?? []));
         double first = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [
-            .. SetSample.Group([.. known.Select(one => one.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
+            .. SetSample.Group([.. known.Select(entry => entry.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
             {
-                RecoveryStart = RecoveryStart(known.Where(one => one.Run.Key.Set == set.Name)),
+                RecoveryStart = RecoveryStart(known.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
         ]);
     }
 
     /// <summary>The condition as a result names it.</summary>
     public string In(ScenarioResult result) =>
-        result.Conditions.FirstOrDefault(one => one == Name, result.Conditions[0]);
+        result.Conditions.FirstOrDefault(condition => condition == Name, result.Conditions[0]);
 
     /// <summary>The seconds and values of one of a set's series, where it has values.</summary>
     public IEnumerable<double[]> PointsOf(IReadOnlyList<double?> series) =>
@@ -57,7 +57,7 @@ internal sealed record OverlaidCondition(
         select (double[])[From + point.Index * (Until - From) / (series.Count - 1), point.Item!.Value];
 
     private static double? RecoveryStart(IEnumerable<(Measurement Run, RunSpec? Spec)> runs) =>
-        runs.Select(one => new ControllerRun(one.Run, one.Spec).RecoveryStart).Distinct().ToArray() is [var common]
+        runs.Select(entry => new ControllerRun(entry.Run, entry.Spec).RecoveryStart).Distinct().ToArray() is [var common]
             ? common
             : null;
 }

@@ -23,16 +23,16 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
         Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
         HashSet<StoryEvent?> opened = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
         StoryEvent[] kept = [.. story.Events.Index()
-            .OrderBy(one => (!opened.Contains(one.Item), one.Item.Kind)).Take(MaxChapters)
-            .OrderBy(one => one.Index).Select(one => one.Item)];
-        var indexes = run.Nodes.Index().ToDictionary(one => one.Item.Name, one => one.Index);
+            .OrderBy(entry => (!opened.Contains(entry.Item), entry.Item.Kind)).Take(MaxChapters)
+            .OrderBy(entry => entry.Index).Select(entry => entry.Item)];
+        var indexes = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
         return new Playback(story.Headline,
-            [.. kept.Select(one => new DrawnEvent(Short(one.ReportedAt)!.Value, StoryWords.Time(one.At, run.Clock),
-                one.Text, one.IsTrouble, [.. one.Marked.Select(name => indexes[name])]))],
-            Array.IndexOf(kept, key), story.Events.Count - kept.Length, timeline.Series.Max(one => one.Resolution),
+            [.. kept.Select(storyEvent => new DrawnEvent(Short(storyEvent.ReportedAt)!.Value, StoryWords.Time(storyEvent.At, run.Clock),
+                storyEvent.Text, storyEvent.IsTrouble, [.. storyEvent.Marked.Select(name => indexes[name])]))],
+            Array.IndexOf(kept, key), story.Events.Count - kept.Length, timeline.Series.Max(series => series.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
-            [.. run.Partitions.Select(one => new DrawnPartition(Short(one.During.From)!.Value,
-                one.During.Until <= run.End ? Short(one.During.Until) : null, one.Sides, one.Names))])
+            [.. run.Partitions.Select(period => new DrawnPartition(Short(period.During.From)!.Value,
+                period.During.Until <= run.End ? Short(period.During.Until) : null, period.Sides, period.Names))])
         {
             Moments = moments.ToDictionary(named => named.Key, named => new DrawnMoment(
                 Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.StoryEvent), named.Value.Node)),

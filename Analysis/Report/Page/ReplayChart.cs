@@ -38,8 +38,8 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     internal static ReplayChart Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets, IReadOnlyList<string> by,
         Func<string, IReadOnlyList<string>> valuesOf, string? baseCase = null)
     {
-        RunKey[] keys = [.. shown.Select(one => one.Run.Key)];
-        string own = baseCase ?? keys[0].Scenario;
+        RunKey[] keys = [.. shown.Select(playedRun => playedRun.Run.Key)];
+        string ownBaseCase = baseCase ?? keys[0].Scenario;
         bool hasConditions = !keys.All(IsOwn);
         string[] present = [.. sets.Intersect(keys.Select(key => key.Set))];
         Choice[] choices =
@@ -48,12 +48,12 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
             .. hasConditions ? [Choose("condition", keys.Select(ConditionOf))] : (Choice[])[],
             Choose("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
         ];
-        return new ReplayChart(choices, [.. shown.Select(one => RunReplay.Of(one, PlaceOf(one.Run.Key)) with
+        return new ReplayChart(choices, [.. shown.Select(playedRun => RunReplay.Of(playedRun, PlaceOf(playedRun.Run.Key)) with
         {
-            Scenario = IsOwn(one.Run.Key) ? null : one.Run.Key.Scenario,
+            Scenario = IsOwn(playedRun.Run.Key) ? null : playedRun.Run.Key.Scenario,
         })]);
 
-        bool IsOwn(RunKey key) => key.Scenario == own;
+        bool IsOwn(RunKey key) => key.Scenario == ownBaseCase;
 
         string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
 
@@ -61,7 +61,7 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
         [
             .. valuesOf(key.Set).Concat(hasConditions ? [ConditionOf(key)] : []).Append(SeedOf(key))
                 .Select((value, i) =>
-                    choices[i].Values.TakeWhile(one => one != value).Count()),
+                    choices[i].Values.TakeWhile(text => text != value).Count()),
         ];
     }
 
@@ -114,7 +114,7 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
                 .. played.Nodes.Select(node => new NodeHistory(node.Name, node.Role.ToString().ToLowerInvariant(),
                     [.. run.Upgrade is null ? DrawnProcess.List(node) : processes[node.Name]])
                 {
-                    States = [.. node.States.Select(one => (long[])[one.At, (long)one.Flags, one.Image])],
+                    States = [.. node.States.Select(moment => (long[])[moment.At, (long)moment.Flags, moment.Image])],
                 }),
             ])
         {
@@ -154,7 +154,7 @@ internal sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, I
         new(layer.Name, Times(Outage.Union(layer.Standstills)), Times(layer.Outages));
 
     private static double?[][] Times(IReadOnlyList<Outage> outages) =>
-        [.. outages.Select(one => (double?[])[RunReplay.Short(one.From), RunReplay.Short(one.Until)])];
+        [.. outages.Select(outage => (double?[])[RunReplay.Short(outage.From), RunReplay.Short(outage.Until)])];
 }
 
 /// <summary>A node with its processes.</summary>

@@ -31,7 +31,7 @@ internal sealed record RiskChart(
 
     private static double[] Times(RiskCurve curve, bool hasDiverged) =>
     [
-        .. curve.Starts.Where(one => one.HasDiverged == hasDiverged).Select(one => Round(one.SecondsBehind)).Distinct(),
+        .. curve.Starts.Where(start => start.HasDiverged == hasDiverged).Select(start => Round(start.SecondsBehind)).Distinct(),
     ];
 
     private static double Round(double value) => Math.Round(value, 2);

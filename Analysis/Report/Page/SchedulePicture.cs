@@ -16,9 +16,9 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
     public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
     [
-        .. from there in overlay.Conditions.OrderByDescending(there => there.In(result) == reason?.Condition)
-           from chart in TimeCharts.InGroups(result, there.In(result), there.Sets, set => set.Set,
-               sets => Chart(there, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+        .. from condition in overlay.Conditions.OrderByDescending(overlaidCondition => overlaidCondition.In(result) == reason?.Condition)
+           from chart in TimeCharts.InGroups(result, condition.In(result), condition.Sets, set => set.Set,
+               sets => Chart(condition, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
            select chart,
     ]);
 
@@ -36,37 +36,37 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
-    private TimeChart Chart(OverlaidCondition there, OverlaidSet[] sets)
+    private TimeChart Chart(OverlaidCondition overlaidCondition, OverlaidSet[] sets)
     {
-        string condition = there.In(result);
-        DrawnSet[] drawn = [.. sets.Select(set => Draw(set, there, condition)).Where(one => one.Line.Points is not [])];
-        Callout?[] callouts = [.. drawn.Select(one => one.Recovered), .. drawn.Select(one => one.Overshot)];
-        TimeChart errors = new("", "schedule error (s), late is positive", there.From, there.Until,
-            [.. drawn.Select(one => one.Line)])
+        string condition = overlaidCondition.In(result);
+        DrawnSet[] drawn = [.. sets.Select(set => Draw(set, overlaidCondition, condition)).Where(set => set.Line.Points is not [])];
+        Callout?[] callouts = [.. drawn.Select(set => set.Recovered), .. drawn.Select(set => set.Overshot)];
+        TimeChart errors = new("", "schedule error (s), late is positive", overlaidCondition.From, overlaidCondition.Until,
+            [.. drawn.Select(set => set.Line)])
         {
             Unit = " s",
             Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
             Zone = new ValueZone(-Recovery.BandSeconds, Recovery.BandSeconds),
-            Bands = [.. there.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
+            Bands = [.. overlaidCondition.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
             Callouts = [.. callouts.OfType<Callout>()],
-            Notes = [Note(sets, drawn.Any(one => one.Recovered is not null))
+            Notes = [Note(sets, drawn.Any(set => set.Recovered is not null))
                 + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
         };
-        return errors with { Below = [ViewTimePane(there, sets) with { Bands = errors.Bands }] };
+        return errors with { Below = [ViewTimePane(overlaidCondition, sets) with { Bands = errors.Bands }] };
     }
 
-    private TimeChart ViewTimePane(OverlaidCondition there, OverlaidSet[] sets)
+    private TimeChart ViewTimePane(OverlaidCondition condition, OverlaidSet[] sets)
     {
         double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
-        TimeLine[] lines = [.. sets.Select(set => LineOf(set, there.PointsOf(set.ViewTimes)))
+        TimeLine[] lines = [.. sets.Select(set => LineOf(set, condition.PointsOf(set.ViewTimes)))
             .Where(line => line.Points is not [])];
         // A stall's views would flatten the others.
         double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
         double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[1]);
         IEnumerable<TimeLine> levels = targets.Select((target, i) =>
-            new TimeLine("", Pen.Idle, [[there.From, target], [there.Until, target]])
+            new TimeLine("", Pen.Idle, [[condition.From, target], [condition.Until, target]])
             { Label = i == 0 ? ["target"] : [] });
-        return new TimeChart("", "mean view time (s)", there.From, there.Until,
+        return new TimeChart("", "mean view time (s)", condition.From, condition.Until,
             [.. lines.Select(line => line with { Label = [line.Name] }), .. levels])
         {
             Unit = " s",
@@ -88,9 +88,9 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
     }
 
-    private DrawnSet Draw(OverlaidSet set, OverlaidCondition there, string condition)
+    private DrawnSet Draw(OverlaidSet set, OverlaidCondition overlaidCondition, string condition)
     {
-        TimeLine line = LineOf(set, there.PointsOf(set.Errors));
+        TimeLine line = LineOf(set, overlaidCondition.PointsOf(set.Errors));
         if (line.Points is []) return new DrawnSet(line, null, null);
 
         IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
@@ -106,7 +106,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             return new DrawnSet(line with { Label = rows }, null, overshot);
 
         // One that did not end is labelled at its bound, without a mark.
-        at = Math.Clamp(at, there.From, there.Until);
+        at = Math.Clamp(at, overlaidCondition.From, overlaidCondition.Until);
         Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
         return new DrawnSet(line, recovered, overshot);
     }
@@ -115,7 +115,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private Callout? Overshot(TimeLine line, OverlaidSet set, string condition)
     {
         if (reason?.Condition != condition) return null;
-        if (Array.Find([reason.First, reason.Later], one => one.Set == set.Set) is not { } named) return null;
+        if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named) return null;
         if (named.Overshoot.Value <= Recovery.BandSeconds) return null;
 
         // Earlier faults have overshoots of their own.

@@ -8,8 +8,8 @@ using static System.FormattableString;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The key numbers and charts of one or more parameter sets.</summary>
-/// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged)
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class SetOverview(ScenarioResult result, StudyComparison? comparison)
 {
     /// <summary>Further metrics are added to a chart up to this many rows.</summary>
     private const int MaxRows = 6;
@@ -22,7 +22,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
     /// </summary>
-    public string Subject => result.Committees?.MaxBy(one => (one.MeetsLimits, one.Size))?.Set
+    public string Subject => result.Committees?.MaxBy(committee => (committee.MeetsLimits, committee.Size))?.Set
         ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
 
     private Contrast? Improvement =>
@@ -37,8 +37,8 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
             .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
-            .Where(one => !DecisionText.WinsByExclusion(decision) || one.Condition == BaseCase)
-            .Select(one => result.Sets.Count == 2 && one.Set == Baseline ? one.Reversed : one),
+            .Where(contrast => !DecisionText.WinsByExclusion(decision) || contrast.Condition == BaseCase)
+            .Select(contrast => result.Sets.Count == 2 && contrast.Set == Baseline ? contrast.Reversed : contrast),
     ];
 
     /// <summary>
@@ -50,22 +50,22 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
         .. ((string?[])
         [
             .. LoadText.IsRequested(result) ? LoadObserver.AlwaysReported : [],
-            result.Sets.Count > 1 ? Basis.Select(one => result.RankedAs(one.Metric)).FirstOrDefault()
+            result.Sets.Count > 1 ? Basis.Select(contrast => result.RankedAs(contrast.Metric)).FirstOrDefault()
                 : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
             .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
-            .. result.Expectations.Select(one => one.Metric),
+            .. result.Expectations.Select(expectation => expectation.Metric),
             .. result.KeyMetrics.Intersect(LoadObserver.AlwaysReported),
             result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null,
             result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
-            ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(one => one.Metric),
+            ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(estimate => estimate.Metric),
         ]).OfType<string>().Distinct()
-            .Where(metric => result.Estimates.Any(one => one.Metric == metric && one.Estimate is not null)),
+            .Where(metric => result.Estimates.Any(metricEstimate => metricEstimate.Metric == metric && metricEstimate.Estimate is not null)),
     ];
 
-    private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(one => one.Set) ?? result.Sets;
+    private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
 
-    private IReadOnlyList<SetLimit> Limits => judged?.Shortlist?.Limits ?? [];
+    private IReadOnlyList<SetLimit> Limits => comparison?.Shortlist?.Limits ?? [];
 
     /// <summary>The overview of all sets.</summary>
     /// <param name="lanes">
@@ -76,14 +76,14 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
-        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Build(result, judged, result.Sets));
+        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Build(result, comparison, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
         Chart?[] charts = result switch
         {
             _ when hasHalt =>
                 [lanes, Values, Differences, limited, latency],
             { Sets.Count: 1 } => [Values, limited, Stages(), latency],
-            _ when result.Committees is not null || result.Limits.Any(one => one.State is not LimitState.Met) =>
+            _ when result.Committees is not null || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
                 [Values, limited, Differences, latency],
             { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
                 [latency, Differences, Values, limited],
@@ -107,22 +107,22 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
         foreach (string metric in Metrics)
         {
             if (!result.RankingMetrics.Contains(metric)
-                && LimitChart.Number(result, judged, metric, set) is { } limited)
+                && LimitChart.Number(result, comparison, metric, set) is { } limited)
             {
                 yield return limited with { Set = set };
                 continue;
             }
 
-            if (result.Find(metric, set) is not { Estimate: not null } own) continue;
-            Contrast? contrast = own.VersusBaseline;
+            if (result.Find(metric, set) is not { Estimate: not null } metricEstimate) continue;
+            Contrast? contrast = metricEstimate.VersusBaseline;
             MetricFormatter format =
-                contrast is null ? new MetricFormatter(metric, [own.Estimate.Value]) : new MetricFormatter(contrast);
+                contrast is null ? new MetricFormatter(metric, [metricEstimate.Estimate.Value]) : new MetricFormatter(contrast);
             string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Find(result, set)?.Whole);
             yield return contrast is null
-                ? new KeyNumber(label, name, format.Cell(own.Estimate).Text, Uncertainty(own, format)) { Set = set }
-                : new KeyNumber(label, name, format.Cell(own.Compared).Text, Versus(contrast, format))
+                ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text, Uncertainty(metricEstimate, format)) { Set = set }
+                : new KeyNumber(label, name, format.Cell(metricEstimate.Compared).Text, Versus(contrast, format))
                 {
                     Set = set,
                     Contrast = contrast,
@@ -146,7 +146,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
                 : "");
 
     /// <summary>The chart of the leading metrics' estimates.</summary>
-    public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, judged).Values(Charted);
+    public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, comparison).Values(Charted);
 
     /// <summary>The chart of their paired differences from the baseline.</summary>
     public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", Charted);
@@ -163,7 +163,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     {
         string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
-            ? [.. result.Conditions.Select(one => CurveOf(Series.OfCondition(result, one), Baseline, one))]
+            ? [.. result.Conditions.Select(text => CurveOf(Series.OfCondition(result, text), Baseline, text))]
             : [.. (only is null ? Drawn() : [Baseline, only]).Distinct()
                 .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
         return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
@@ -204,9 +204,9 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
         // if both extremes give the same value.
         double MedianAt(int at)
         {
-            double least = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
-            double most = Middle(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
-            return least == most ? least / 1e3 : double.NaN;
+            double min = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
+            double max = Middle(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
+            return min == max ? min / 1e3 : double.NaN;
         }
 
         static double Middle(IEnumerable<double> values)
@@ -217,8 +217,8 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     }
 
     /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
-    private StageLatencyChart? Stages() => judged is not null && Metrics is [var first, ..]
-        && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(judged.Study) : null;
+    private StageLatencyChart? Stages() => comparison is not null && Metrics is [var first, ..]
+        && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(comparison.Study) : null;
 
     /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
     private IEnumerable<string> Charted
@@ -237,23 +237,23 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? judged
     private string Marked(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
-    private SetSample? RunsOf(string set, string condition) => judged?.Variants
-        .FirstOrDefault(under => under.Name == condition)?.Judged is { } there
-        && there.IndexOf(set) is >= 0 and var at
-        ? there.Groups[at]
+    private SetSample? RunsOf(string set, string condition) => comparison?.Variants
+        .FirstOrDefault(under => under.Name == condition)?.Judged is { } variant
+        && variant.IndexOf(set) is >= 0 and var at
+        ? variant.Groups[at]
         : null;
 
-    private static string Uncertainty(MetricEstimate one, MetricFormatter format) =>
-        one.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
-        : one.Estimate!.Never is not null ? BoundText.Endless
-        : one.Estimate.Censoring is not CensoringKind.None ? "censored: runs halted or ended first"
-        : $"median of {Strings.Count(one.Estimate.Runs, "run")}"
-            + (format.Interval(one.Estimate)?.Text is { } interval ? $" · {interval}" : "")
-            + (one.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");
+    private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format) =>
+        metricEstimate.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
+        : metricEstimate.Estimate!.Never is not null ? BoundText.Endless
+        : metricEstimate.Estimate.Censoring is not CensoringKind.None ? "censored: runs halted or ended first"
+        : $"median of {Strings.Count(metricEstimate.Estimate.Runs, "run")}"
+            + (format.Interval(metricEstimate.Estimate)?.Text is { } interval ? $" · {interval}" : "")
+            + (metricEstimate.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");
 
     internal static string WithInterval(MetricFormatter format, IntervalEstimate estimate, bool isSigned) =>
         format.Cell(estimate, isSigned).Text
             + (format.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 
-    internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(one => one != name).Count();
+    internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(text => text != name).Count();
 }

@@ -75,7 +75,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     ];
 
     private StoryMoment? Find(SimTime? time) => time is not { } at ? null
-        : Show(story.Events.Where(chapter => chapter.At == at).MinBy(chapter => !chapter.IsTrouble)) ?? new(at);
+        : Show(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble)) ?? new(at);
 
     /// <summary>A stall that only follows from another stage's has no chapter of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
@@ -93,11 +93,11 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     /// <summary>Of a disruption's chapters, the one that tells its cause.</summary>
     private StoryMoment? FindLongest(Predicate<Disruption> matches) => Show((
-        from chapter in story.Events
-        let disruption = chapter.Episode as Disruption
+        from storyEvent in story.Events
+        let disruption = storyEvent.Episode as Disruption
         where disruption is not null && matches(disruption)
-        orderby disruption.Held descending, chapter.ReportedAt != disruption.SeenAt
-        select chapter).FirstOrDefault());
+        orderby disruption.Held descending, storyEvent.ReportedAt != disruption.SeenAt
+        select storyEvent).FirstOrDefault());
 
     private StoryMoment? FindOverload() =>
         run.Health?.Overloads is [var largest, ..] ? Find(largest.During.From) : null;
@@ -126,5 +126,5 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
-    private static StoryMoment? Show(StoryEvent? chapter) => chapter is null ? null : new(chapter.ReportedAt, chapter);
+    private static StoryMoment? Show(StoryEvent? storyEvent) => storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);
 }

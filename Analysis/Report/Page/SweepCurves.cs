@@ -17,10 +17,10 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
-    public static Curves[] Build(ScenarioResult result, StudyComparison? judged, IEnumerable<string> metrics) =>
+    public static Curves[] Build(ScenarioResult result, StudyComparison? comparison, IEnumerable<string> metrics) =>
         Along(result) is not { } sweep ? [] :
         [
-            .. metrics.Select(metric => new MetricMarks(result, judged, metric))
+            .. metrics.Select(metric => new MetricMarks(result, comparison, metric))
                 .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Build),
         ];
 
@@ -36,7 +36,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         {
             if (result.IsCancelled(set, condition)) return new ChartRow(set, ContrastText.NotTested, []);
             ScopedRuns? sample = result.SamplesOf(set)
-                .FirstOrDefault(one => (one.Scope.Condition ?? result.Conditions[0]) == condition);
+                .FirstOrDefault(entry => (entry.Scope.Condition ?? result.Conditions[0]) == condition);
             if (sample is null || markOf(sample) is not { } mark) return new ChartRow(set, "unknown", []);
             return new ChartRow(set, mark.Story, [mark with
             {
@@ -60,7 +60,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         {
             if (result.Curve is not { } curve) return arm;
             FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
-            return arm with { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(one => SweepLabels.Across(result, one))] };
+            return arm with { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(level => SweepLabels.Across(result, level))] };
         }
     }
 
@@ -103,16 +103,16 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     {
         (StudyArm Arm, ChartRow Row)[] points =
             [.. panel.Select(arm => (arm, rowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
-        Facet facet = facetOf(condition, points.GroupBy(one => one.Arm.Factors[0].Text)
-            .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(one => one.Row.Marks)])));
+        Facet facet = facetOf(condition, points.GroupBy(point => point.Arm.Factors[0].Text)
+            .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(entry => entry.Row.Marks)])));
         string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
         return facet with
         {
             Title = string.Join(", ", names.Where(name => name.Length > 0)),
             Notes = [.. points
-                .SelectMany(one => Remarks(one.Arm, one.Row).Concat(LimitVerdicts(one.Arm.Set, condition, facet)),
-                    (one, text) => (one.Arm, Text: text))
-                .GroupBy(one => one.Text, one => one.Arm)
+                .SelectMany(point => Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet)),
+                    (point, text) => (point.Arm, Text: text))
+                .GroupBy(entry => entry.Text, entry => entry.Arm)
                 .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],
         };
     }
@@ -134,9 +134,9 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         select $"{words} on {verdicts.Key}";
 
     /// <summary>Names some points. A whole line has just its name.</summary>
-    private static IEnumerable<string> NamesOf(IEnumerable<StudyArm> some, StudyArm[] panel)
+    private static IEnumerable<string> NamesOf(IEnumerable<StudyArm> arms, StudyArm[] panel)
     {
-        foreach (var line in some.GroupBy(arm => arm.Series, arm => arm.Factors[0].Text))
+        foreach (var line in arms.GroupBy(arm => arm.Series, arm => arm.Factors[0].Text))
         {
             bool isWhole = line.Key.Length > 0 && line.Count() == panel.Count(arm => arm.Series == line.Key);
             yield return isWhole ? line.Key : $"{line.Key} at {string.Join(", ", line)}".TrimStart();

@@ -12,18 +12,18 @@ internal static class SweepPicture
 {
     /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
     /// <param name="curves">Those of the deciding metrics, and of the others that the report has.</param>
-    public static Chart? Choose(ScenarioResult result, StudyComparison? judged, Curves[] curves)
+    public static Chart? Choose(ScenarioResult result, StudyComparison? comparison, Curves[] curves)
     {
-        if (curves is [] || !result.Levels.Any(one => one.Level.IsNumber)) return null;
+        if (curves is [] || !result.Levels.Any(entry => entry.Level.IsNumber)) return null;
         // Limits decide unless they leave several sets for a named metric to rank.
         bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
             && decision.Ranking.Count(set => set.IsEligible) > 1;
         if (!isRanked && new LimitRange(result) is { Applies: true, Binding: var limit })
         {
             // A limit on a difference is no range of the values themselves.
-            if (limit.Than is not null && LimitChart.Build(result, judged, result.Sets) is { } differences)
+            if (limit.Than is not null && LimitChart.Build(result, comparison, result.Sets) is { } differences)
                 return differences;
-            curves = [.. SweepCurves.Build(result, judged, [limit.Metric]), .. curves];
+            curves = [.. SweepCurves.Build(result, comparison, [limit.Metric]), .. curves];
         }
 
         Curves? ofMetric = Array.Find(curves, chart => !chart.IsZeroByConstruction);

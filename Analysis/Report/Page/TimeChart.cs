@@ -15,14 +15,14 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
     public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
         Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
     {
-        IEnumerable<string> ranked = result.Decision?.Ranking.Select(one => one.Set) ?? [];
+        IEnumerable<string> ranked = result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? [];
         List<string?> byInterest = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
         T[] all = [.. sets];
         T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MaxSets)];
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
-        return groups.Select((some, i) => draw([.. all.Intersect(some)]) with
+        return groups.Select((group, i) => draw([.. all.Intersect(group)]) with
         {
-            Name = groups is [_] ? name : $"{name}, {Part(i, some.Length)}".TrimStart(',', ' '),
+            Name = groups is [_] ? name : $"{name}, {Part(i, group.Length)}".TrimStart(',', ' '),
         });
 
         string Part(int index, int count) =>

@@ -35,7 +35,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         SetSample[] sets = SetSample.Group(runs);
         SeenView[][] views = [.. sets.Select(SeenView.List)];
         if (views.All(set => set.Length == 0)) return null;
-        Func<ViewRow, double>[] values = [.. All.Select(one => one.Value)];
+        Func<ViewRow, double>[] values = [.. All.Select(entry => entry.Value)];
         double[][] ends = [.. views.Select(EndsOf)];
         SeenView[][] typical =
             [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MostEnded(ends[i])).ToArray())];
@@ -44,11 +44,11 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.SinceOf(run)?.Seconds) ?? 0));
         // No view ends if there is no quorum from the start.
         if (seconds == 0) seconds = runs.Max(run => RunStalls.HaltOf(run)?.Simulated.Length.TotalSeconds) ?? 1;
-        int most = views.Max(set => set.Length);
-        int coarsest = Math.Clamp(most / ViewsInColumn, 20, 160);
-        int finest = Math.Max(coarsest, Math.Min(most / MinInColumn, MaxColumns / sets.Length));
+        int max = views.Max(set => set.Length);
+        int coarsest = Math.Clamp(max / ViewsInColumn, 20, 160);
+        int finest = Math.Max(coarsest, Math.Min(max / MinInColumn, MaxColumns / sets.Length));
         int levels = (int)Math.Log2((double)finest / coarsest) + 1;
-        return new TimeSeriesChart([.. All.Select(one => one.Name)], seconds,
+        return new TimeSeriesChart([.. All.Select(entry => entry.Name)], seconds,
         [
             .. sets.Select((set, i) => new Lane(
                 set.Name, LostOf(views[i]), [.. values.Select(value => SpreadOf(views[i], value))],

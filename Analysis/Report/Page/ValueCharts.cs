@@ -4,8 +4,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Page;
 
 /// <summary>The charts that have an estimate for each set and condition, with the sets' ranks.</summary>
-/// <param name="judged">The runs and limits; null if only the result is known.</param>
-internal sealed class ValueCharts(ScenarioResult result, StudyComparison? judged)
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class ValueCharts(ScenarioResult result, StudyComparison? comparison)
 {
     /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
     private const double LogRatio = 30;
@@ -42,14 +42,14 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? judged
         if (result.Sets.Count < 2 || all.Length < 2) return [];
         string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => Pairs(other, condition)))];
         return [.. all.Skip(1).Select(other => new TradeOff("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
-            AllSeries, [.. drawn.Where(condition => Pairs(other, condition)).Select(one => ViewOf(other, one))]))];
+            AllSeries, [.. drawn.Where(condition => Pairs(other, condition)).Select(text => ViewOf(other, text))]))];
 
         bool Pairs(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
 
         TradeView ViewOf(MetricMarks other, string condition)
         {
-            MetricMarks[] there = [.. all.Where(metric => Covers(metric, condition))];
-            return ViewsOf(there, condition, isRanked: condition == drawn[0])[Array.IndexOf(there, other) - 1];
+            MetricMarks[] marks = [.. all.Where(metric => Covers(metric, condition))];
+            return ViewsOf(marks, condition, isRanked: condition == drawn[0])[Array.IndexOf(marks, other) - 1];
         }
     }
 
@@ -57,19 +57,19 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? judged
         metric.IsWeighted || metric.Conditions.Contains(condition);
 
     private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
-        .Select(metric => new MetricMarks(result, judged, metric)).DistinctBy(one => one.Axis)];
+        .Select(metric => new MetricMarks(result, comparison, metric)).DistinctBy(marks => marks.Axis)];
 
     private TradeView[] ViewsOf(MetricMarks[] metrics, string condition, bool isRanked)
     {
         Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
-        Facet own = axes[metrics[0].IsWeighted ? 1 : 0];
-        ChartRow[] points = [.. own.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
-        return [.. axes.Skip(1).Select(up => new TradeView(own.Title, axes[0], up, points))];
+        Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
+        ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
+        return [.. axes.Skip(1).Select(up => new TradeView(facet.Title, axes[0], up, points))];
 
         string Caveats(int set) => string.Join(", ",
-            from one in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
-            where one.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(one.Row.Text).Any()
-            select $"{one.Label} {one.Row.Text}");
+            from entry in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
+            where entry.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(entry.Row.Text).Any()
+            select $"{entry.Label} {entry.Row.Text}");
     }
 
     private Facet AxisOf(MetricMarks metric, string condition, bool isRanked)

@@ -143,10 +143,10 @@ internal static class BoundText
     /// <summary>The decimals that a value needs, so that rounding does not move it to the other side of a bound.
     /// </summary>
     /// <param name="scale">The factor from the metric's unit to the printed one.</param>
-    public static int Decimals(Limit limit, double value, int least, double scale = 1)
+    public static int Decimals(Limit limit, double value, int min, double scale = 1)
     {
         const int Most = 15;
-        int decimals = least;
+        int decimals = min;
         while (decimals < Most && limit.IsMet(Math.Round(scale * value, decimals) / scale) != limit.IsMet(value))
             decimals++;
         return decimals;
@@ -163,8 +163,8 @@ internal static class BoundText
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
         EndlessWaits?[] endless = [.. runs
-            .Where(one => one.Run is not null && (bound.Max is not null || one.Found.Value == worst))
-            .Select(one => EndlessQuantiles.InRun(one.Run!, PeriodMetrics.NameIn(bound.Metric, one.Period)))];
+            .Where(check => check.Run is not null && (bound.Max is not null || check.Found.Value == worst))
+            .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
         EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
         string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring) { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
@@ -190,18 +190,18 @@ internal static class BoundText
     {
         IntervalEstimate estimate = IntervalEstimate.OfLimited(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
         bool isLimit = bound.Key is BoundKey.Limits;
-        FormattedValue figure = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
+        FormattedValue value = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
         {
             IsDifference = bound.Than is not null,
         };
-        string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {figure.Words.Text}";
+        string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {value.Words.Text}";
         if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {Sample(bound)}");
         else if (!isLimit) text += $" over {Sample(bound)}";
         if (!isLimit) return text;
         // A limit of 0 is met by its runs, whatever the interval.
         if (bound.Verdict is BoundVerdict.Met && estimate.High > bound.Max)
             return $"{text}, and none of {Sample(bound)} is above 0";
-        return figure.Interval() is { } interval ? $"{text} ({interval.Text})" : text;
+        return value.Interval() is { } interval ? $"{text} ({interval.Text})" : text;
     }
 
     /// <summary>Three significant digits, in the unit of the bound. A whole count has no decimals.</summary>

@@ -47,10 +47,10 @@ internal static class ContrastText
     }
 
     /// <summary>The same for a set against the baseline.</summary>
-    public static string Verdict(ComparedMetric metric, PairedVerdict judged) => judged.IsUnpaired ? Unpaired
-        : judged.IsUntested ? NotTested
-        : judged.IsDiluted ? "unequal periods"
-        : Verdict(Contrast.WithBaseline(metric, judged));
+    public static string Verdict(ComparedMetric metric, PairedVerdict verdict) => verdict.IsUnpaired ? Unpaired
+        : verdict.IsUntested ? NotTested
+        : verdict.IsDiluted ? "unequal periods"
+        : Verdict(Contrast.WithBaseline(metric, verdict));
 
     /// <summary>A worse value stands out as much as a better one, but red is for problems.</summary>
     public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsWorded(contrast))?.Verdict switch

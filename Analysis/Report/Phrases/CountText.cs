@@ -16,25 +16,25 @@ internal static class CountText
     public const string NotDetected = "not detected by the end of the run";
 
     /// <summary>Formats a failure count: <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
-    public static string Long(SetEstimate figure, RunsWithAny any, MetricDefinition metric) =>
-        Invariant($"{Mean(figure, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
+    public static string Long(SetEstimate estimate, RunsWithAny any, MetricDefinition metric) =>
+        Invariant($"{Mean(estimate, metric)}; runs with any: {AtLeast(any)}{any.Affected} of {any.Runs} ")
         + $"({Interval(any.Share)})";
 
     /// <summary>Formats a failure count for a narrow column: <c>mean 0.25; 3/20 runs</c>.</summary>
-    public static string Short(SetEstimate figure, RunsWithAny any, MetricDefinition metric) =>
-        Invariant($"{Mean(figure, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
+    public static string Short(SetEstimate estimate, RunsWithAny any, MetricDefinition metric) =>
+        Invariant($"{Mean(estimate, metric)}; {AtLeast(any)}{any.Affected}/{any.Runs} runs");
 
     /// <summary>A suffix that says how the end of a run censored a failure count; usually empty.</summary>
-    public static string Censoring(SetEstimate figure, MetricDefinition metric) =>
-        (figure.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
-        + (IsUndetected(figure, metric) ? $"; {NotDetected}{Followed(figure.FollowUp)}" : "");
+    public static string Censoring(SetEstimate estimate, MetricDefinition metric) =>
+        (estimate.Estimate is { Unfinished: > 0 } mean ? Invariant($"; censored in {mean.Unfinished}") : "")
+        + (IsUndetected(estimate, metric) ? $"; {NotDetected}{Followed(estimate.FollowUp)}" : "");
 
     /// <summary>Table notes on failures that were still undetected when the run ended.</summary>
     public static IEnumerable<string> UndetectedNotes(IEnumerable<ComparedMetric> metrics) =>
         from metric in metrics
-        from figure in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
-        where IsUndetected(figure, metric.Metric)
-        select $"{metric.Metric.Name} in {figure.Set}: {NotDetected}{Followed(figure.FollowUp)}";
+        from estimate in metric.Others.Select(other => other.Figure).Prepend(metric.Baseline)
+        where IsUndetected(estimate, metric.Metric)
+        select $"{metric.Metric.Name} in {estimate.Set}: {NotDetected}{Followed(estimate.FollowUp)}";
 
     /// <summary>Formats a difference in failure counts: <c>mean +0.25</c>.</summary>
     public static string Difference(Estimate difference, MetricDefinition metric) => difference.Censoring == CensoringKind.InPart
@@ -60,11 +60,11 @@ internal static class CountText
         return $" (followed for {Notation.Seconds.Range(time.ShortestSeconds, time.LongestSeconds)})";
     }
 
-    private static bool IsUndetected(SetEstimate figure, MetricDefinition metric) =>
-        figure.Any is { Affected: > 0 } && FollowUp.Censors(metric);
+    private static bool IsUndetected(SetEstimate estimate, MetricDefinition metric) =>
+        estimate.Any is { Affected: > 0 } && FollowUp.Censors(metric);
 
-    private static string Mean(SetEstimate figure, MetricDefinition metric) =>
-        $"mean {figure.Estimate!.ToValueText(metric.Decimals)}";
+    private static string Mean(SetEstimate estimate, MetricDefinition metric) =>
+        $"mean {estimate.Estimate!.ToValueText(metric.Decimals)}";
 
     private static string AtLeast(RunsWithAny any) => any.Censored > 0 ? "≥ " : "";
 

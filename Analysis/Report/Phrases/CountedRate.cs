@@ -31,8 +31,8 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     /// <summary>Null if the metric is no such share.</summary>
     public static CountedRate? Of(string metric)
     {
-        if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, one => one.Metric == metric);
-        string among = rate.Group is { } some ? $" ({some.Label})" : "";
+        if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, candidate => candidate.Metric == metric);
+        string among = rate.Group is { } group ? $" ({group.Label})" : "";
         return new CountedRate(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
 

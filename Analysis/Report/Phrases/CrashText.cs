@@ -10,13 +10,13 @@ internal static class CrashText
     /// <summary>For instance <c>nodes crashed repeatedly on a bug</c>.</summary>
     public static string Clause(IEnumerable<Measurement> runs)
     {
-        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.FindAll).Select(one => one.Cause).Distinct().Order();
+        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.FindAll).Select(crashes => crashes.Cause).Distinct().Order();
         return $"nodes crashed repeatedly {Joined(causes.Select(Reason), "or")}";
     }
 
     /// <summary>Why all nodes crashed, after a space; empty if they had several reasons.</summary>
     public static string OnlyReason(IEnumerable<Measurement> runs) =>
-        runs.SelectMany(CrashLoops.FindAll).Select(one => one.Cause).Distinct().ToArray() is [var only]
+        runs.SelectMany(CrashLoops.FindAll).Select(crashes => crashes.Cause).Distinct().ToArray() is [var only]
             ? $" {Reason(only)}" : "";
 
     /// <summary>Why most of the stuck nodes are, after a comma: their error, or else the occasion. Null if unknown.
@@ -26,8 +26,8 @@ internal static class CrashText
         IEnumerable<string> reasons =
             from run in runs
             from node in run.Health?.Stuck ?? []
-            let crashes = run.Health!.Crashes.FirstOrDefault(one => one.Node == node)
-            let occasion = run.Divergence?.Cases.LastOrDefault(one => one.IsStuck && one.Node == node)
+            let crashes = run.Health!.Crashes.FirstOrDefault(nodeCrashes => nodeCrashes.Node == node)
+            let occasion = run.Divergence?.Cases.LastOrDefault(nodeCase => nodeCase.IsStuck && nodeCase.Node == node)
             where crashes is not null || occasion is not null
             select crashes is null ? $", {occasion.Kind.Traits().OfOne} image {occasion.Image}"
                 : $", as they exit {Reason(crashes.Cause)}";

@@ -40,9 +40,9 @@ internal static class KeyMetricText
         if (drift is not null) return drift;
 
         // A run can end off schedule without a drift, which needs a saturated controller.
-        string? error = SamplesOf(result, set, condition).SelectMany(one => one.Symptoms)
-            .Where(one => one.Kind is SymptomKind.OffSchedule)
-            .Select(one => Invariant($"{Side(one.Worst.Size?.Value)} in {one.Each.Count} of {runs.Length}"))
+        string? error = SamplesOf(result, set, condition).SelectMany(scope => scope.Symptoms)
+            .Where(symptom => symptom.Kind is SymptomKind.OffSchedule)
+            .Select(symptom => Invariant($"{Side(symptom.Worst.Size?.Value)} in {symptom.Each.Count} of {runs.Length}"))
             .FirstOrDefault();
         if (pooled is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
             return error ?? TooShort;
@@ -58,10 +58,10 @@ internal static class KeyMetricText
     }
 
     public static Measurement[] RunsOf(ScenarioResult result, string set, string condition) =>
-        [.. SamplesOf(result, set, condition).SelectMany(one => one.Runs)];
+        [.. SamplesOf(result, set, condition).SelectMany(scope => scope.Runs)];
 
     private static IEnumerable<ScopedRuns> SamplesOf(ScenarioResult result, string set, string condition) =>
-        result.Samples.Where(one => (one.Scope.Set, one.Scope.Condition ?? result.Conditions[0]) == (set, condition));
+        result.Samples.Where(sample => (sample.Scope.Set, sample.Scope.Condition ?? result.Conditions[0]) == (set, condition));
 
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>

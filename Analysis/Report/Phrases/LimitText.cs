@@ -56,29 +56,29 @@ internal static class LimitText
     /// The limits that a set meets in the median although single runs break them, the most often broken first.
     /// </summary>
     public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Select(result, set)
-        .Where(one => one.State is LimitState.Met).OrderByDescending(one => (double)one.Runs / one.OfRuns);
+        .Where(limit => limit.State is LimitState.Met).OrderByDescending(limit => (double)limit.Runs / limit.OfRuns);
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
-    public static string Outcome(string name, double? least, double? most)
+    public static string Outcome(string name, double? minimum, double? maximum)
     {
         MetricDefinition metric = MetricCatalogue.Named(name);
         string unit = metric.Unit is "share" ? "" : $" {metric.Unit}";
-        return $"{MetricFormatter.SubjectOf(metric)} " + (least, most) switch
+        return $"{MetricFormatter.SubjectOf(metric)} " + (minimum, maximum) switch
         {
             ({ } min, { } max) when min == max => Invariant($"{max}{unit}"),
             ({ } min, { } max) when min == -max => Invariant($"within {max}{unit}"),
             ({ } min, { } max) => Invariant($"{min} to {max}{unit}"),
             ({ } min, null) => Invariant($"at least {min}{unit}"),
-            _ => Invariant($"at most {most}{unit}"),
+            _ => Invariant($"at most {maximum}{unit}"),
         };
     }
 
     /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result) =>
         // Seeds help only if some set lacks nothing else.
-        result.Bounds.Where(one => one is { Key: BoundKey.Limits, Cause: not null })
-            .GroupBy(one => one.Set).Select(set => set.MinBy(one => one.Cause)!)
-            .MaxBy(one => one.Cause) is { } open
+        result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
+            .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!)
+            .MaxBy(bound => bound.Cause) is { } open
             ? BoundText.Remedy(open)
             : "add seeds, or lengthen the runs";
 
@@ -121,18 +121,18 @@ internal static class LimitText
         if (limits is not [var first, ..]) return "met";
         if (first.State is LimitState.Met)
         {
-            LimitResult most = limits.MaxBy(one => (double)one.Runs / one.OfRuns)!;
+            LimitResult most = limits.MaxBy(limit => (double)limit.Runs / limit.OfRuns)!;
             return Invariant($"met in {most.OfRuns - most.Runs} of {Strings.Count(most.OfRuns, "run")}")
                 + (isShort ? "" : $": {most.InPercent}{Where(most)}");
         }
 
-        RichText[] told = [.. limits.Where(one => one.State == first.State).Select(one =>
-            (one.Symptoms is [var gravest, ..] ? gravest.Kind.Row().Noun
-                : Say($"{one.Metric} {new MetricFormatter(one.Quantity, [one.Estimate?.Value]).Cell(one.Estimate)}"))
-                    + Where(one))];
+        RichText[] reported = [.. limits.Where(limit => limit.State == first.State).Select(limit =>
+            (limit.Symptoms is [var mostSevere, ..] ? mostSevere.Kind.Row().Noun
+                : Say($"{limit.Metric} {new MetricFormatter(limit.Quantity, [limit.Estimate?.Value]).Cell(limit.Estimate)}"))
+                    + Where(limit))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
-            + (isShort && told.Length > 1 ? Invariant($"{told[0]}, and {told.Length - 1} more")
-                : string.Join(", ", told));
+            + (isShort && reported.Length > 1 ? Invariant($"{reported[0]}, and {reported.Length - 1} more")
+                : string.Join(", ", reported));
 
         static string Where(LimitResult limit) =>
             limit.Condition is VariantComparison.BaseCase ? "" : $" under {limit.Condition}";

@@ -20,10 +20,10 @@ internal static class LossText
     public static string Amount(IEnumerable<Measurement> runs)
     {
         TransactionFates[] all = FatesOf(runs);
-        TransactionFates worst = all.MaxBy(one => (one.Failed, one.FailedShare))!;
+        TransactionFates worst = all.MaxBy(fates => (fates.Failed, fates.FailedShare))!;
         string count = Invariant($"{worst.Failed:N0} of {worst.Submitted:N0} transactions");
         if (all.Length > 1) count = $"up to {count} per run";
-        string verb = Strings.LossVerb(all.Sum(one => one.Refused), all.Sum(one => one.Lost));
+        string verb = Strings.LossVerb(all.Sum(fates => fates.Refused), all.Sum(fates => fates.Lost));
         return $"{count} {Were(worst.Failed)} {verb}";
     }
 
@@ -56,7 +56,7 @@ internal static class LossText
     /// <summary>The commonest first.</summary>
     public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>
     [
-        .. runs.SelectMany(one => one.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
+        .. runs.SelectMany(fates => fates.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
             .OrderByDescending(same => same.Sum()).Select(same => same.Key),
     ];
 

@@ -27,8 +27,8 @@ internal sealed class MetricFormatter
     public MetricFormatter(MetricDefinition metric, IEnumerable<double?> values, double? difference = null)
     {
         this.metric = metric;
-        int most = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
-        decimals = Math.Min(most,
+        int max = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
+        decimals = Math.Min(max,
             Math.Max(Decimals(values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max(), 3),
                 Decimals(Math.Abs(difference ?? 0), 2)));
 
@@ -106,10 +106,10 @@ internal sealed class MetricFormatter
     public RichText Text(double value) => Notation.Text(value);
 
     /// <summary>A value with its unit and the sign of its bound.</summary>
-    public RichText Marked(double value, CensoringKind bound, bool hasUnit = true)
+    public RichText Marked(double value, CensoringKind censoring, bool hasUnit = true)
     {
-        FormattedValue figure = new(value, Notation, bound);
-        return figure.Marked(figure.Number + (hasUnit ? Unit : ""));
+        FormattedValue formatted = new(value, Notation, censoring);
+        return formatted.Marked(formatted.Number + (hasUnit ? Unit : ""));
     }
 
     /// <summary>A possibly censored estimate, for a sentence.</summary>

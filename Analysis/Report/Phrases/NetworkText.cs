@@ -27,16 +27,16 @@ internal static class NetworkText
         Role[] varied = NetworkSize.VariedIn(networks);
         if (varied is []) return Count(nodes, "node");
 
-        string total = Range(one => one.Total());
-        if (networks.All(one => one.Consensus == one.Total())) return $"{total} consensus nodes";
+        string total = Range(size => size.Total());
+        if (networks.All(size => size.Consensus == size.Total())) return $"{total} consensus nodes";
         if (varied.Length > MaxRoles) return $"{total} nodes";
-        IEnumerable<string> roles = varied.Select(role => $"{Range(one => one.Get(role))} {NameOf(role)}");
+        IEnumerable<string> roles = varied.Select(role => $"{Range(size => size.Get(role))} {NameOf(role)}");
         return $"{total} nodes ({string.Join(", ", roles)})";
 
         string Range(Func<NetworkSize, int> count)
         {
-            (int least, int most) = (networks.Min(count), networks.Max(count));
-            return least == most ? Invariant($"{most}") : Invariant($"{least} to {most}");
+            (int min, int max) = (networks.Min(count), networks.Max(count));
+            return min == max ? Invariant($"{max}") : Invariant($"{min} to {max}");
         }
     }
 

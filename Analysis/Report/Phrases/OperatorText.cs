@@ -10,8 +10,8 @@ internal static class OperatorText
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>
     public static string Sentences(IReadOnlyList<LargeOperators> sets)
     {
-        (string Name, double Share)[] all = [.. sets.SelectMany(set => set.All).DistinctBy(one => one.Name)];
-        string names = Joined(all.Select(one => $"'{one.Name}' ({Percent(one.Share)} of the consensus weight)"), "and");
+        (string Name, double Share)[] all = [.. sets.SelectMany(set => set.All).DistinctBy(entry => entry.Name)];
+        string names = Joined(all.Select(entry => $"'{entry.Name}' ({Percent(entry.Share)} of the consensus weight)"), "and");
         string first = all[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
             ? all[0].Name
             : Quote.Yaml(all[0].Name);

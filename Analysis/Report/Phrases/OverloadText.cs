@@ -20,28 +20,28 @@ internal static class OverloadText
     /// <summary>For instance <c>execution was overloaded</c>.</summary>
     public static string Clause(IEnumerable<Overload> all)
     {
-        string[] stages = [.. all.Select(one => one.Stage).Distinct().Order().Select(Stage)];
+        string[] stages = [.. all.Select(overload => overload.Stage).Distinct().Order().Select(Stage)];
         return $"{Joined(stages, "and")} {(stages.Length == 1 ? "was" : "were")} overloaded";
     }
 
     /// <summary>For instance <c>9.2 chunks per second reached it, and its capacity is 8.3</c>.</summary>
-    public static RichText Rates(Overload one)
+    public static RichText Rates(Overload overload)
     {
         // The capacity needs two significant digits, and the excess load one.
-        double finest = Math.Min(one.Capacity / 10, one.Offered - one.Capacity);
+        double finest = Math.Min(overload.Capacity / 10, overload.Offered - overload.Capacity);
         var rate = Notation.WithDecimals((int)Math.Clamp(-Math.Floor(Math.Log10(finest)), 0, MaxDecimals), "");
-        (RichText capacity, RichText offered) = (rate.Text(one.Capacity), rate.Text(one.Offered));
+        (RichText capacity, RichText offered) = (rate.Text(overload.Capacity), rate.Text(overload.Offered));
         // A faster uplink would let the network send more.
-        if (one.Stage is LoadedStage.Gossip) return $"nodes need at least {offered} Mbit/s, and have {capacity}";
-        return $"{offered} {NameOf(one.Unit)} per second reached it, and its capacity is {capacity}";
+        if (overload.Stage is LoadedStage.Gossip) return $"nodes need at least {offered} Mbit/s, and have {capacity}";
+        return $"{offered} {NameOf(overload.Unit)} per second reached it, and its capacity is {capacity}";
     }
 
-    public static RichText Capacity(Overload one) =>
-        $"{Notation.TwoDigits("", 1).Text(one.Capacity)} {NameOf(one.Unit)}/s";
+    public static RichText Capacity(Overload overload) =>
+        $"{Notation.TwoDigits("", 1).Text(overload.Capacity)} {NameOf(overload.Unit)}/s";
 
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>
-    public static string Workers(Overload one) => one.Stage is not LoadedStage.Verification ? ""
-        : $" Chunks wait for a free worker. Each holds one for {Hundredths.Text(one.PerChunk.Total)}: "
-            + $"{Hundredths.Text(one.PerChunk.Tick)} until the request tick, {Hundredths.Text(one.PerChunk.Data)} for "
-            + $"its data and {Hundredths.Text(one.PerChunk.Work)} to verify it.";
+    public static string Workers(Overload overload) => overload.Stage is not LoadedStage.Verification ? ""
+        : $" Chunks wait for a free worker. Each holds one for {Hundredths.Text(overload.PerChunk.Total)}: "
+            + $"{Hundredths.Text(overload.PerChunk.Tick)} until the request tick, {Hundredths.Text(overload.PerChunk.Data)} for "
+            + $"its data and {Hundredths.Text(overload.PerChunk.Work)} to verify it.";
 }

@@ -11,8 +11,8 @@ internal static class OverrideText
     public const int MaxNamed = 4;
 
     public static RichText Say(IEnumerable<CancelledOverride> all) => string.Concat(
-        from one in all
-        group one.Set by (one.Variant, one.Keys) into sets
+        from cancelled in all
+        group cancelled.Set by (cancelled.Variant, cancelled.Keys) into sets
         group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants
         select $"{Named(variants)} {(variants.Count() == 1 ? "is" : "are")} {ContrastText.NotTested} for "
             + $"{variants.Key.Sets}, whose own {variants.Key.Keys} takes precedence. ")

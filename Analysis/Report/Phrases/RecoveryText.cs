@@ -56,13 +56,13 @@ internal static class RecoveryText
         IEnumerable<DivergenceArm> arms)
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
-        if (all.Any(one => one.Outages.Count > 0))
-            yield return ("mean outage", one => one.MeanOutage is { } mean ? FormattedValue.Duration(mean).Words : "-");
-        if (all.Length > 0) yield return ("mean downtime", one => FormattedValue.Duration(one.MeanDowntime).Words);
-        if (all.Any(one => one.RepairedNodes > 0))
-            yield return ("nodes repaired", one => Invariant($"{one.RepairedNodes}"));
-        if (all.Any(one => one.Outages.Count > 0)) yield return ("sporked", one => TextOf(one.Sporks, one));
-        if (all.Any(one => one.CalledOff > 0)) yield return ("called off", one => TextOf(one.CalledOff, one));
+        if (all.Any(recovery => recovery.Outages.Count > 0))
+            yield return ("mean outage", recovery => recovery.MeanOutage is { } mean ? FormattedValue.Duration(mean).Words : "-");
+        if (all.Length > 0) yield return ("mean downtime", recovery => FormattedValue.Duration(recovery.MeanDowntime).Words);
+        if (all.Any(recovery => recovery.RepairedNodes > 0))
+            yield return ("nodes repaired", recovery => Invariant($"{recovery.RepairedNodes}"));
+        if (all.Any(recovery => recovery.Outages.Count > 0)) yield return ("sporked", recovery => TextOf(recovery.Sporks, recovery));
+        if (all.Any(recovery => recovery.CalledOff > 0)) yield return ("called off", recovery => TextOf(recovery.CalledOff, recovery));
 
         static string TextOf(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }

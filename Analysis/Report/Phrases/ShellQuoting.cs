@@ -105,8 +105,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     /// <summary>Quotes a word in the simplest form that fits.</summary>
     public string Spell(string word)
     {
-        WordForm form = Forms.First(one => one.Unfit is null || !Regex.IsMatch(word, one.Unfit));
-        return form.Mark + form.Escapes.Aggregate(word, (text, one) => Regex.Replace(text, one.Pattern, one.With))
+        WordForm form = Forms.First(wordForm => wordForm.Unfit is null || !Regex.IsMatch(word, wordForm.Unfit));
+        return form.Mark + form.Escapes.Aggregate(word, (text, escape) => Regex.Replace(text, escape.Pattern, escape.With))
             + form.Mark;
     }
 }

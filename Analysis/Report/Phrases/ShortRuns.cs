@@ -16,7 +16,7 @@ internal static class ShortRuns
     {
         if (result.Decision is not { Outcome: DecisionOutcome.Inconclusive, Leader: not null } decision) return null;
         SamplePeriods[] samples = FindAll(result);
-        return samples.Where(one => one.LacksAfter).Select(one => one.Set)
+        return samples.Where(sample => sample.LacksAfter).Select(sample => sample.Set)
             .Intersect(decision.At(SetPlace.Unbeaten)).Any()
             ? Clause(result, samples)
             : null;
@@ -24,7 +24,7 @@ internal static class ShortRuns
 
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
     public static string? Sentence(ScenarioResult result) => FindAll(result) is [_, ..] samples && Obstacle(result) is null
-        && samples.Any(one => !IsCutLeader(result.Decision, one.Set))
+        && samples.Any(sample => !IsCutLeader(result.Decision, sample.Set))
         ? $"{MetricFormatter.Capitalized(Clause(result, samples))}."
         : null;
 
@@ -32,9 +32,9 @@ internal static class ShortRuns
     public static SamplePeriods[] FindAll(ScenarioResult result)
     {
         bool needsAfter = NeedsAfter(result);
-        bool needsDuring = Judged(result).Any(one => PeriodMetrics.Find(one) is { Period: Period.During });
+        bool needsDuring = Judged(result).Any(text => PeriodMetrics.Find(text) is { Period: Period.During });
         return [.. SamplePeriods.All(result)
-            .Where(one => one.NeededSeconds is not null && (needsAfter || (needsDuring && one.HasUnfinishedRollout)))];
+            .Where(sample => sample.NeededSeconds is not null && (needsAfter || (needsDuring && sample.HasUnfinishedRollout)))];
     }
 
     private static bool IsCutLeader(Decision? decision, string set) =>
@@ -44,18 +44,18 @@ internal static class ShortRuns
         result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.Has);
 
     private static bool NeedsAfter(ScenarioResult result) => result.Subject is AnswerSubject.Impact
-        || Judged(result).Any(one => PeriodMetrics.Find(one)?.Period is not (Period.Before or Period.During));
+        || Judged(result).Any(text => PeriodMetrics.Find(text)?.Period is not (Period.Before or Period.During));
 
     private static string Clause(ScenarioResult result, SamplePeriods[] samples)
     {
-        (int few, int all) = (samples.Sum(one => one.TooShortRuns), samples.Sum(one => one.Runs));
-        string[] sets = [.. samples.Select(one => one.Set).Distinct()];
-        string[] conditions = [.. samples.Select(one => one.Condition).Distinct()];
+        (int few, int all) = (samples.Sum(sample => sample.TooShortRuns), samples.Sum(sample => sample.Runs));
+        string[] sets = [.. samples.Select(sample => sample.Set).Distinct()];
+        string[] conditions = [.. samples.Select(sample => sample.Condition).Distinct()];
         string runs = few < all ? $"{(2 * few > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
             runs += " "
-                + Strings.Joined(conditions.Select(one => MetricFormatter.Under(one, result).TrimStart()), "and");
+                + Strings.Joined(conditions.Select(condition => MetricFormatter.Under(condition, result).TrimStart()), "and");
         if (!NeedsAfter(result)) return $"{runs} ended before the rollout did";
         return $"{runs} ended too early to measure the latency after the recovery"
             + (result.Map is null ? "" : ", and so count as misses");

@@ -10,12 +10,12 @@ internal static class SymptomLabel
 {
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
     public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
-        .DistinctBy(one => one.Symptom.Kind).Select(one =>
-            Invariant($"{NounOf(one.Symptom)} {one.Symptom.Each.Count}/{one.Symptom.OfRuns}")
-            + (one.Scope.Condition is { } condition ? $" under {condition}" : "")));
+        .DistinctBy(scopedSymptom => scopedSymptom.Symptom.Kind).Select(scopedSymptom =>
+            Invariant($"{NounOf(scopedSymptom.Symptom)} {scopedSymptom.Symptom.Each.Count}/{scopedSymptom.Symptom.OfRuns}")
+            + (scopedSymptom.Scope.Condition is { } condition ? $" under {condition}" : "")));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
-        symptoms.Where(one => !one.Symptom.IsImplied);
+        symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
 
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
     public static string Behind(ScenarioResult result, string metric, string set, string condition)
@@ -23,13 +23,13 @@ internal static class SymptomLabel
         if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeighted(result, metric))
             return In(result, set, condition);
         return Format(result.SymptomsOf(set)
-            .Where(one => result.Downtime!.Chances.Any(chance => IsIn(result, one, chance.Condition))));
+            .Where(symptom => result.Downtime!.Chances.Any(chance => IsIn(result, symptom, chance.Condition))));
     }
 
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
     public static string In(ScenarioResult result, string set, string condition) =>
-        Format(result.SymptomsOf(set).Where(one => IsIn(result, one, condition))
-            .Select(one => one with { Scope = one.Scope with { Condition = null } }));
+        Format(result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
+            .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } }));
 
     /// <summary>What a chart must say beside a set's values: that they are no test, or else its symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
@@ -42,11 +42,11 @@ internal static class SymptomLabel
         if (result.Sets.Count > 1) own = own.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
         return string.Join(", ", own);
 
-        string[] PartsOf(string one) => Remark(result, one, condition).Split(", ");
+        string[] PartsOf(string text) => Remark(result, text, condition).Split(", ");
     }
 
-    public static bool IsNamed(ScopedSymptom one) =>
-        !one.Symptom.IsImplied || one.Symptom.Kind is SymptomKind.CrashLoop;
+    public static bool IsNamed(ScopedSymptom scopedSymptom) =>
+        !scopedSymptom.Symptom.IsImplied || scopedSymptom.Symptom.Kind is SymptomKind.CrashLoop;
 
     private static bool IsIn(ScenarioResult result, ScopedSymptom symptom, string condition) =>
         (symptom.Scope.Condition ?? result.Conditions[0]) == condition;

@@ -35,11 +35,11 @@ internal sealed record BudgetPlot(StageChart Chart) : ChartImage
 
     private double PaintBar(PlotCanvas canvas, StageBar bar, double top)
     {
-        double scale = 2 * (Column - Swatch) / Chart.Bars.Max(one => one.Seconds.Sum()), x = Edge;
+        double scale = 2 * (Column - Swatch) / Chart.Bars.Max(stageBar => stageBar.Seconds.Sum()), x = Edge;
         double y = Paragraph(canvas, $"{Described(bar.Set)}: {bar.Text}", top) + 6;
         double high = BarHeight * (1 - bar.Unsealed);
         if (bar.Unsealed > 0) Arrow(canvas, y + high, y + BarHeight);
-        foreach ((int i, double seconds) in bar.Seconds.Index().Where(one => one.Item > 0))
+        foreach ((int i, double seconds) in bar.Seconds.Index().Where(entry => entry.Item > 0))
         {
             Segment(canvas, Chart.Stages[i].Kind, NumberOf(i), (x, y, scale * seconds, high));
             x += scale * seconds;

@@ -22,7 +22,7 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
         [.. heading.SelectMany((text, i) => LinesOf(text, i == 0 ? TitleSize : PlotCanvas.TextSize))];
 
     private readonly (string Text, float Size)[] below =
-        [.. caption.SelectMany(one => LinesOf(one, PlotCanvas.TextSize))];
+        [.. caption.SelectMany(text => LinesOf(text, PlotCanvas.TextSize))];
 
     private int Height => HeightOf(above) + height + HeightOf(below);
 

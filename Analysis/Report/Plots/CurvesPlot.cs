@@ -58,18 +58,18 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     /// <summary>Draws panels side by side, and returns where they end.</summary>
     private double DrawRow(PlotCanvas canvas, (Curves Chart, Facet Facet)[] row, double y, double width)
     {
-        double top = 10 + row.Select((one, i) => canvas.Paragraph(one.Facet.Title, Left(i), y, width)).Max();
-        return row.Select((one, i) => DrawPanel(canvas, one.Chart, one.Facet, Left(i), top, width)).Max() + 16;
+        double top = 10 + row.Select((entry, i) => canvas.Paragraph(entry.Facet.Title, Left(i), y, width)).Max();
+        return row.Select((entry, i) => DrawPanel(canvas, entry.Chart, entry.Facet, Left(i), top, width)).Max() + 16;
 
         double Left(int column) => Edge + column * (width + Gap);
     }
 
     private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double edge, double top, double width)
     {
-        Scale y = new([0, .. chart.Facets.SelectMany(one => one.Extent)], top + (Columns == 1 ? 560 : 400), top,
+        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top + (Columns == 1 ? 560 : 400), top,
             room: 0.08);
         double left = edge + y.MarginFor(facet.Axis), right = edge + width;
-        LevelAxis levels = new(Charts.SelectMany(one => one.Levels), Columns);
+        LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), Columns);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);
         y.DrawUp(canvas, facet.Axis, left, right);
         if (facet.Band is { } band && y.Between(band.Low, band.High) is var (from, to))
@@ -114,7 +114,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
             if (y.IntervalOf(point.Mark) is var (low, high)) canvas.Whisker(point.X, low, point.X, high, color);
             // Nothing lies between two names, so no line joins them.
             if (levels.Stops[point.Level].Value is null) continue;
-            var earlier = points.Where(one => one.Mark.Series == point.Mark.Series && one.Level < point.Level);
+            var earlier = points.Where(entry => entry.Mark.Series == point.Mark.Series && entry.Level < point.Level);
             foreach (var before in earlier.TakeLast(1))
                 canvas.Curve([(before.X, before.Y), (point.X, point.Y)], chart.Series[point.Mark.Series].Colour);
         }
@@ -123,8 +123,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         foreach ((Mark mark, _, double across, double up) in points)
         {
             // A mark grows with those that cover it, so that equal values stay visible.
-            int covering = points.Count(one =>
-                one.Mark.Series > mark.Series && one.X == across && Math.Abs(one.Y - up) < 3);
+            int covering = points.Count(point =>
+                point.Mark.Series > mark.Series && point.X == across && Math.Abs(point.Y - up) < 3);
             double size = 1 + 0.35 * Math.Min(covering, 3);
             canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored, size);
             string footnote = mark.Symptoms is "" ? "" : $"[{Letters(Array.IndexOf(problems, mark.Symptoms))}]";

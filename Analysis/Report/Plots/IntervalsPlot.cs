@@ -32,8 +32,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 
     private static string ProblemsOf(ChartRow row) => SignOf(row) + row.Problems;
 
-    private static double WidthOf(IEnumerable<string> texts, double most) =>
-        Math.Min(most, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
+    private static double WidthOf(IEnumerable<string> texts, double max) =>
+        Math.Min(max, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
 
     /// <summary>Values wrap sooner where they would leave their axes too little room.</summary>
     private static double TextRoom(int columns) => columns < MaxColumns ? MostText : 0.55 * MostText;

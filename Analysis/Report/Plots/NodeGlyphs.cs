@@ -24,7 +24,7 @@ internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
     /// <summary>Draws a node around a centre, in a square cell of the given size.</summary>
     public void Draw(NodeFlags flags, int image, double x, double y, double size)
     {
-        NodeFlags look = Looks.FirstOrDefault(one => flags.HasFlag(one.Flags)).Flags;
+        NodeFlags look = Looks.FirstOrDefault(entry => flags.HasFlag(entry.Flags)).Flags;
         used.Add(look);
         double r = 0.38 * size, tip = 0.45 * size, share = image / Math.Max(1.0, images.Length - 1);
         Color shade = Old.MixedWith(New, share);
@@ -72,9 +72,9 @@ internal sealed class NodeGlyphs(PlotCanvas canvas, string[] images)
     {
         const double Size = 20;
         double x = left;
-        foreach ((int i, string name) in images.Select(one => $"image {one}").DefaultIfEmpty("online").Index())
+        foreach ((int i, string name) in images.Select(image => $"image {image}").DefaultIfEmpty("online").Index())
             Key(name, at => Draw(NodeFlags.None, i, at, y, Size));
-        foreach ((NodeFlags flags, string name) in Enumerable.Reverse(Looks).Where(one => used.Contains(one.Flags)))
+        foreach ((NodeFlags flags, string name) in Enumerable.Reverse(Looks).Where(entry => used.Contains(entry.Flags)))
             Key(name, at => Draw(flags, 0, at, y, Size));
         Key("leader", at => Leader(at, y, 0.8 * Size));
         if (hasMarks) Key("involved", at => Mark(at, y, Size));

@@ -61,8 +61,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <param name="band">The least and the greatest height of its centre; null for any.</param>
     public void Write(IEnumerable<string> rows, double across, double up, Color color, (double, double)? band = null)
     {
-        double most = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
-        string[][] layouts = [.. ((double[])[most, Math.Min(most, NarrowWidth)])
+        double max = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
+        string[][] layouts = [.. ((double[])[max, Math.Min(max, NarrowWidth)])
             .Select(width => rows.SelectMany(row => PlotCanvas.Wrap(row, width)).ToArray())
             .Where(layout => layout is not []).DistinctBy(layout => layout.Length)];
         if (layouts is []) return;
@@ -70,7 +70,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         // A wrapped label may fit nearer to its point, but is a little harder to read.
         (string[] wrapped, (Place place, _)) = layouts
             .Select(layout => (Rows: layout, Found: Choose(across, up, layout, band ?? (y.To, y.From))))
-            .MinBy(one => one.Found.Cost + Detour * one.Rows.Length);
+            .MinBy(entry => entry.Found.Cost + Detour * entry.Rows.Length);
         (double toX, double toY) = place.NearestTo(across, up);
         // The gap keeps two labels from reading as one.
         labels.Add(place with { Left = place.Left - Clear, Width = place.Width + 2 * Clear });
@@ -86,7 +86,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         double width = PlotCanvas.WidthOf(text) + 2 * Clear;
         Place place = Enumerable.Range(0, Math.Max(1, (int)((x.To - x.From - width) / Step)))
             .Select(column => new Place(x.From + column * Step, top, width, PlotCanvas.LineHeight))
-            .MinBy(one => drawn.Concat(taken).Count(one.Overlaps))!;
+            .MinBy(candidate => drawn.Concat(taken).Count(candidate.Overlaps))!;
         labels.Add(place);
         canvas.Write([text], place.Left + Clear, top, Alignment.UpperLeft, color);
     }
@@ -97,7 +97,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// middle. Where it has crossed a line, its label would seem to be that one's.</summary>
     private (double X, double Y) ClearestPoint(int line, int[] order, (double Highest, double Lowest) band)
     {
-        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(one => one)];
+        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(entries => entries)];
         int rank = Array.IndexOf(order, line);
         return lines[line].Index()
             .MaxBy(sample => (Merit(sample.Item), -Math.Abs(sample.Index - lines[line].Length / 2))).Item;
@@ -139,19 +139,19 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         (Place Place, double Distance)[] places =
             [.. Around(across, up, rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight)];
         Place point = new(across - 8, up - 8, 16, 16);
-        (Place best, double least) = (places[0].Place, double.PositiveInfinity);
-        foreach ((Place place, double distance) in places.TakeWhile(one => one.Distance < least))
+        (Place best, double min) = (places[0].Place, double.PositiveInfinity);
+        foreach ((Place place, double distance) in places.TakeWhile(entry => entry.Distance < min))
         {
             if (place.Overlaps(point) || taken.Exists(place.Overlaps) || labels.Exists(place.Overlaps)) continue;
             double cost = distance + Detour * (drawn.Count(place.Overlaps) + 10 * Outside(place.Middle, band));
-            if (cost >= least) continue;
+            if (cost >= min) continue;
             Place[] leader = [.. Sampled([(across, up), place.NearestTo(across, up)]).Skip(1)
                 .Select(at => new Place(at.X - 1, at.Y - 4, 2, 8))];
-            cost += Detour * leader.Sum(one => labels.Exists(one.Overlaps) ? 2 : drawn.Exists(one.Overlaps) ? 0.5 : 0);
-            if (cost < least) (best, least) = (place, cost);
+            cost += Detour * leader.Sum(candidate => labels.Exists(candidate.Overlaps) ? 2 : drawn.Exists(candidate.Overlaps) ? 0.5 : 0);
+            if (cost < min) (best, min) = (place, cost);
         }
 
-        return (best, least);
+        return (best, min);
     }
 
     private sealed record Place(double Left, double Top, double Width, double Height)

@@ -28,8 +28,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
             return [.. new[]
             {
-                all.Where(one => one.ReportedAt + apart < key.ReportedAt).Reverse().MinBy(one => one.Kind), key,
-                all.LastOrDefault(one => one.ReportedAt > key.ReportedAt + apart),
+                all.Where(storyEvent => storyEvent.ReportedAt + apart < key.ReportedAt).Reverse().MinBy(storyEvent => storyEvent.Kind), key,
+                all.LastOrDefault(storyEvent => storyEvent.ReportedAt > key.ReportedAt + apart),
             }.OfType<StoryEvent>()];
         }
     }
@@ -79,7 +79,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         double width = (Width - Left - Edge + Gap) / moments.Length - Gap, size = 44;
         Role[] roles = [.. PlayedRun.Roles.Where(role => Played.Nodes.Any(node => node.Role == role))];
         PartitionPeriod?[] cuts =
-            [.. moments.Select(one => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(one.ReportedAt)))];
+            [.. moments.Select(storyEvent => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(storyEvent.ReportedAt)))];
         while (size > 2 && (roles.Sum(HeightOf) > GridHeight || cuts.Any(cut => 3 * size * cut?.Names.Length > width)))
             size--;
         double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
@@ -89,7 +89,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             double left = Left + i * (width + Gap), y = first;
             Badge(canvas, i, left + 14, top);
             canvas.Write($"{StoryWords.Time(moment.ReportedAt, Played.Clock)} · "
-                + Played.Epochs().Last(one => one.From <= moment.ReportedAt).Text, left + 38, top, Alignment.MiddleLeft,
+                + Played.Epochs().Last(period => period.From <= moment.ReportedAt).Text, left + 38, top, Alignment.MiddleLeft,
                 Small, Ink);
             int[] columns = Columns(cuts[i]);
             double[] lefts = [.. columns.Select((_, side) => left + (columns[..side].Sum() + side) * size)];
@@ -117,7 +117,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
         // Each side gets two columns, and a share of the others.
         int[] Columns(PartitionPeriod? cut) => cut is null ? [(int)(width / size)] : [.. cut.Names.Select((_, side) =>
-            2 + Math.Max(0, (int)(width / size) + 1 - 3 * cut.Names.Length) * cut.Sides.Count(one => one == side)
+            2 + Math.Max(0, (int)(width / size) + 1 - 3 * cut.Names.Length) * cut.Sides.Count(number => number == side)
                 / cut.Sides.Length)];
 
         double HeightOf(Role role) => RoleGap + Math.Max(Small, size * cuts.Max(cut => Columns(cut)
@@ -144,12 +144,12 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
     {
         TimeChart heights = RunPicture.Draw(Played)!.Progress;
         IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
-        IEnumerable<TimeBand> phases = epochs.Select((one, i) => new TimeBand(
-            one.From.TotalSeconds, (epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End).TotalSeconds, one.Label));
+        IEnumerable<TimeBand> phases = epochs.Select((period, i) => new TimeBand(
+            period.From.TotalSeconds, (epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End).TotalSeconds, period.Label));
         return heights with
         {
             Strips = [.. heights.Strips, new TimeStrip("epoch", [.. phases])],
-            Bands = [.. Moments.Select(one => one.ReportedAt.TotalSeconds)
+            Bands = [.. Moments.Select(storyEvent => storyEvent.ReportedAt.TotalSeconds)
                 .Select((at, i) => new TimeBand(at, at, Invariant($"({i + 1})")))],
         };
     }

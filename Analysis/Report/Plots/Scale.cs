@@ -17,11 +17,11 @@ internal sealed class Scale
     {
         (From, To, this.isLog) = (from, to, isLog);
         double[] all = [.. values.Select(Bent).DefaultIfEmpty()];
-        (double least, double most) = (all.Min(), all.Max());
-        if (most - least <= 1e-9 * Math.Abs(most))
-            (least, most) = (Math.Min(0, least), most == 0 ? 1 : Math.Max(0, most));
-        (low, high) = (least - room * (most - least), most + room * (most - least));
-        IsSigned = least < 0;
+        (double min, double max) = (all.Min(), all.Max());
+        if (max - min <= 1e-9 * Math.Abs(max))
+            (min, max) = (Math.Min(0, min), max == 0 ? 1 : Math.Max(0, max));
+        (low, high) = (min - room * (max - min), max + room * (max - min));
+        IsSigned = min < 0;
     }
 
     public double From { get; }
@@ -35,8 +35,8 @@ internal sealed class Scale
     public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
 
     /// <summary>The pixels of a range. An open end reaches the end of the axis.</summary>
-    public (double From, double To) Between(double? least, double? most) =>
-        (least is { } start ? At(start) : From, most is { } end ? At(end) : To);
+    public (double From, double To) Between(double? min, double? max) =>
+        (min is { } start ? At(start) : From, max is { } end ? At(end) : To);
 
     /// <summary>The pixels of a mark's confidence interval; null without one.</summary>
     public (double From, double To)? IntervalOf(Mark mark) =>

@@ -37,7 +37,7 @@ internal sealed record SeedsPlot(DivergencePicture Chart) : ChartImage
     {
         double left = Edge + labels + 16, room = Across - labels - texts - 32;
         double cell = Math.Min(Row, room / Math.Max(1, row.Squares.Count));
-        foreach ((int i, SeedSquare? square) in row.Squares.Index().Where(one => one.Item is not null))
+        foreach ((int i, SeedSquare? square) in row.Squares.Index().Where(entry => entry.Item is not null))
             DrawRuns(canvas, square!.Outcome, left + i * cell, y, cell - 4);
 
         double x = left, total = row.Parts.Sum(part => part.Runs);

@@ -28,7 +28,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         y.DrawUp(canvas, chart.Axis, x.From, x.To);
         double end = x.DrawAcross(canvas, chart.TimeAxis, y.To, y.From + Strip * chart.Strips.Count, x.To - x.From);
         foreach ((int i, TimeStrip strip) in chart.Strips.Index()) DrawStrip(canvas, strip, x, y.From + Strip * i + 3);
-        PointLabels labels = new(canvas, x, y, chart.Callouts.Select(one => (x.At(one.At), y.At(one.Value))));
+        PointLabels labels = new(canvas, x, y, chart.Callouts.Select(callout => (x.At(callout.At), y.At(callout.Value))));
         DrawShades(canvas, chart, x, y);
         foreach (TimeLine line in chart.Lines)
         {
@@ -48,7 +48,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
 
         labels.WriteOnLines([.. chart.Lines.Select(line => (line.Label, InkOf(line.Pen)))]);
         foreach (TimeBand band in chart.Bands) labels.Avoid([(x.At(band.From), y.To), (x.At(band.From), y.From)]);
-        foreach (TimeBand band in chart.Bands.DistinctBy(one => one.Label))
+        foreach (TimeBand band in chart.Bands.DistinctBy(timeBand => timeBand.Label))
             labels.Write(band.Label, x.At((band.From + band.Until) / 2), y.To + 8, NodeGlyphs.Warn);
         return end;
     }

@@ -71,7 +71,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         return end + 4;
 
         IEnumerable<string> Describe(Func<ChartRow, string> remark) => view.Points.Index()
-            .GroupBy(one => remark(one.Item), one => NameOf(one.Item, one.Index))
+            .GroupBy(entry => remark(entry.Item), entry => NameOf(entry.Item, entry.Index))
             .Where(same => same.Key.Length > 0).Select(same => $"{Strings.Joined(same.ToArray(), "and")}: {same.Key}");
     }
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Disruption pause)
 {
     /// <summary>The verification nodes for which execution nodes wait; none without a drain.</summary>
-    public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(one => one.Node)] : [];
+    public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(entry => entry.Node)] : [];
 
     /// <summary>The end of a sentence that begins "Sealing stops, as planned".</summary>
     public string Reason
@@ -27,13 +27,13 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
         }
     }
 
-    private bool IsDrained => timeline.Events.Any(one => one.Kind is TimelineEventKind.Draining
-        && one.At <= pause.During.Until && (DrainStep)one.Value is DrainStep.Stopped or DrainStep.Paused);
+    private bool IsDrained => timeline.Events.Any(entry => entry.Kind is TimelineEventKind.Draining
+        && entry.At <= pause.During.Until && (DrainStep)entry.Value is DrainStep.Stopped or DrainStep.Paused);
 
     private bool VerifiersLead => IsDrained && FirstSwitch(Role.Verification) is { } first
         && !(FirstSwitch(Role.Execution) <= first);
 
-    private SimTime? FirstSwitch(Role role) => Switches(role).Min(one => (SimTime?)one.At);
+    private SimTime? FirstSwitch(Role role) => Switches(role).Min(entry => (SimTime?)entry.At);
 
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
     private IEnumerable<TimelineEvent> Switches(Role role) =>

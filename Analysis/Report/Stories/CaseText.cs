@@ -11,18 +11,18 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 {
     /// <summary>How long after their starts a cold bug struck some nodes, before their occasion; otherwise empty.
     /// </summary>
-    public static string Age(IEnumerable<DivergenceCase> cases) => cases.Select(one => one.Divergence!.Trigger)
+    public static string Age(IEnumerable<DivergenceCase> cases) => cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
         .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray() switch
     {
         [] => "",
         [var only] => $"{Strings.Count((int)only, "block")} ",
-        [var least, .., var most] => Invariant($"{least} to {most} blocks "),
+        [var min, .., var max] => Invariant($"{min} to {max} blocks "),
     };
 
     /// <summary>The occasion, which is the same for all nodes that share a chapter.</summary>
-    public string Describe(DivergenceCase one)
+    public string Describe(DivergenceCase nodeCase)
     {
-        BugTrigger? bug = one.Divergence?.Trigger;
+        BugTrigger? bug = nodeCase.Divergence?.Trigger;
         string[] conditions = [.. ((string?[])
         [
             bug?.When is ProcessAge.Warm ? "with a warm cache" : null, bug?.IsByChance is true ? "by chance" : null,
@@ -30,35 +30,35 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         ]).OfType<string>()];
         if (bug?.When is ProcessAge.Cold)
         {
-            CaseKind start = one.Kind.Traits().IsRejoin ? one.Kind : CaseKind.Restart;
-            return string.Join(", ", [$"{start.Traits().OfOne} image {one.Image}", .. conditions]);
+            CaseKind start = nodeCase.Kind.Traits().IsRejoin ? nodeCase.Kind : CaseKind.Restart;
+            return string.Join(", ", [$"{start.Traits().OfOne} image {nodeCase.Image}", .. conditions]);
         }
 
-        string image = ImageAtDivergence(one);
-        bool isLatent = image != one.Image && one.Exposure is null;
-        return string.Join(", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {one.Image} had too"
-            : $"{one.Kind.Traits().OfOne} image {one.Image}{(bug is null ? Rules(one) : "")}"]);
+        string image = ImageAtDivergence(nodeCase);
+        bool isLatent = image != nodeCase.Image && nodeCase.Exposure is null;
+        return string.Join(", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {nodeCase.Image} had too"
+            : $"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}{(bug is null ? Rules(nodeCase) : "")}"]);
     }
 
     /// <summary>The occasion of a node's last start, if that was refused; otherwise null. It opened no case.</summary>
     public string? RefusedStart(string node, RecordedTimeline timeline)
     {
-        TimelineEvent last = timeline.Events.LastOrDefault(one =>
-            one.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart && spec.Nodes[one.Node].Name == node);
+        TimelineEvent last = timeline.Events.LastOrDefault(entry =>
+            entry.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart && spec.Nodes[entry.Node].Name == node);
         if (last.Kind is not TimelineEventKind.RefusedToStart) return null;
-        DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(one => one.Node == node);
+        DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(nodeCase => nodeCase.Node == node);
         return refused is null ? null : $"{refused.Kind.Traits().OfOne} image {refused.Image}";
     }
 
-    private string ImageAtDivergence(DivergenceCase one) => run.Divergence!.Cases.LastOrDefault(other =>
-        other.Node == one.Node && other.BeganAt <= one.Divergence?.At, one).Image;
+    private string ImageAtDivergence(DivergenceCase nodeCase) => run.Divergence!.Cases.LastOrDefault(other =>
+        other.Node == nodeCase.Node && other.BeganAt <= nodeCase.Divergence?.At, nodeCase).Image;
 
     /// <summary>Why a new image gave another result; empty if the occasion says it all.</summary>
-    private string Rules(DivergenceCase one) => one switch
+    private string Rules(DivergenceCase nodeCase) => nodeCase switch
     {
-        _ when DivergenceReasons.Identify(one, run, spec.Upgrade) is DivergenceReason.Bug => ", which has a bug",
+        _ when DivergenceReasons.Identify(nodeCase, run, spec.Upgrade) is DivergenceReason.Bug => ", which has a bug",
         not { Group: { IsImageNew: true, IsStateOld: true } } => "",
-        _ when one.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height) => "",
+        _ when nodeCase.Divergence?.Height >= run.Upgrade?.Changes.Max(change => change.Height) => "",
         _ when spec.Upgrade!.HasNetworkReference => ", while the network still follows the old rules",
         _ => " with a pre-activation state",
     };

@@ -43,9 +43,9 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 
     /// <summary>The controller's gains as text, such as <c>KP 2, KI 0.6, KD 3</c>.</summary>
     public string Gains => run.Views.Settings
-        .Select(one => !one.IsEnabled ? "cruise control disabled"
-            : one.IsOwnRule ? "own controller, no PID terms"
-            : Invariant($"KP {one.Kp}, KI {one.Ki}, KD {one.Kd}"))
+        .Select(setting => !setting.IsEnabled ? "cruise control disabled"
+            : setting.IsOwnRule ? "own controller, no PID terms"
+            : Invariant($"KP {setting.Kp}, KI {setting.Ki}, KD {setting.Kd}"))
         .Distinct().ToArray() switch
     {
         [] => "",
@@ -76,10 +76,10 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
             : Rows.LastOrDefault(row => double.IsFinite(row.EnteredSeconds)).EnteredSeconds;
         Window always = new(SimTime.Zero, SimTime.Never);
         return
-            from fault in spec.NodeFaults.Where(one => one.Nodes.Members.Length > 0)
-                .Select(one => (one.During, Text: $"{one.Effect.Wording.Label} of {Nodes(one.Nodes)}"))
-                .Concat(spec.LinkFaults.Select(one => (one.During, Text: one.Label)))
-                .Concat(spec.Liars.Select(one => (During: always, Text: $"Byzantine: {Nodes(one.Nodes)}")))
+            from fault in spec.NodeFaults.Where(nodeFault => nodeFault.Nodes.Members.Length > 0)
+                .Select(nodeFault => (nodeFault.During, Text: $"{nodeFault.Effect.Wording.Label} of {Nodes(nodeFault.Nodes)}"))
+                .Concat(spec.LinkFaults.Select(linkFault => (linkFault.During, Text: linkFault.Label)))
+                .Concat(spec.Liars.Select(behaviour => (During: always, Text: $"Byzantine: {Nodes(behaviour.Nodes)}")))
             let start = fault.During.From.TotalSeconds
             let stop = fault.During.Until.TotalSeconds
             let until = fault.During.Until == SimTime.Never ? Last + int.MaxValue : ViewAt(stop)

@@ -35,16 +35,16 @@ internal sealed partial class DisruptionEvents
     private IEnumerable<string> Outcomes()
     {
         HashSet<StallCause> told = [];
-        foreach (RunSymptom one in symptoms.Where(one => !one.IsConsequence && !Onset.Contains(Behind(one))))
+        foreach (RunSymptom symptom in symptoms.Where(runSymptom => !runSymptom.IsConsequence && !Onset.Contains(Behind(runSymptom))))
         {
-            if (one.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (of, during, _, why, _))
-                yield return $"{of} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
-            yield return MetricFormatter.Capitalized(Clause(one))
-                + (one.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
+            if (symptom.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (stage, during, _, why, _))
+                yield return $"{stage} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
+            yield return MetricFormatter.Capitalized(Clause(symptom))
+                + (symptom.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
-        string[] consequences = [.. symptoms.Where(one => one is { IsConsequence: true, FollowsDivergence: false })
-            .GroupBy(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+        string[] consequences = [.. symptoms.Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
+            .GroupBy(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
             .SelectMany(same => same.Key && same.Count() > 1
                 ? [Joined(same.Select(Stage), "and") + " stalled"]
                 : same.Select(Plain))];
@@ -75,11 +75,11 @@ internal sealed partial class DisruptionEvents
         string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
         yield return $"{first.Stage} paused for {Length(first)}{why}{more}.";
 
-        if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(one => Seconds(one).Value) is { } other)
+        if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(disruption => Seconds(disruption).Value) is { } other)
             yield return Stalled(other);
 
-        bool IsOtherStall(Disruption one) => IsReportedAsStall(one) && !IsSevere(one) && one != sequel
-            && !pauses.Any(pause => pause.During.Overlaps(one.During));
+        bool IsOtherStall(Disruption disruption) => IsReportedAsStall(disruption) && !IsSevere(disruption) && disruption != sequel
+            && !pauses.Any(pause => pause.During.Overlaps(disruption.During));
     }
 
     private IEnumerable<string> DescribeFailedScripts()
@@ -92,8 +92,8 @@ internal sealed partial class DisruptionEvents
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>
     private string? Divergence()
     {
-        string[] nodes = [.. diverged.Select(one => one.Node)];
-        if (symptoms.FirstOrDefault(one => one.FollowsDivergence) is { Nodes: var crashed })
+        string[] nodes = [.. diverged.Select(nodeCase => nodeCase.Node)];
+        if (symptoms.FirstOrDefault(symptom => symptom.FollowsDivergence) is { Nodes: var crashed })
         {
             string[] all = [.. nodes.Union(crashed)];
             string some = crashed.Count < all.Length ? Invariant($"{crashed.Count} of them ") : "";
@@ -108,27 +108,27 @@ internal sealed partial class DisruptionEvents
 
     private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
 
-    private static string Plain(RunSymptom one) => SymptomText.Clause(new SharedSymptom(one.Kind, [one], 1)).Text;
+    private static string Plain(RunSymptom symptom) => SymptomText.Clause(new SharedSymptom(symptom.Kind, [symptom], 1)).Text;
 
     /// <summary>A symptom, with the details that only a single run has.</summary>
-    private string Clause(RunSymptom one)
+    private string Clause(RunSymptom symptom)
     {
-        string clause = Plain(one);
-        return (one.Kind, Behind(one)) switch
+        string clause = Plain(symptom);
+        return (symptom.Kind, Behind(symptom)) switch
         {
             (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
                 $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
-            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when one.Cause is null =>
+            ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when symptom.Cause is null =>
                 $"{clause}: {CauseText.Name(default)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>
                 Invariant($"{clause} for block {block}"),
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
                 $"{OverloadText.Clause([largest])} ({OverloadText.Rates(largest)})",
-            (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(one, words.Nodes(one.Nodes, Naming.Short))})",
+            (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
-                $"{clause} ({words.Nodes(one.Nodes, Naming.Short)})",
+                $"{clause} ({words.Nodes(symptom.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
                 $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} {(missed.Value > 0 ? "late" : "early")}, and "
                 + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
@@ -136,7 +136,7 @@ internal sealed partial class DisruptionEvents
                 $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
                 + $"{(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
-            (SymptomKind.OffSchedule, _) when one.ErrorSeconds is { } error => $"{clause}: "
+            (SymptomKind.OffSchedule, _) when symptom.ErrorSeconds is { } error => $"{clause}: "
                 + $"it was still {FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
             _ => clause,
         };

@@ -87,10 +87,10 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
 
     /// <summary>A node that lacks the keys of several epochs for one reason has one chapter.</summary>
     private IEnumerable<StoryEvent> Keyless() =>
-        from own in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
+        from ownGroup in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))
-        group own.First() by (own.Key.Why, Epochs: NameEpochs([.. own.Select(entry => entry.Value)]),
-            Time: words.Time(own.First().At)) into same
+        group ownGroup.First() by (ownGroup.Key.Why, Epochs: NameEpochs([.. ownGroup.Select(entry => entry.Value)]),
+            Time: words.Time(ownGroup.First().At)) into same
         let nodes = words.Names(same.Select(entry => entry.Node))
         let predicate = $"have no beacon key for {same.Key.Epochs}, {CauseText.WhyKeyless(same.Key.Why)}"
         select new StoryEvent(same.First().At, StoryEventKind.Outcome,

@@ -26,8 +26,8 @@ internal sealed class FateText
     /// <summary>The clause without names, numbers or times.</summary>
     public string Topic => $"{Adjective(First)}nodes {WithoutTimes().Predicate.Text}";
 
-    private double[] CatchUpTimes => [.. all.Where(own => own.Run.Clock is null)
-        .Select(own => own.Fate.CatchUp?.TotalSeconds).OfType<double>()];
+    private double[] CatchUpTimes => [.. all.Where(entry => entry.Run.Clock is null)
+        .Select(entry => entry.Fate.CatchUp?.TotalSeconds).OfType<double>()];
 
     /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
     private bool IsGeneral { get; init; }
@@ -40,7 +40,7 @@ internal sealed class FateText
     private NodeFate First => all[0].Fate;
 
     private string[][] NodesByRun => field ??=
-        [.. all.GroupBy(own => own.Run.Key, (_, same) => same.Select(own => own.Fate.Node).Distinct().ToArray())];
+        [.. all.GroupBy(entry => entry.Run.Key, (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
 
     private int Max => NodesByRun.Max(nodes => nodes.Length);
 
@@ -52,7 +52,7 @@ internal sealed class FateText
         [
             .. runs.Where(run => run.ForkedSince is null)
                 .SelectMany(run => run.Health!.Nodes!, (run, fate) => (run, fate))
-                .GroupBy(own => KeyOf(own.fate))
+                .GroupBy(entry => KeyOf(entry.fate))
                 .OrderByDescending(same => same.Key).Select(same => new FateText([.. same])),
         ];
     }
@@ -92,7 +92,7 @@ internal sealed class FateText
     /// <summary>It never begins with a name, which must keep its case in a sentence.</summary>
     private string Subject()
     {
-        string[] names = [.. all.Select(own => own.Fate.Node).Distinct()];
+        string[] names = [.. all.Select(entry => entry.Fate.Node).Distinct()];
         bool isFixed = NodesByRun.All(nodes => nodes.Length == Max);
         string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
         if (isFixed && names.Length == Max && Max <= MaxNamed && !First.IsRandom && !IsGeneral)
@@ -109,7 +109,7 @@ internal sealed class FateText
     private RichText? Return()
     {
         if (First.IsRandom || !(First.BackAt > SimTime.Zero)) return null;
-        if (all.Any(own => own.Fate.EndedAt < own.Fate.BackAt)) return null;
+        if (all.Any(entry => entry.Fate.EndedAt < entry.Fate.BackAt)) return null;
         string verb = First.Kind switch
         {
             FateKind.Joining => "bootstrapped",
@@ -151,8 +151,8 @@ internal sealed class FateText
     private string When(Func<NodeFate, SimTime?> timeOf)
     {
         if (First.IsRandom || IsGeneral) return "";
-        string[] times = [.. all.OrderBy(own => RunClock.RealTime(own.Run, timeOf(own.Fate)!.Value))
-            .Select(own => StoryWords.Time(timeOf(own.Fate)!.Value, RunClock.Of(own.Run)))];
+        string[] times = [.. all.OrderBy(entry => RunClock.RealTime(entry.Run, timeOf(entry.Fate)!.Value))
+            .Select(entry => StoryWords.Time(timeOf(entry.Fate)!.Value, RunClock.Of(entry.Run)))];
         return $" {(times[0] == times[^1] ? "at" : "by")} {times[^1]}";
     }
 }

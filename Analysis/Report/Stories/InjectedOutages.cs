@@ -11,8 +11,8 @@ internal static class InjectedOutages
     /// <summary>The stops with which they begin, in order.</summary>
     public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline, NodeSet nodes, SimDuration lasting) =>
     [
-        .. timeline.Events.Where(one => nodes.Contains(one.Node)).GroupBy(one => one.Node)
-            .SelectMany(own => Unexplained(own, lasting))
+        .. timeline.Events.Where(entry => nodes.Contains(entry.Node)).GroupBy(entry => entry.Node)
+            .SelectMany(group => Unexplained(group, lasting))
             .Where(stop => !spec.NodeFaults.Any(fault =>
                 fault.Effect.IsDown && fault.Nodes.Contains(stop.Node) && fault.During.Contains(stop.At)))
             .OrderBy(stop => stop.At),

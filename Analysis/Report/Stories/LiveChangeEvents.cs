@@ -23,9 +23,9 @@ internal static class LiveChangeEvents
     private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome, TimelineEvent[] entries, StoryWords words)
     {
         string values = LiveText.Format(
-            change.Values.IntersectBy(entries.Select(one => RecordedTimeline.ConfigOf(one).Setting),
+            change.Values.IntersectBy(entries.Select(entry => RecordedTimeline.ConfigOf(entry).Setting),
                 value => value.Setting));
-        string[] nodes = words.Names(entries.Select(one => one.Node));
+        string[] nodes = words.Names(entries.Select(entry => entry.Node));
         string clause = words.Clause(nodes, outcome switch
         {
             ConfigOutcome.Applied => $"get {values} by set-config",

@@ -9,7 +9,7 @@ internal static class LoadEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run) => run.Health is not { } health ? []
         : [.. Steps(spec, health), .. health.Overloads.SelectMany(Describe,
-            (one, chapter) => chapter with { Series = new EventSeries("overloads", IsPartial: true), Episode = one })];
+            (overload, storyEvent) => storyEvent with { Series = new EventSeries("overloads", IsPartial: true), Episode = overload })];
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)
@@ -25,14 +25,14 @@ internal static class LoadEvents
             Invariant($"The request rate changes to {period.CallsPerThousandSeconds / 1e3:0.###} per second."))
         { Series = new EventSeries("changes of the request rate") };
 
-    private static IEnumerable<StoryEvent> Describe(Overload one)
+    private static IEnumerable<StoryEvent> Describe(Overload overload)
     {
-        string stage = OverloadText.Stage(one.Stage);
-        yield return new StoryEvent(one.During.From, StoryEventKind.Cause,
+        string stage = OverloadText.Stage(overload.Stage);
+        yield return new StoryEvent(overload.During.From, StoryEventKind.Cause,
             $"{MetricFormatter.Capitalized(stage)} falls behind "
-            + $"({OverloadText.Rates(one)}){CauseText.Because(one.Obstacle)}.{OverloadText.Workers(one)}");
-        if (one.During.Until is not { } until) yield break;
+            + $"({OverloadText.Rates(overload)}){CauseText.Because(overload.Obstacle)}.{OverloadText.Workers(overload)}");
+        if (overload.During.Until is not { } until) yield break;
         yield return new StoryEvent(until, StoryEventKind.Outcome,
-            $"The backlog of {stage} peaks at {FormattedValue.Duration(one.BacklogSeconds)} of work.");
+            $"The backlog of {stage} peaks at {FormattedValue.Duration(overload.BacklogSeconds)} of work.");
     }
 }

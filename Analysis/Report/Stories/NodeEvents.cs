@@ -19,7 +19,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
     private SimTime[] Responses => field ??= [.. timeline.Events.Where(OpensIncident)
-        .Select(one => one.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
+        .Select(entry => entry.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
 
     /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
     private bool HasProcedure => spec.Upgrade?.Procedures.Any() is true;
@@ -29,11 +29,11 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     [
         .. from same in timeline.Events.GroupBy(Decision)
            where same.Key is not null
-           from one in same.Index()
-           let kind = one.Item.At == Responses.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
-           select new StoryEvent(one.Item.At, one.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
-           { Series = SeriesOf(one.Item) },
-        .. Steps(byWave).GroupBy(one => one.Step with { Block = null }).Select(same => Describe([.. same])),
+           from entry in same.Index()
+           let kind = entry.Item.At == Responses.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
+           select new StoryEvent(entry.Item.At, entry.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
+           { Series = SeriesOf(entry.Item) },
+        .. Steps(byWave).GroupBy(entry => entry.Step with { Block = null }).Select(same => Describe([.. same])),
     ];
 
     /// <summary>The timeline leaves out a drain's usual steps, and an alert that a diagnosis follows.</summary>
@@ -105,10 +105,10 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private StoryEvent Describe((TimelineEvent Entry, Step Step)[] same)
     {
         (TimelineEvent first, Step step) = same[0];
-        string[] nodes = words.Names(same.Select(one => one.Entry.Node));
-        SimTime last = same.DistinctBy(one => one.Entry.Node).Last().Entry.At;
+        string[] nodes = words.Names(same.Select(pair => pair.Entry.Node));
+        SimTime last = same.DistinctBy(pair => pair.Entry.Node).Last().Entry.At;
         string where = step.Block is not { } block ? ""
-            : Invariant($"{(same.All(one => one.Step.Block == block) ? "" : ", first")} at block {block}");
+            : Invariant($"{(same.All(entry => entry.Step.Block == block) ? "" : ", first")} at block {block}");
         if (first.Kind is TimelineEventKind.ExecutionFork)
         {
             return new StoryEvent(first.At, StoryEventKind.Cause, "From now on, each leader exits when it builds a block, on "
@@ -120,7 +120,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         string until = last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
-            && !same.Any(one => spec.Nodes[one.Entry.Node].Role is Role.Execution or Role.Verification);
+            && !same.Any(pair => spec.Nodes[pair.Entry.Node].Role is Role.Execution or Role.Verification);
         StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair } ? StoryEventKind.Outcome : step.Kind;
         return new StoryEvent(first.At, isAside ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
         {
@@ -139,7 +139,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
-            timeline.Events.Where(one => one.Kind is TimelineEventKind.Runs).ToLookup(one => one.Node, one => one.At);
+            timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs).ToLookup(entry => entry.Node, entry => entry.At);
         int decisive = Math.Max(1, Responses.Length);
         foreach (TimelineEvent entry in timeline.Events)
         {
@@ -189,7 +189,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
         starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt) is var back
         && back - stop.At >= EndedOutages.Shortest
-        && run.Disruptions?.Any(one => one.During.From < back && stop.At < one.During.From + EndedOutages.Shortest)
+        && run.Disruptions?.Any(disruption => disruption.During.From < back && stop.At < disruption.During.From + EndedOutages.Shortest)
             is true;
 
     private Step? Failure(TimelineEvent entry) => entry.Kind switch

@@ -26,17 +26,17 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
             : spec!.Nodes.Select(node => (node.Name, node.Role));
         IEnumerable<Change> events = timeline is null ? Processes(run, images) : Events(run, spec!, timeline, images);
-        ILookup<string, Change> changes = events.Concat(Divergences(run)).ToLookup(one => one.Node);
+        ILookup<string, Change> changes = events.Concat(Divergences(run)).ToLookup(change => change.Node);
         return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, Applied(changes[node.Name])))];
     }
 
-    public NodeMoment At(SimTime at) => States.Last(one => one.At <= StepSeries.Milliseconds(at));
+    public NodeMoment At(SimTime at) => States.Last(moment => moment.At <= StepSeries.Milliseconds(at));
 
     private static List<NodeMoment> Applied(IEnumerable<Change> changes)
     {
         (NodeFlags flags, int image) = (NodeFlags.Offline, 0);
         List<NodeMoment> states = [new(0, flags, image)];
-        foreach (Change change in changes.OrderBy(one => one.At))
+        foreach (Change change in changes.OrderBy(candidate => candidate.At))
         {
             (flags, image) = ((flags & ~change.Clears) | change.Sets, change.Image ?? image);
             // Only a running member is expected to keep up.
@@ -52,13 +52,13 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
 
     private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline timeline,
         string[] images) =>
-        timeline.Events.Select(one => (one.Kind, new Change(spec.Nodes[one.Node].Name, one.At)) switch
+        timeline.Events.Select(entry => (entry.Kind, new Change(spec.Nodes[entry.Node].Name, entry.At)) switch
         {
             (TimelineEventKind.Started, var change) => change with { Clears = NodeFlags.Offline },
             (TimelineEventKind.Stopped, var change) => change with { Sets = NodeFlags.Offline },
             (TimelineEventKind.Runs, var change) => change with
             {
-                Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)one.Value].Name),
+                Image = Array.IndexOf(images, spec.Upgrade!.Images[(int)entry.Value].Name),
             },
             (TimelineEventKind.FellBehind, var change) => change with { Sets = NodeFlags.CatchingUp },
             (TimelineEventKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
@@ -79,8 +79,8 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         from stop in timeline.Events
         where stop.Kind is TimelineEventKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
         select (spec.Nodes[stop.Node].Name, new Outage(stop.At, timeline.Events
-            .Where(one => one.Kind is TimelineEventKind.Stopped && one.Node == stop.Node && one.At > stop.At)
-            .Min(one => (SimTime?)one.At)));
+            .Where(entry => entry.Kind is TimelineEventKind.Stopped && entry.Node == stop.Node && entry.At > stop.At)
+            .Min(entry => (SimTime?)entry.At)));
 
     private static IEnumerable<Change> Processes(Measurement run, string[] images)
     {
@@ -96,13 +96,13 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
     }
 
     private static IEnumerable<Change> Divergences(Measurement run) => Periods(NodeFlags.Diverged,
-        from one in run.Divergence?.Cases ?? []
-        where one.Divergence is not null
-        select (one.Node, new Outage(one.Divergence!.At, one.Divergence.RepairedAt)));
+        from nodeCase in run.Divergence?.Cases ?? []
+        where nodeCase.Divergence is not null
+        select (nodeCase.Node, new Outage(nodeCase.Divergence!.At, nodeCase.Divergence.RepairedAt)));
 
     private static IEnumerable<Change> Periods(NodeFlags flag, IEnumerable<(string Node, Outage During)> periods)
     {
-        foreach (var node in periods.GroupBy(one => one.Node, one => one.During))
+        foreach (var node in periods.GroupBy(period => period.Node, period => period.During))
         {
             foreach (Outage period in Outage.Union(node))
             {

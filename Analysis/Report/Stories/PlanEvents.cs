@@ -19,19 +19,19 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     public IEnumerable<StoryEvent> All() =>
     [
         Start(), .. Late(),
-        .. Faults().OfType<StoryEvent>().Where(one => one.At < timeline.EndedAt).OrderBy(one => one.At)
-            .Select((one, i) => i < MainFaults ? one : one with { Kind = StoryEventKind.Detail }),
+        .. Faults().OfType<StoryEvent>().Where(storyEvent => storyEvent.At < timeline.EndedAt).OrderBy(storyEvent => storyEvent.At)
+            .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
-        .. timeline.Events.Where(one => one.Kind is TimelineEventKind.Switchover).Select(Switchover),
-        .. timeline.Events.Where(one => one.Kind is TimelineEventKind.CallRejected).Select(one =>
-            new StoryEvent(one.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)one.Value])}.")
+        .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(Switchover),
+        .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallRejected).Select(entry =>
+            new StoryEvent(entry.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
             { Series = new EventSeries("rejected governance transactions") }),
-        .. from one in timeline.Events
-           let text = OfChain(one)
+        .. from entry in timeline.Events
+           let text = OfChain(entry)
            where text is not null
-           let isActivation = one.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
-           select new StoryEvent(one.At, StoryEventKind.Detail, text)
-           { Block = one.Block, Series = isActivation ? Activations : null },
+           let isActivation = entry.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
+           select new StoryEvent(entry.At, StoryEventKind.Detail, text)
+           { Block = entry.Block, Series = isActivation ? Activations : null },
     ];
 
     private IEnumerable<StoryEvent> Activation(RuleChange change)
@@ -64,7 +64,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
         yield return new StoryEvent(SimTime.Zero, StoryEventKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
         { Nodes = nodes };
-        foreach (TimelineEvent back in timeline.Events.Where(one => one.Kind is TimelineEventKind.OperatorReturned).Take(1))
+        foreach (TimelineEvent back in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.OperatorReturned).Take(1))
         {
             yield return new StoryEvent(back.At, StoryEventKind.Response, "The late operators return.")
             { Nodes = nodes, Series = EventSeries.Unique };
@@ -73,9 +73,9 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private IEnumerable<StoryEvent?> Faults() =>
     [
-        .. spec.Liars.Select(liar =>
-            OfNodes(Always, liar.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(liar.GetType().Name)})")),
-        OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(one => one.Index).Where((own, node) => own != node)],
+        .. spec.Liars.Select(behaviour =>
+            OfNodes(Always, behaviour.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(behaviour.GetType().Name)})")),
+        OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],
             "are Byzantine (twins)"),
         spec.Outages is { } outages ? OfOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
         spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts
@@ -83,8 +83,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             : null,
         .. spec.NodeFaults.Select(fault =>
             OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
-        .. spec.LinkFaults.Where(one => one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)
-            .GroupBy(one => (one.During, Effect: NetworkText.EffectOf(one)))
+        .. spec.LinkFaults.Where(fault => fault.Senders.Members.Length > 0 && fault.Receivers.Members.Length > 0)
+            .GroupBy(fault => (fault.During, Effect: NetworkText.EffectOf(fault)))
             .Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
 
@@ -99,7 +99,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
     private StoryEvent OfLinks(LinkFault[] same, string effect)
     {
-        var ends = same.Select(one => (From: one.Senders, To: one.Receivers)).Distinct().ToList();
+        var ends = same.Select(fault => (From: fault.Senders, To: fault.Receivers)).Distinct().ToList();
         string[] links =
         [
             .. from link in ends
@@ -125,28 +125,28 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         $"Injected fault{(during.Until < timeline.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
     { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
 
-    private StoryEvent Switchover(TimelineEvent one)
+    private StoryEvent Switchover(TimelineEvent entry)
     {
         (string[] joined, string[] left) = (Become(TimelineEventKind.Member), Become(TimelineEventKind.NoLongerMember));
-        return new StoryEvent(one.At, StoryEventKind.Progress,
-            Invariant($"Switchover: epoch {one.Value} starts with block {one.Block}")
+        return new StoryEvent(entry.At, StoryEventKind.Progress,
+            Invariant($"Switchover: epoch {entry.Value} starts with block {entry.Block}")
             + (joined is [] ? "" : $"; {words.Clause(joined, "join")}")
             + (left is [] ? "." : $"; {words.Clause(left, "leave")}."))
         {
-            Block = one.Block,
+            Block = entry.Block,
             Marked = [.. joined, .. left],
             Series = new EventSeries("switchovers", Max: 2),
         };
 
         string[] Become(TimelineEventKind kind) =>
-            words.Names(timeline.Events.Where(any => any.At == one.At && any.Kind == kind).Select(any => any.Node));
+            words.Names(timeline.Events.Where(any => any.At == entry.At && any.Kind == kind).Select(any => any.Node));
     }
 
-    private static string? OfChain(TimelineEvent one) => one.Kind switch
+    private static string? OfChain(TimelineEvent entry) => entry.Kind switch
     {
-        TimelineEventKind.EpochSetUp => Invariant($"Epoch {one.Value} is set up; its DKG begins."),
-        TimelineEventKind.EpochCommitted => Invariant($"Epoch {one.Value} is committed."),
-        TimelineEventKind.ProtocolVersion => Invariant($"Protocol version {one.Value} is active."),
+        TimelineEventKind.EpochSetUp => Invariant($"Epoch {entry.Value} is set up; its DKG begins."),
+        TimelineEventKind.EpochCommitted => Invariant($"Epoch {entry.Value} is committed."),
+        TimelineEventKind.ProtocolVersion => Invariant($"Protocol version {entry.Value} is active."),
         _ => null,
     };
 }

@@ -15,8 +15,8 @@ internal sealed class PlayedRun
     {
         (Run, Course) = (run, spec is null ? null : RecordedTimeline.Of(run.Course));
         Clock = RunClock.Of(run);
-        IEnumerable<string> started = (Course?.Events ?? []).Where(one => one.Kind is TimelineEventKind.Runs)
-            .Select(one => spec!.Upgrade!.Images[(int)one.Value].Name);
+        IEnumerable<string> started = (Course?.Events ?? []).Where(entry => entry.Kind is TimelineEventKind.Runs)
+            .Select(entry => spec!.Upgrade!.Images[(int)entry.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started)];
         Nodes = NodeTrack.List(run, spec, Course, Images);
         if (spec is null || Course is null) return;
@@ -59,25 +59,25 @@ internal sealed class PlayedRun
     public IReadOnlyList<StageTimeline> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
     [
         .. new[] { ("finality", Course.Finalized), ("execution", Course.Executed), ("sealing", Course.Sealed) }
-            .Take(HasPipeline ? 3 : 1).Select(one => new StageTimeline(one.Item1, [.. one.Item2.Stalls(End)], [])),
+            .Take(HasPipeline ? 3 : 1).Select(entry => new StageTimeline(entry.Item1, [.. entry.Item2.Stalls(End)], [])),
     ]);
 
     public IEnumerable<SimTime> Switchovers =>
-        Course?.Events.Where(one => one.Kind is TimelineEventKind.Switchover).Select(one => one.At)
+        Course?.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(entry => entry.At)
             ?? Run.Divergence?.Switchovers ?? [];
 
     /// <summary>The epochs and their phases, in order.</summary>
     public IReadOnlyList<EpochPeriod> Epochs()
     {
         if (Course is null)
-            return [.. (Run.Divergence?.Phases ?? []).Select(one => new EpochPeriod(one.At, one.Epoch, one.Phase))];
+            return [.. (Run.Divergence?.Phases ?? []).Select(start => new EpochPeriod(start.At, start.Epoch, start.Phase))];
         List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
-        foreach (TimelineEvent one in Course.Events)
+        foreach (TimelineEvent entry in Course.Events)
         {
-            if (one.Kind is TimelineEventKind.Epoch) all.Add(new EpochPeriod(one.At, (ulong)one.Value, null));
-            if (one.Kind is not TimelineEventKind.Phase) continue;
-            if (all[^1].Phase is not null) all.Add(all[^1] with { From = one.At });
-            all[^1] = all[^1] with { Phase = (EpochPhase)one.Value };
+            if (entry.Kind is TimelineEventKind.Epoch) all.Add(new EpochPeriod(entry.At, (ulong)entry.Value, null));
+            if (entry.Kind is not TimelineEventKind.Phase) continue;
+            if (all[^1].Phase is not null) all.Add(all[^1] with { From = entry.At });
+            all[^1] = all[^1] with { Phase = (EpochPhase)entry.Value };
         }
 
         return all;
@@ -109,8 +109,8 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
 
     public static IEnumerable<PartitionPeriod> FindAll(RunSpec spec, SimTime end)
     {
-        LinkFault[] cuts = [.. spec.LinkFaults.Where(one =>
-            one.LosesAll && one.Senders.Members.Length > 0 && one.Receivers.Members.Length > 0)];
+        LinkFault[] cuts = [.. spec.LinkFaults.Where(fault =>
+            fault.LosesAll && fault.Senders.Members.Length > 0 && fault.Receivers.Members.Length > 0)];
         SimTime[] edges = [.. cuts.SelectMany(cut => new[] { cut.During.From, cut.During.Until }).Distinct().Order()];
         foreach ((SimTime from, SimTime until) in edges.Zip(edges.Skip(1)).Where(edge => edge.First < end))
         {
@@ -127,10 +127,10 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             }
 
             // Unless every side is cut from every other, a label lists the sides that are out of reach.
-            int[][] lost = [.. groups.Take(MaxSides).Select(own => groups.Where(other => active.Any(cut =>
-                    cut.Senders.Contains(own[0]) && cut.Receivers.Contains(other[0])))
+            int[][] lost = [.. groups.Take(MaxSides).Select(group => groups.Where(other => active.Any(cut =>
+                    cut.Senders.Contains(group[0]) && cut.Receivers.Contains(other[0])))
                 .Select(other => sides[other[0]]).Distinct().ToArray())];
-            bool isPlain = groups.Length <= 2 || lost.All(one => one.Length >= lost.Length - 1);
+            bool isPlain = groups.Length <= 2 || lost.All(numbers => numbers.Length >= lost.Length - 1);
             yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MaxSides).Select(
                 (same, i) => i == MaxSides - 1 && groups.Length > MaxSides ? $"{Letter(i)}: others"
                     : isPlain ? Name(active, same[0], i)

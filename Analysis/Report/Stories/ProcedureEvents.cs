@@ -36,8 +36,8 @@ internal static class ProcedureEvents
 
     /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into chapters.</summary>
     public static int PartAt(RecordedTimeline timeline, SimTime at) =>
-        timeline.Events.Where(one => one.Kind is TimelineEventKind.ProcedureNote).Take(MostProminent)
-            .Count(one => one.At < at);
+        timeline.Events.Where(entry => entry.Kind is TimelineEventKind.ProcedureNote).Take(MostProminent)
+            .Count(entry => entry.At < at);
 
     private static string Sentence(string clause) =>
         MetricFormatter.Capitalized(clause) + (clause[^1] is '.' or '!' or '?' ? "" : ".");

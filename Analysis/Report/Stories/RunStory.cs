@@ -33,8 +33,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
-    public StoryEvent KeyEvent => Events.FirstOrDefault(one => one.IsKey)
-        ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(one => one.Kind) ?? Events[0];
+    public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsKey)
+        ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(storyEvent => storyEvent.Kind) ?? Events[0];
 
     /// <summary>Tells the story of a run.</summary>
     public static RunStory Of(RunSpec spec, Measurement run, RecordedTimeline timeline)
@@ -60,16 +60,16 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
 
     /// <summary>The results of a single run: its main events in real time, with repeats merged.</summary>
     public IEnumerable<(string Time, string Text)> Timeline() =>
-        MainEvents.Select(one => (StoryWords.Time(one.At, Clock), one.Gist));
+        MainEvents.Select(storyEvent => (StoryWords.Time(storyEvent.At, Clock), storyEvent.Gist));
 
     /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
     /// <param name="columns">The terminal's width; null for none. A narrow one gets the same chapters in more lines.
     /// </param>
-    public IReadOnlyList<string> Lines(int most, int? columns = null)
+    public IReadOnlyList<string> Lines(int max, int? columns = null)
     {
-        int margin = Events.Max(one => StoryWords.Time(one.At, Clock).Length) + 2;
-        int[] lengths = [.. Events.Select(chapter => Wrapped(chapter, margin, Width).Length)];
-        int room = most - Opening(Width).Count(), reserved = 0;
+        int margin = Events.Max(storyEvent => StoryWords.Time(storyEvent.At, Clock).Length) + 2;
+        int[] lengths = [.. Events.Select(storyEvent => Wrapped(storyEvent, margin, Width).Length)];
+        int room = max - Opening(Width).Count(), reserved = 0;
         SortedSet<int> shown = Select(lengths, room);
         while (Omission(shown, margin, Width).Count() > reserved) shown = Select(lengths, room - ++reserved);
 
@@ -94,7 +94,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     {
         StoryEvent[] omitted = [.. Events.Where((_, i) => !shown.Contains(i))];
         if (omitted is []) return [];
-        string[] outcomes = [.. omitted.Select(chapter => chapter.Outcome).OfType<string>().Distinct()];
+        string[] outcomes = [.. omitted.Select(storyEvent => storyEvent.Outcome).OfType<string>().Distinct()];
         string indent = new(' ', margin + 2), among = outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
         return TerminalLines.Wrapped(
             $"{indent}({Strings.Count(omitted.Length, "more event")} omitted{among})", width, indent);
@@ -102,15 +102,15 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
 
     /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
     /// </summary>
-    private static StoryEvent[] InOrder(IEnumerable<StoryEvent> chapters, StoryWords words) =>
-        [.. chapters.OrderBy(one => one.At).GroupBy(one => words.Time(one.At))
-            .SelectMany(same => same.OrderBy(one => one.ReportedAt))];
+    private static StoryEvent[] InOrder(IEnumerable<StoryEvent> storyEvents, StoryWords words) =>
+        [.. storyEvents.OrderBy(storyEvent => storyEvent.At).GroupBy(storyEvent => words.Time(storyEvent.At))
+            .SelectMany(same => same.OrderBy(storyEvent => storyEvent.ReportedAt))];
 
     private IEnumerable<string> Opening(int width) =>
         ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
 
-    private string[] Wrapped(StoryEvent one, int margin, int width) => [.. TerminalLines.Wrapped(
-        $"{StoryWords.Time(one.At, Clock).PadLeft(margin)}  {one.Text}", width, new string(' ', margin + 2))];
+    private string[] Wrapped(StoryEvent storyEvent, int margin, int width) => [.. TerminalLines.Wrapped(
+        $"{StoryWords.Time(storyEvent.At, Clock).PadLeft(margin)}  {storyEvent.Text}", width, new string(' ', margin + 2))];
 }
 
 /// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>

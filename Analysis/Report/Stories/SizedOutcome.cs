@@ -28,8 +28,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
         from same in runs.SelectMany(run => run.Outcomes, (run, outcome) => (run.Run, Outcome: outcome))
             .GroupBy(found => found.Outcome.Kind)
         let worst = same.MaxBy(found => found.Outcome.Size)
-        where !told.Any(own =>
-            own.Kind.Equals(same.Key) && (own.Size >= worst.Outcome.Size || own.Clause == worst.Outcome.Clause))
+        where !told.Any(outcome =>
+            outcome.Kind.Equals(same.Key) && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
 
     /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
@@ -71,8 +71,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
         if (run.Divergence?.DivergedNodes is > 0 and int diverged)
             yield return new(nameof(run.Divergence), diverged, $"{Count(diverged, "node")} diverged");
-        if (FindUnaffected(run).Length is > 0 and int spared)
-            yield return new(nameof(FindUnaffected), spared, $"{Count(spared, "node")} ran the wrong rules");
+        if (FindUnaffected(run).Length is > 0 and int unaffected)
+            yield return new(nameof(FindUnaffected), unaffected, $"{Count(unaffected, "node")} ran the wrong rules");
         if (run.Health?.Keyless is { } keyless)
             yield return new(nameof(KeylessNodes), keyless.Share, $"{Count(keyless.Nodes, "node")} had no beacon key");
     }

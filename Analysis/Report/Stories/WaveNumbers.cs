@@ -15,20 +15,20 @@ internal static class WaveNumbers
     public static (int Number, int Of, bool IsApart)? NumberOf(
         IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
-        if (periods.LastOrDefault(one => one.From < at && !(one.Until < at) && all[one.Rollout].Restarts
-            && all[one.Rollout].Image == image && all[one.Rollout].Nodes.Contains(node)) is not { } period) return null;
-        (Rollout own, int wave) = (all[period.Rollout], period.Wave);
-        if (own.Procedure is not null) return null;
-        int canaries = own.Waves.TakeWhile(one => one is Wave.Canaries).Count();
-        if (IsApart(all, period.Rollout)) return (wave + 1, own.Waves.Count, true);
-        Rollout[] peers = [.. all.Where((one, index) =>
-            one is { Restarts: true, Procedure: null } && one.Image == own.Image && !IsApart(all, index))];
+        if (periods.LastOrDefault(wavePeriod => wavePeriod.From < at && !(wavePeriod.Until < at) && all[wavePeriod.Rollout].Restarts
+            && all[wavePeriod.Rollout].Image == image && all[wavePeriod.Rollout].Nodes.Contains(node)) is not { } period) return null;
+        (Rollout rollout, int wave) = (all[period.Rollout], period.Wave);
+        if (rollout.Procedure is not null) return null;
+        int canaries = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
+        if (IsApart(all, period.Rollout)) return (wave + 1, rollout.Waves.Count, true);
+        Rollout[] peers = [.. all.Where((candidate, index) =>
+            candidate is { Restarts: true, Procedure: null } && candidate.Image == rollout.Image && !IsApart(all, index))];
         if (wave < canaries) return (0, 0, false);
-        if (!peers.Any(IsTimed) || (own.Waves.Count > 1 && !IsTimed(own)))
-            return (wave - canaries + 1, own.Waves.Count - canaries, false);
-        if (IsAtHeight(own)) return null;
-        SimTime[] starts = [.. peers.Where(one => !IsAtHeight(one)).SelectMany(Starts).Distinct().Order()];
-        return (Array.IndexOf(starts, Starts(own).ElementAt(wave - canaries)) + 1, starts.Length, false);
+        if (!peers.Any(IsTimed) || (rollout.Waves.Count > 1 && !IsTimed(rollout)))
+            return (wave - canaries + 1, rollout.Waves.Count - canaries, false);
+        if (IsAtHeight(rollout)) return null;
+        SimTime[] starts = [.. peers.Where(peer => !IsAtHeight(peer)).SelectMany(Starts).Distinct().Order()];
+        return (Array.IndexOf(starts, Starts(rollout).ElementAt(wave - canaries)) + 1, starts.Length, false);
     }
 
     private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious

@@ -51,7 +51,7 @@ internal static class RankingLeaders
     /// significantly more of them than another unbeaten one.</summary>
     public static string[] Leaders(ScenarioResult result, Decision decision)
     {
-        string[] unbeaten = [.. decision.Ranking.Where(one => one.Place <= SetPlace.Unbeaten).Select(one => one.Set)];
+        string[] unbeaten = [.. decision.Ranking.Where(set => set.Place <= SetPlace.Unbeaten).Select(placedSet => placedSet.Set)];
         if (!CountsRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
         string[] safest = Array.FindAll(unbeaten, set => !unbeaten.Any(other => DivergesMore(set, other)));
         return safest is [] ? unbeaten : safest;
@@ -69,9 +69,9 @@ internal static class RankingLeaders
 
     private static IEnumerable<MetricLead> OfRuns(ScenarioResult result, Decision decision)
     {
-        bool hasEligible = decision.Ranking.Any(one => one.IsEligible);
+        bool hasEligible = decision.Ranking.Any(set => set.IsEligible);
         ILookup<bool, string> isEligible =
-            decision.Ranking.ToLookup(one => one.IsEligible || !hasEligible, one => one.Set);
+            decision.Ranking.ToLookup(set => set.IsEligible || !hasEligible, placedSet => placedSet.Set);
         return from condition in CountsRuns(result) ? result.Conditions : []
                let ordered = isEligible[true].OrderBy(set => AtWorst(set, condition))
                select MetricLead.Of([.. ordered], [.. isEligible[false]], result.Sets[0],
@@ -96,8 +96,8 @@ internal static class RankingLeaders
     /// </summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
-            ? result.Verdicts.Where(one => (one.Set, one.Reference) == (best, result.Sets[0]) && one.IsGain)
-                .MaxBy(one => (result.IsAboutCruiseControl && CruiseMetrics.Leads(one), one.Size))
+            ? result.Verdicts.Where(contrast => (contrast.Set, contrast.Reference) == (best, result.Sets[0]) && contrast.IsGain)
+                .MaxBy(contrast => (result.IsAboutCruiseControl && CruiseMetrics.Leads(contrast), contrast.Size))
             : null;
 
     /// <summary>The best-ranked eligible sets that beat the baseline.</summary>

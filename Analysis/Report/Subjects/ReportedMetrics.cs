@@ -27,11 +27,11 @@ internal static class ReportedMetrics
     };
 
     /// <summary>Those that the details add under every condition.</summary>
-    public static string[] Related(ScenarioResult result, string[] asked)
+    public static string[] Related(ScenarioResult result, string[] requested)
     {
         IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
         if (result.Arms.Count > 0) return [.. key.Union(DefaultInUpgrades)];
-        return [.. key.Union(LatenciesBeside(asked).Intersect(Estimated(result)))];
+        return [.. key.Union(LatenciesBeside(requested).Intersect(Estimated(result)))];
     }
 
     /// <summary>Those that explain a finality latency among the shown ones, if the network's speed varies.</summary>
@@ -39,7 +39,7 @@ internal static class ReportedMetrics
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
         if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
-        IEnumerable<string> measured = result.Causes.Where(one => one.Estimate is not null).Select(one => one.Metric);
+        IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null).Select(estimate => estimate.Metric);
         return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
@@ -88,7 +88,7 @@ internal static class ReportedMetrics
         if (result.HasDefaultMetric || LoadText.IsRequested(result)) return [.. deciding.Union(key)];
         if (deciding is not []) return deciding;
 
-        IEnumerable<string> expected = result.Expectations.Select(one => PeriodMetrics.Plain(one.Metric));
+        IEnumerable<string> expected = result.Expectations.Select(expectation => PeriodMetrics.Plain(expectation.Metric));
         List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
         int count = Math.Max(MinUndecided, named.Count);
         // The conclusion then names the metric that differs most.
@@ -103,7 +103,7 @@ internal static class ReportedMetrics
         .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : LatencySubject.BlockFinality);
 
     private static IEnumerable<string> Estimated(ScenarioResult result) =>
-        result.Estimates.Concat(result.ClientFinality).Select(one => one.Metric);
+        result.Estimates.Concat(result.ClientFinality).Select(estimate => estimate.Metric);
 
     /// <summary>Whether the result counts execution nodes first, and has any.</summary>
     public static bool CountsExposure(ScenarioResult result) => result.Divergence is { MainRole: Role.Execution } rates

@@ -8,11 +8,11 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     private readonly CurveLine[] lines = CurveLine.All(result);
 
     private readonly Contrast[] contrasts =
-        [.. result.Verdicts.Concat(result.DivergedRuns.Listed).Where(one => one.Metric == metric)];
+        [.. result.Verdicts.Concat(result.DivergedRuns.Listed).Where(contrast => contrast.Metric == metric)];
 
     /// <summary>The largest change from a line's first level to its last; null if none has paired runs.</summary>
-    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>().Where(one => one.Difference is not null)
-        .MaxBy(one => (SizeOf(one), !one.IsEqual));
+    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>().Where(contrast => contrast.Difference is not null)
+        .MaxBy(contrast => (SizeOf(contrast), !contrast.IsEqual));
 
     /// <summary>Whether a study is told as a sweep. Words have no trend, and neither have unpaired levels, or those of
     /// which only some need a change to flow-go. Such sets are compared as usual.</summary>
@@ -39,7 +39,7 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
 
     /// <summary>A line's change from its first level to its last, under each condition.</summary>
     public IEnumerable<Contrast> Along(CurveLine line) => contrasts
-        .Where(one => (one.Set, one.Reference) == (line.Points[^1].Set, line.Points[0].Set))
+        .Where(contrast => (contrast.Set, contrast.Reference) == (line.Points[^1].Set, line.Points[0].Set))
         .Take(MetricFormatter.IsWeighted(result, metric) ? 1 : int.MaxValue);
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
@@ -59,5 +59,5 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     }
 
     private Contrast? Clearest(CurveLine line) =>
-        Along(line).MaxBy(one => (one.IsSignificant, SizeOf(one), !one.IsEqual));
+        Along(line).MaxBy(contrast => (contrast.IsSignificant, SizeOf(contrast), !contrast.IsEqual));
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Values and paired differences of an upgrade study's arms.</summary>
 internal static class ArmTable
 {
-    public static bool IsLowerBound(MetricEstimate? one) => one?.Estimate?.Censoring is CensoringKind.AtLeast;
+    public static bool IsLowerBound(MetricEstimate? metricEstimate) => metricEstimate?.Estimate?.Censoring is CensoringKind.AtLeast;
 
     /// <summary>A set's expected downtime, with its interval unless it is censored.</summary>
     public static RichText Downtime(ScenarioResult result, string set)

@@ -16,7 +16,7 @@ internal static class BugTable
         && result.Downtime?.Chances.Count is not > 1 && result.Arms.All(arm => arm.Factors.Count == 0);
 
     public static string[] Headings(ScenarioResult result) =>
-        [.. result.Conditions.Select(one => Heading(result, one))];
+        [.. result.Conditions.Select(condition => Heading(result, condition))];
 
     /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>
     public static string Heading(ScenarioResult result, string condition) =>

@@ -34,22 +34,22 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     ];
 
     /// <summary>This row's rate in an arm; null without cases.</summary>
-    public KindRate? In(DivergenceArm arm) => KindRate.Sum(PartsIn(arm), arm.Cases.Where(one => one.Case.Role == Role
-        && Kinds.Contains(one.Case.Kind) && (Groups.Length == 0 || Groups.Contains(one.Case.Group!.Value))));
+    public KindRate? In(DivergenceArm arm) => KindRate.Sum(PartsIn(arm), arm.Cases.Where(windowed => windowed.Case.Role == Role
+        && Kinds.Contains(windowed.Case.Kind) && (Groups.Length == 0 || Groups.Contains(windowed.Case.Group!.Value))));
 
     /// <summary>The nodes of an arm whose first divergence is of this row's kinds, among all nodes of the role.
     /// </summary>
     public Frequency NodesIn(DivergenceArm arm)
     {
         int nodes = arm.Find(Role)!.Nodes.Total / arm.Runs;
-        Frequency own = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
+        Frequency frequency = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
         // A censored node might still have diverged, in a case of any kind.
         (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
-        return own.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
+        return frequency.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
 
-        int Diverged(CountedRun run) => run.FirstDivergences(Role).Count(one => Kinds.Contains(one.Case.Kind));
+        int Diverged(CountedRun run) => run.FirstDivergences(Role).Count(windowed => Kinds.Contains(windowed.Case.Kind));
 
-        int Undecided(CountedRun run) => run.OfNodes(Role, nodes, one => one.DivergedInWindow).Censored;
+        int Undecided(CountedRun run) => run.OfNodes(Role, nodes, windowed => windowed.DivergedInWindow).Censored;
     }
 }
 
@@ -73,7 +73,7 @@ internal static class DivergenceRows
     /// </summary>
     public static IEnumerable<(Role Role, CaseRow[] Rows)> List(
         DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
-        from role in arms[0].Roles.Select(one => one.Role).OrderBy(role => role != result.MainRole)
+        from role in arms[0].Roles.Select(divergence => divergence.Role).OrderBy(role => role != result.MainRole)
         where isWhole || role == result.MainRole
             || arms.Any(arm => arm.Find(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
         let kinds = Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
@@ -87,10 +87,10 @@ internal static class DivergenceRows
     /// </summary>
     public static IEnumerable<string> Reasons(
         IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
-        from one in arms.SelectMany(arm => rows
+        from entry in arms.SelectMany(arm => rows
             .Where(row => row.In(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 })
             .SelectMany(row => row.PartsIn(arm)), (arm, part) => (arm.Name, Reason: part.ByConstruction!.Value))
-        group one.Name by one.Reason into names
+        group entry.Name by entry.Reason into names
         orderby names.Key
         select (namesArms
             ? $"Under {Strings.Joined(names.Distinct(), "and")}, "
@@ -127,11 +127,11 @@ internal static class DivergenceRows
         CaseRow[] groups = !isWanted ? [] : [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
             .Where(rate => rate.Diverged.Total + rate.Stuck > 0).Select(rate => rate.Group!.Value).Distinct()
             .OrderBy(KindRate.Rank).Select(group => row with { Groups = [group] })];
-        CaseRow[] own = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
-        CaseGroup[] others = [.. groups.Except(own).SelectMany(group => group.Groups)];
+        CaseRow[] ownRows = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
+        CaseGroup[] others = [.. groups.Except(ownRows).SelectMany(group => group.Groups)];
         return
         [
-            row with { IsSplit = groups.Length > 0 }, .. own,
+            row with { IsSplit = groups.Length > 0 }, .. ownRows,
             .. others.Length > 0 ? [row with { Groups = others }] : (CaseRow[])[],
         ];
     }

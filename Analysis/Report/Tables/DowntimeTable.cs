@@ -21,12 +21,12 @@ internal static class DowntimeTable
                 set => ArmTable.Difference(result.Find(metric, set)?.VersusBaseline)));
         }
 
-        foreach (ConditionChance one in chances)
+        foreach (ConditionChance conditionChance in chances)
         {
-            columns.Add(($"halts {Where(one)} ({Notation.Written.Text(one.Chance)})",
-                set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, one.Condition))
+            columns.Add(($"halts {Where(conditionChance)} ({Notation.Written.Text(conditionChance.Chance)})",
+                set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, conditionChance.Condition))
                     ? ContrastText.NotTested
-                    : Outages(PrintedRates.ArmOf(result, set, one.Condition))));
+                    : Outages(PrintedRates.ArmOf(result, set, conditionChance.Condition))));
         }
 
         foreach ((string what, Func<DivergenceArm, int> runs) in ((string, Func<DivergenceArm, int>)[])
@@ -35,10 +35,10 @@ internal static class DowntimeTable
             ("incorrect seal", arm => arm.RunsWithWrongSeal.Events),
         ])
         {
-            foreach (ConditionChance one in chances.Where(one =>
-                result.Sets.Any(set => PrintedRates.ArmOf(result, set, one.Condition) is { } arm && runs(arm) > 0)))
+            foreach (ConditionChance chance in chances.Where(conditionChance =>
+                result.Sets.Any(set => PrintedRates.ArmOf(result, set, conditionChance.Condition) is { } arm && runs(arm) > 0)))
             {
-                columns.Add(($"{what} {Where(one)}", set => PrintedRates.ArmOf(result, set, one.Condition) is { } arm
+                columns.Add(($"{what} {Where(chance)}", set => PrintedRates.ArmOf(result, set, chance.Condition) is { } arm
                     ? Invariant($"{runs(arm)}/{arm.Runs}")
                     : "-"));
             }
@@ -67,8 +67,8 @@ internal static class DowntimeTable
         return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(result.Arms))];
     }
 
-    private static string Where(ConditionChance one) =>
-        one.Condition is VariantComparison.BaseCase ? "as planned" : $"if {one.Condition}";
+    private static string Where(ConditionChance chance) =>
+        chance.Condition is VariantComparison.BaseCase ? "as planned" : $"if {chance.Condition}";
 
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
     private static RichText Outages(DivergenceArm? arm) => arm is null ? "-"

@@ -55,15 +55,15 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// <summary>An arm's totals.</summary>
     public ExposureRow Total(DivergenceArm arm)
     {
-        if (arm.Exposure is not { } own) return new ExposureRow(arm.Name, new KeyCell("-"));
-        KeyCell diverged = Cell(rates, own.Diverged);
-        if (CommonNodes(rates) is null && !own.IsZero)
-            diverged = diverged.FollowedBy(Invariant($" of {own.Nodes}"));
-        if (own.IsZero || !own.HasRisk) return new ExposureRow(arm.Name, diverged);
+        if (arm.Exposure is not { } exposure) return new ExposureRow(arm.Name, new KeyCell("-"));
+        KeyCell diverged = Cell(rates, exposure.Diverged);
+        if (CommonNodes(rates) is null && !exposure.IsZero)
+            diverged = diverged.FollowedBy(Invariant($" of {exposure.Nodes}"));
+        if (exposure.IsZero || !exposure.HasRisk) return new ExposureRow(arm.Name, diverged);
         return new ExposureRow(arm.Name, diverged)
         {
-            Starts = own.IsSplit ? Cell(rates, own.Starts) : new KeyCell(EveryStart),
-            Risk = own.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : new KeyCell(""),
+            Starts = exposure.IsSplit ? Cell(rates, exposure.Starts) : new KeyCell(EveryStart),
+            Risk = exposure.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : new KeyCell(""),
         };
     }
 
@@ -71,14 +71,14 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// </summary>
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
-        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } own) yield break;
-        FormattedValue total = Format(own.Diverged).WithInterval(false);
-        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in own.Kinds)
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } ownExposure) yield break;
+        FormattedValue total = Format(ownExposure.Diverged).WithInterval(false);
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in ownExposure.Kinds)
         {
             FormattedValue share = FormattedValue.Of(risk)!.WithInterval(false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
-                Starts = own.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
+                Starts = ownExposure.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
                 Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Value = share },
             };
         }
@@ -119,11 +119,11 @@ internal sealed class ExposureTable(ScenarioResult result)
         IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",
             ["", .. times, "simulated starts that diverged", "by the formula"],
-            [.. curves.Select(RiskCurveSummary.Of).Select((one, i) => (RichText[])
+            [.. curves.Select(RiskCurveSummary.Of).Select((summary, i) => (RichText[])
             [
-                NameOf(curves[i], curves), .. one.Risks.Select(RiskText.Percent),
-                Invariant($"{(one.Censored > 0 ? "≥" : "")}{one.Diverged}/{one.Starts}"),
-                Invariant($"{one.Expected:0.0}"),
+                NameOf(curves[i], curves), .. summary.Risks.Select(RiskText.Percent),
+                Invariant($"{(summary.Censored > 0 ? "≥" : "")}{summary.Diverged}/{summary.Starts}"),
+                Invariant($"{summary.Expected:0.0}"),
             ])],
             [$"The formula is 1 − (1 − p)^chunks, with {Notation.ChunkRate.Text(curves[0].ChunksPerSecond)}"
                 + (curves.Length > 1 ? " in the first row." : ".")]);

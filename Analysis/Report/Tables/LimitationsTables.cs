@@ -43,20 +43,20 @@ internal static class LimitationsTables
         return
         [
             .. Limitations.Select((words, i) => Row(Invariant($"{i + 1} {words.Removed}"), $"no: {words.Present}",
-                one => Removed(one, one.Limitations[i]))),
+                mechanism => Removed(mechanism, mechanism.Limitations[i]))),
             Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsMet,
                 isDetail: true),
-            Row("execution paused", "in an upgrade that goes as planned", one => new MechanismCell(
-                one.ExecutionPausedSeconds is { } seconds ? Notation.Seconds.Text(seconds).Text : "?", Tone.Plain,
-                one.PlannedRun, $"{one.Name}: all nodes follow the plan.")),
+            Row("execution paused", "in an upgrade that goes as planned", mechanism => new MechanismCell(
+                mechanism.ExecutionPausedSeconds is { } seconds ? Notation.Seconds.Text(seconds).Text : "?", Tone.Plain,
+                mechanism.PlannedRun, $"{mechanism.Name}: all nodes follow the plan.")),
             Row("unsafe orderings", "a node diverges after its upgrade, restart, restore, copy or join",
-                one => Counted(one, OrderingOutcome.Diverges, one.Orderings)),
-            .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", one => Counted(
-                one, OrderingOutcome.Diverges, [.. one.Orderings.Where(of => of.Ordering.Role == role)]),
+                mechanism => Counted(mechanism, OrderingOutcome.Diverges, mechanism.Orderings)),
+            .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", mechanism => Counted(
+                mechanism, OrderingOutcome.Diverges, [.. mechanism.Orderings.Where(orderingResult => orderingResult.Ordering.Role == role)]),
                 isDetail: true)),
             Row("stuck orderings", "it does not diverge, but never works again",
-                one => Counted(one, OrderingOutcome.Stuck, one.Orderings)),
-            Row("in flow-go", "", one => new MechanismCell(Ordering.NameOf(one.InFlowGo), Tone.Plain, null, "")),
+                mechanism => Counted(mechanism, OrderingOutcome.Stuck, mechanism.Orderings)),
+            Row("in flow-go", "", mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, null, "")),
         ];
     }
 
@@ -67,19 +67,19 @@ internal static class LimitationsTables
         LimitationsResult result, Func<OrderingOutcome, bool> isWanted) =>
     [
         .. from ordering in Ordering.All
-           let cells = result.Mechanisms.Select(one =>
-               (Mechanism: one, Result: one.Orderings.FirstOrDefault(of => of.Ordering == ordering))).ToArray()
+           let cells = result.Mechanisms.Select(mechanism =>
+               (Mechanism: mechanism, Result: mechanism.Orderings.FirstOrDefault(orderingResult => orderingResult.Ordering == ordering))).ToArray()
            where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
            select new MechanismRow($"{Ordering.NameOf(ordering.Role)}{PlainTable.GroupMark}{Described(ordering)}", "",
            [
-               .. cells.Select(cell => cell.Result is not { } of ? new MechanismCell("?", Tone.Plain, null, "")
-                   : new MechanismCell(Words(of.Outcome) + (of.Limitation is { } n ? Invariant($" ({n})") : ""),
-                       of.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain, of.Run, Story(cell.Mechanism, of))),
+               .. cells.Select(cell => cell.Result is not { } orderingResult ? new MechanismCell("?", Tone.Plain, null, "")
+                   : new MechanismCell(Words(orderingResult.Outcome) + (orderingResult.Limitation is { } n ? Invariant($" ({n})") : ""),
+                       orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain, orderingResult.Run, Story(cell.Mechanism, orderingResult))),
            ]),
     ];
 
     public static SummaryTable Table(LimitationsResult result, string title, IReadOnlyList<MechanismRow> rows) => new(
-        title, ["", .. result.Mechanisms.Select(one => one.Name)],
+        title, ["", .. result.Mechanisms.Select(mechanism => mechanism.Name)],
         [.. rows.Select(row => (string[])[row.Label, .. row.Cells.Select(cell => cell.Text)])], []);
 
     public static string Words(Enum value) => Ordering.NameOf(value).Replace('-', ' ');
@@ -87,29 +87,29 @@ internal static class LimitationsTables
     /// <summary>
     /// Describes an order of events: <c>restore after activation, state from before activation, new image</c>.
     /// </summary>
-    public static string Described(Ordering one) =>
-        one.Event == OrderingEvent.None ? $"no event, {(one.IsImageNew ? "new image staged" : "old image")}"
-        : $"{Words(one.Event)} {Words(one.Time)}" + (one.State == one.Time ? "" : $", state from {Words(one.State)}")
-            + (one.IsImageNew ? ", new image" : ", old image");
+    public static string Described(Ordering ordering) =>
+        ordering.Event == OrderingEvent.None ? $"no event, {(ordering.IsImageNew ? "new image staged" : "old image")}"
+        : $"{Words(ordering.Event)} {Words(ordering.Time)}" + (ordering.State == ordering.Time ? "" : $", state from {Words(ordering.State)}")
+            + (ordering.IsImageNew ? ", new image" : ", old image");
 
     /// <summary>An ordering with its role, in one line.</summary>
     public static string Label(Ordering ordering) => $"{Ordering.NameOf(ordering.Role)}, {Described(ordering)}";
 
-    private static string Story(MechanismResult mechanism, OrderingResult one) =>
-        $"{mechanism.Name}, {one.Run.Node}: {Described(one.Ordering)}. " + one.Outcome switch
+    private static string Story(MechanismResult mechanism, OrderingResult result) =>
+        $"{mechanism.Name}, {result.Run.Node}: {Described(result.Ordering)}. " + result.Outcome switch
         {
             OrderingOutcome.Correct => "It stays correct.",
             OrderingOutcome.Stops => "It stops until its operator changes the image.",
             OrderingOutcome.Stuck => "It is stuck.",
-            _ => Invariant($"It diverges: {Limitations[one.Limitation!.Value - 1].Present}."),
+            _ => Invariant($"It diverges: {Limitations[result.Limitation!.Value - 1].Present}."),
         };
 
-    private static MechanismCell Removed(MechanismResult mechanism, CriterionResult one) => new(
-        one.IsMet switch { true => "yes", false => "no", null => "?" },
-        one.IsMet switch { true => Tone.Good, false => Tone.Bad, null => Tone.Plain }, one.Run,
-        StoryOf(mechanism, one.Run) ?? $"{mechanism.Name}: " + (one.IsMet is false
-            ? $"{Limitations[one.Number - 1].Present}."
-            : $"this run tests whether it {Limitations[one.Number - 1].Removed}."));
+    private static MechanismCell Removed(MechanismResult mechanism, CriterionResult criterion) => new(
+        criterion.IsMet switch { true => "yes", false => "no", null => "?" },
+        criterion.IsMet switch { true => Tone.Good, false => Tone.Bad, null => Tone.Plain }, criterion.Run,
+        StoryOf(mechanism, criterion.Run) ?? $"{mechanism.Name}: " + (criterion.IsMet is false
+            ? $"{Limitations[criterion.Number - 1].Present}."
+            : $"this run tests whether it {Limitations[criterion.Number - 1].Removed}."));
 
     private static MechanismCell GoalsMet(MechanismResult mechanism)
     {
@@ -124,13 +124,13 @@ internal static class LimitationsTables
     public static MechanismCell Counted(
         MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
     {
-        OrderingResult[] found = [.. all.Where(one => one.Outcome == outcome)];
-        OrderingResult? shown = found.FirstOrDefault() ?? all.FirstOrDefault(one => one.Ordering.IsImageNew
-            && one.Ordering is { Event: OrderingEvent.Restore, Time: UpgradePeriod.AfterActivation });
+        OrderingResult[] found = [.. all.Where(ordering => ordering.Outcome == outcome)];
+        OrderingResult? shown = found.FirstOrDefault() ?? all.FirstOrDefault(result => result.Ordering.IsImageNew
+            && result.Ordering is { Event: OrderingEvent.Restore, Time: UpgradePeriod.AfterActivation });
         return new MechanismCell(Invariant($"{found.Length} of {all.Count}"), found.Length > 0 ? Tone.Bad : Tone.Plain,
             shown?.Run, shown is null ? "" : Story(mechanism, shown));
     }
 
     private static string? StoryOf(MechanismResult mechanism, RunExample? run) =>
-        mechanism.Orderings.FirstOrDefault(one => one.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
+        mechanism.Orderings.FirstOrDefault(result => result.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
 }

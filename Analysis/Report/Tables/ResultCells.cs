@@ -19,8 +19,8 @@ internal sealed class ResultCells(ScenarioResult result)
     /// <summary>An estimate, of the absolute value where sets are compared by that.</summary>
     public MetricEstimate? Find(string metric, string set, string condition)
     {
-        MetricEstimate? one = result.Find(metric, set, condition);
-        return ResultTables.IsCompared(result, metric) ? ResultTables.AsCompared(one) : one;
+        MetricEstimate? estimate = result.Find(metric, set, condition);
+        return ResultTables.IsCompared(result, metric) ? ResultTables.AsCompared(estimate) : estimate;
     }
 
     /// <summary>A value for a sentence.</summary>
@@ -34,11 +34,11 @@ internal sealed class ResultCells(ScenarioResult result)
         MetricDefinition known = MetricCatalogue.Named(metric);
         if (known == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
         if (known.IsWindowMetric && result.Divergence is not null) return OfUpgrade(known, set, condition);
-        MetricEstimate? one = Find(metric, set, condition);
-        if (one?.Estimate is not { } value) return null;
+        MetricEstimate? metricEstimate = Find(metric, set, condition);
+        if (metricEstimate?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
-        MetricEstimate told = isDeciding ? one : one with { SkewedMean = null };
+        MetricEstimate told = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
         return new KeyCell(ResultTables.Cell(result, format, told)) { Value = format.Format(value) };
     }
@@ -72,11 +72,11 @@ internal sealed class ResultCells(ScenarioResult result)
     private KeyCell? OfUpgrade(MetricDefinition metric, string set, string condition)
     {
         if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return Mean(metric, set, condition);
-        if (CountedRate.Of(metric.Name) is { } tally)
+        if (CountedRate.Of(metric.Name) is { } rate)
         {
-            if (tally.In(arm) is not { } count) return null;
-            Tone tone = tally.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
-            return Format(result.Divergence!, count, tally.IsZeroByConstruction(arm))! with { Tone = tone };
+            if (rate.In(arm) is not { } count) return null;
+            Tone tone = rate.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
+            return Format(result.Divergence!, count, rate.IsZeroByConstruction(arm))! with { Tone = tone };
         }
 
         bool isOfNodes = ExposureValues.ForDisplay(result, metric.Name) == ExposureMetrics.Diverged.Name;
@@ -89,9 +89,9 @@ internal sealed class ResultCells(ScenarioResult result)
     private KeyCell? Mean(MetricDefinition metric, string set, string condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
-        FormattedValue figure = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
+        FormattedValue value = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
-        return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Value = figure } : new KeyCell(figure);
+        return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Value = value } : new KeyCell(value);
     }
 
     /// <summary>What the digits must resolve, so that sets with a verdict do not print alike.</summary>
@@ -101,6 +101,6 @@ internal sealed class ResultCells(ScenarioResult result)
         if (smallestGaps.TryGetValue(plain, out double? known)) return known;
         // The formatter gives a difference two digits, of which one suffices here.
         return smallestGaps[plain] = 10 * ResultTables.SmallestGap(
-            result.Estimates.Where(one => PeriodMetrics.Plain(one.Metric) == plain));
+            result.Estimates.Where(estimate => PeriodMetrics.Plain(estimate.Metric) == plain));
     }
 }

@@ -23,8 +23,8 @@ internal static class ResultTables
     /// <summary>
     /// Replaces a signed estimate with the estimate of its absolute value, if sets are compared by absolute value.
     /// </summary>
-    public static MetricEstimate? AsCompared(MetricEstimate? one) => one is null || one.Compared == one.Estimate ? one
-        : one with { Estimate = one.Compared, SkewedMean = null };
+    public static MetricEstimate? AsCompared(MetricEstimate? metricEstimate) => metricEstimate is null || metricEstimate.Compared == metricEstimate.Estimate ? metricEstimate
+        : metricEstimate with { Estimate = metricEstimate.Compared, SkewedMean = null };
 
     /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best, and only without
     /// symptoms that a rival lacks.</summary>
@@ -32,7 +32,7 @@ internal static class ResultTables
     {
         _ when set == RankingLeaders.RecommendedByTune(result) => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
-        _ when result.OverriddenConditions.Any(one => one.IsRanked && one.Set == set) => ContrastText.NotTested,
+        _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) => ContrastText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),
@@ -61,18 +61,18 @@ internal static class ResultTables
         _ => throw new InvalidOperationException($"{place} has no text"),
     };
 
-    public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? one)
+    public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? metricEstimate)
     {
-        if (one?.Estimate is not { } estimate) return "-";
-        FormattedValue figure = format.Format(estimate);
-        RichText text = estimate.Low >= 0 ? figure.Compact : figure.Wide;
-        if (one.RunsWithAny is { Share: { } share } any)
+        if (metricEstimate?.Estimate is not { } estimate) return "-";
+        FormattedValue value = format.Format(estimate);
+        RichText text = estimate.Low >= 0 ? value.Compact : value.Wide;
+        if (metricEstimate.RunsWithAny is { Share: { } share } any)
         {
             return Say($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")
                 + Say($" ({FormattedValue.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
         }
 
-        return text + (one.SkewedMean is { } mean ? $", mean {format.Number(mean)}" : "")
+        return text + (metricEstimate.SkewedMean is { } mean ? $", mean {format.Number(mean)}" : "")
             + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
@@ -85,6 +85,6 @@ internal static class ResultTables
 
     /// <summary>The smallest significant difference from the baseline, which the values' digits must show.</summary>
     public static double? SmallestGap(IEnumerable<MetricEstimate> all) => all
-        .Where(one => one.VersusBaseline is { IsSignificant: true })
-        .Min(one => (double?)Math.Abs(one.VersusBaseline!.Difference?.Value ?? 0));
+        .Where(estimate => estimate.VersusBaseline is { IsSignificant: true })
+        .Min(estimate => (double?)Math.Abs(estimate.VersusBaseline!.Difference?.Value ?? 0));
 }

@@ -10,7 +10,7 @@ internal sealed class SweepTable(ScenarioResult result)
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string[] asked = [.. ReportedMetrics.OfCurve(result)];
+    private readonly string[] requested = [.. ReportedMetrics.OfCurve(result)];
 
     private readonly StudyArm[][] lines = [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))
         .GroupBy(line => line[0].Series).SelectMany(same => same)];
@@ -20,14 +20,14 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
     public bool HasLowerBounds => Metrics(result).Any(shown =>
-        MetricCatalogue.Named(shown).IsWindowMetric && Any(result, shown, one => one.Censoring is CensoringKind.AtLeast));
+        MetricCatalogue.Named(shown).IsWindowMetric && Any(result, shown, estimate => estimate.Censoring is CensoringKind.AtLeast));
 
     /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
     /// divergence, and halts if there are any.</summary>
     public static string[] Metrics(ScenarioResult result) =>
     [
         .. Explained(result).Union(
-            Any(result, WindowMetrics.Halted.Name, one => one.Value > 0) ? [WindowMetrics.Halted.Name] : []),
+            Any(result, WindowMetrics.Halted.Name, estimate => estimate.Value > 0) ? [WindowMetrics.Halted.Name] : []),
     ];
 
     /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
@@ -38,7 +38,7 @@ internal sealed class SweepTable(ScenarioResult result)
         MetricDefinition known = MetricCatalogue.Named(main);
         if (known != WindowMetrics.Diverged && !ExposureMetrics.All.Contains(known)) return [main];
         IEnumerable<string> parts = ExposureMetrics.All.Select(part => part.Name)
-            .Where(part => Any(result, part, one => one.High > 0));
+            .Where(part => Any(result, part, estimate => estimate.High > 0));
         return [.. parts.Prepend(main).Distinct()];
     }
 
@@ -48,7 +48,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>A table per metric and condition, with all that the Answer tells.</summary>
     public IEnumerable<SummaryTable> All() =>
-        from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, asked).Select(ForDisplay))
+        from shown in Metrics(result).Union(SweepCurve.ByPeriod(result, requested).Select(ForDisplay))
         from condition in result.Conditions
         where result.Sets.Any(set => result.Find(shown, set, condition)?.Estimate is not null)
         select Table([shown], [condition]).Ungrouped();
@@ -57,14 +57,14 @@ internal sealed class SweepTable(ScenarioResult result)
     /// their chances, or a latency needs its periods and causes beside it.</summary>
     public SummaryTable? Key()
     {
-        if (asked is []) return null;
+        if (requested is []) return null;
         if (result.Conditions.Count > 1 && MetricFormatter.IsWeighted(result, ReportedMetrics.MainMetric(result)))
             return null;
         if (result is not { Curve: null, Causes: [] } && LatencySubject.IsAboutLatency(result)) return null;
-        if (asked.DistinctBy(metric => MetricCatalogue.Named(metric).IsWindowMetric).Count() > 1) return null;
+        if (requested.DistinctBy(metric => MetricCatalogue.Named(metric).IsWindowMetric).Count() > 1) return null;
         IEnumerable<string> causes = ReportedMetrics.OfUpgrade(result)
             .Where(metric => ExposureMetrics.All.Contains(MetricCatalogue.Named(metric)));
-        return Table([.. asked.Concat(causes).Select(ForDisplay).Distinct()], result.Conditions);
+        return Table([.. requested.Concat(causes).Select(ForDisplay).Distinct()], result.Conditions);
     }
 
     private string ForDisplay(string metric) => ExposureValues.ForDisplay(result, metric);
@@ -91,7 +91,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     private string Heading(string level)
     {
-        StudyArm arm = result.Arms.First(one => one.Factors is [var first, ..] && first.Text == level);
+        StudyArm arm = result.Arms.First(studyArm => studyArm.Factors is [var first, ..] && first.Text == level);
         return SweepLabels.Across(result, result.LevelsOf(arm.Set).FirstOrDefault(arm.Factors[0])).Text;
     }
 
@@ -149,7 +149,7 @@ internal sealed class SweepTable(ScenarioResult result)
         var known when known == ExposureMetrics.Diverged => "diverged execution nodes",
         var known when known == ExposureMetrics.Starts => "exposed starts",
         var known when known == WindowMetrics.Diverged => "diverged share of all nodes",
-        var known when metric != asked.FirstOrDefault() && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
+        var known when metric != requested.FirstOrDefault() && RateMetrics.Find(metric) is { DependsOnWindow: true } =>
             known.DisplayName + PeriodText.Over(result, metric),
         var known => known.DisplayName + CompressionText.ClockOf(result, metric),
     };

@@ -36,8 +36,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
             // It asks for seeds only if the forecast says that they can decide, as Next does.
-            Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(one => one.IsLikely)
-                .MaxBy(one => one.SeedsToDecide is not null)!;
+            Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(contrast => contrast.IsLikely)
+                .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
             return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
                 + $"{Objection(new(OpenReason.OnlyLikely, nearest))}.";
         }
@@ -67,7 +67,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
             ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent, .. explained])),
         ];
         string[] clauses =
-            [.. groups.Where(one => one.Sets.Any()).Select(one => $"{one.Relation} {Others([.. one.Sets])}")];
+            [.. groups.Where(group => group.Sets.Any()).Select(group => $"{group.Relation} {Others([.. group.Sets])}")];
         return clauses is [] ? null : $"is {string.Join(", and ", clauses)}";
     }
 
@@ -93,13 +93,13 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private string? GainAndLoss(string set)
     {
         Contrast[] versus = standing.ContrastsOf(set);
-        Contrast? gain = Array.Find(versus, one => one.IsAhead), loss = Array.Find(versus, one => one.IsBehind);
+        Contrast? gain = Array.Find(versus, contrast => contrast.IsAhead), loss = Array.Find(versus, contrast => contrast.IsBehind);
         if (gain is null || loss is null) return null;
         return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
             + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";
     }
 
     private bool IsLikelyBetter(string set) => result.MayBeBest(set) && standing.ContrastsOf(set) is var versus
-        && versus.Any(one => one is { IsLikely: true, HidesHarm: false, MedianGain: > 0 })
-        && !versus.Any(one => one.IsSuspect || one.IsCost || one.IsBehind);
+        && versus.Any(contrast => contrast is { IsLikely: true, HidesHarm: false, MedianGain: > 0 })
+        && !versus.Any(contrast => contrast.IsSuspect || contrast.IsCost || contrast.IsBehind);
 }

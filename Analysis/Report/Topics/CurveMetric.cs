@@ -45,13 +45,13 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private string[] Measuring => field ??=
-        [.. result.Conditions.Where(there => result.Sets.Any(set => Measures(set, there)))];
+        [.. result.Conditions.Where(condition => result.Sets.Any(set => Measures(set, condition)))];
 
     public IEnumerable<RichText> Sentences()
     {
         if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
-        if (Measuring.Length > 0 && Counted is { } tally)
-            return [MetricFormatter.Capitalized(tally.Event) + " in no run within the observed period."];
+        if (Measuring.Length > 0 && Counted is { } rate)
+            return [MetricFormatter.Capitalized(rate.Event) + " in no run within the observed period."];
         if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shown).DisplayName}.")];
         return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
     }
@@ -70,7 +70,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         if (Counted is not null) return Measuring;
         string? clearest = trend?.Steepest?.Condition;
-        return Measuring.Where((there, i) => i == 0 || there == clearest);
+        return Measuring.Where((text, i) => i == 0 || text == clearest);
     }
 
     /// <summary>Zeros are told only under the first condition, and for a halt or the like only if it is the question.
@@ -89,7 +89,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (!isFirst && RankingLeaders.IsDivergenceLead(metric)) return "";
         // The test compares the first written level with the last, which a reader takes for the curve's ends.
         if (new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any()) return "";
-        return trend?.Along(line).FirstOrDefault(one => one.Condition == condition) switch
+        return trend?.Along(line).FirstOrDefault(contrast => contrast.Condition == condition) switch
         {
             null or { IsEqual: true } or { CannotDiffer: true } => "",
             { IsSignificant: true } => ", a significant change",

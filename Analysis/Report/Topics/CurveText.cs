@@ -24,7 +24,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>The curve of each deciding metric.</summary>
     public IEnumerable<RichText> Sentences => Reported.SelectMany(metric => metric.Sentences());
 
-    private string[] CountedProblems => [.. Reported.Select(one => one.CountedProblem).OfType<string>()];
+    private string[] CountedProblems => [.. Reported.Select(metric => metric.CountedProblem).OfType<string>()];
 
     /// <summary>A sweep of the environment.</summary>
     public AnswerContent Describe(SweepCurve curve) => WithLines(new CurveVerdicts(result).Describe(curve)) + new AnswerContent
@@ -37,9 +37,9 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>Sets that differ in a node count.</summary>
     public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
     {
-        Recommended = [.. committees.Where(one => one.Exclusion is null).Select(one => one.Set)],
+        Recommended = [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
         Assumptions = [("limits", SizeAdvice(result, committees))],
-        Details = LimitText.Exclusions(result, [.. committees.Select(one => one.Placed)]),
+        Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.Placed)]),
         Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
             + "so no size wins."],
     };
@@ -65,7 +65,7 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>How to learn which sizes meet the limits; null if the runs show that.</summary>
     public static string? SizeAdvice(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
-        if (committees.Any(one => one.Exclusion is SetPlace.LimitUnconfirmed))
+        if (committees.Any(committee => committee.Exclusion is SetPlace.LimitUnconfirmed))
             return $"Some limits are not confirmed: {LimitText.Advice(result)}.";
         if (committees[0].MeetsLimits is not null) return null;
         string example = committees[0].Varied is Role.Consensus
@@ -95,15 +95,15 @@ internal sealed class CurveText(ScenarioResult result)
     private AnswerContent WithLines(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();
-        AnswerContent claims = new() { Counted = CountedProblems };
-        return verdicts is null ? claims with { Verdict = [.. Sentences] }
-            : claims with { Verdict = [verdicts], Evidence = [.. Sentences] };
+        AnswerContent content = new() { Counted = CountedProblems };
+        return verdicts is null ? content with { Verdict = [.. Sentences] }
+            : content with { Verdict = [verdicts], Evidence = [.. Sentences] };
     }
 
     /// <summary>Relates the shares in the sets' names to the simulated ones; null if they are the same.</summary>
     private string? Rounding()
     {
-        string[] rounded = [.. result.Levels.Select(one => one.Level)
+        string[] rounded = [.. result.Levels.Select(entry => entry.Level)
             .Where(level => level.ForDisplay.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
             .Select(level => $"{level.Text} to {SweepLabels.Brief(level)}").Distinct()];
         return rounded is [] ? null : $"The shares in set names are rounded down: {Strings.Capped(rounded, "and")}.";

@@ -86,15 +86,15 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
             return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Stops(line)[^1].Level)}" : "")}";
         RichText start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
         IEnumerable<RichText> rest =
-            Stops(line).Skip(1).Select(one => Say($"{Words(one.Set)} at {SweepLabels.Brief(one.Level)}"));
+            Stops(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));
         return Joined(rest.Prepend(start), "and");
     }
 
     private RichText Words(string set, bool hasNoun = false)
     {
         RichText value = cells.Words(metric, set, condition);
-        if (Counted is not { } tally || cells.Format(metric, set, condition) is null) return value;
-        return $"in {value}{(hasNoun ? $" {tally.NounFor(0)}" : "")}";
+        if (Counted is not { } rate || cells.Format(metric, set, condition) is null) return value;
+        return $"in {value}{(hasNoun ? $" {rate.NounFor(0)}" : "")}";
     }
 
     private (string Set, FactorLevel Level)[] Stops(CurveLine line)
@@ -112,9 +112,9 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     private string? StrategyOf(CurveLine line) =>
         result.Arms.FirstOrDefault(arm => arm.Set == line.Points[0].Set)?.Strategy;
 
-    private CurveLine[] Extremes(IEnumerable<CurveLine> some)
+    private CurveLine[] Extremes(IEnumerable<CurveLine> lines)
     {
-        CurveLine[] sorted = [.. some.OrderBy(line => ValueOf(Stops(line)[^1].Set) ?? double.PositiveInfinity)];
+        CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(Stops(line)[^1].Set) ?? double.PositiveInfinity)];
         return [sorted[0], sorted[^1]];
     }
 

@@ -74,22 +74,22 @@ internal sealed class CurveVerdicts(ScenarioResult result)
         }.Statement();
 
         string Named(IEnumerable<string> sets) => Capped(sets.Select(set =>
-            CurveLine.NameOf(result, set, own => own.Kind is FactorKind.Choice or FactorKind.Series)), "and");
+            CurveLine.NameOf(result, set, factorLevel => factorLevel.Kind is FactorKind.Choice or FactorKind.Series)), "and");
 
         string Winners()
         {
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
-            if (decision.Gains.Select(one => PeriodMetrics.Find(one.Metric)?.Period).Distinct().ToArray()
+            if (decision.Gains.Select(contrast => PeriodMetrics.Find(contrast.Metric)?.Period).Distinct().ToArray()
                 is [{ } period] && !SamplePeriods.AreWholeRuns(level.Result))
                 typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
-            int outside = decision.Ranking.Count(one => one.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
+            int outside = decision.Ranking.Count(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Format(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
-                .Where(one => one.Contrast.Set == only && one.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
-                .Where(one => !DrawbackSummary.IsMechanism(one.Contrast.Metric))
-                .Select(one => result.Labelled(one.Contrast.Metric).DisplayName).Distinct()];
+                .Where(drawback => drawback.Contrast.Set == only && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
+                .Where(drawback => !DrawbackSummary.IsMechanism(drawback.Contrast.Metric))
+                .Select(drawback => result.Labelled(drawback.Contrast.Metric).DisplayName).Distinct()];
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
             string despite = symptoms is "" ? "" : $" ({symptoms})";
             if (outside == decision.Ranking.Count - 1)

@@ -13,16 +13,16 @@ internal static class DecisionText
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        AnswerContent claims = new()
+        AnswerContent content = new()
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Notes = [.. Unrated(result), .. Model(result)],
         };
-        if (result.HasUntestedSet) return claims;
+        if (result.HasUntestedSet) return content;
         if (AnswerSubjects.HasNoRisk(result))
             return new AnswerContent { Verdict = [DivergenceText.Conclusion(marked.Divergence!)] };
 
-        return claims + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new AnswerContent
+        return content + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new AnswerContent
         {
             Assumptions = [DefaultMetric(result)],
             Details = LimitText.Exclusions(result, decision.Ranking),
@@ -33,15 +33,15 @@ internal static class DecisionText
     private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        AnswerContent claims = new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
+        AnswerContent content = new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
         if (!new LimitRange(result).Applies)
         {
-            return LimitText.Answer(marked, marked.Decision!) is { } verdict ? claims with { Verdict = [verdict] }
+            return LimitText.Answer(marked, marked.Decision!) is { } verdict ? content with { Verdict = [verdict] }
                 : new RankingWriter(result, decision).Write();
         }
 
         // The sweep's opening has the verdict.
-        return claims with
+        return content with
         {
             Evidence = [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
         };
@@ -54,11 +54,11 @@ internal static class DecisionText
 
         // Operators who ask for the least downtime must choose among what flow-go has.
         Decision? present = downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
-        RankingWriter readout = new(result, present ?? decision) { IsInFlowGo = present is not null };
+        RankingWriter ranking = new(result, present ?? decision) { IsInFlowGo = present is not null };
         bool hasPair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
-        return readout.Write(new DrawbackSummary(result).Text()) + new AnswerContent
+        return ranking.Write(new DrawbackSummary(result).Text()) + new AnswerContent
         {
-            Verdict = [present is null ? readout.NameBestInFlowGo() : null, NameAlternative(result)],
+            Verdict = [present is null ? ranking.NameBestInFlowGo() : null, NameAlternative(result)],
             Evidence =
             [
                 SweepOpening.RangeEnd(result, decision), present is null ? null : downtime.BestChange(),
@@ -74,9 +74,9 @@ internal static class DecisionText
     private static string? NameAlternative(ScenarioResult result) =>
         result is { Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
         && !result.MayBeBest(leader)
-        && decision.Ranking.FirstOrDefault(one => one.IsEligible && result.MayBeBest(one.Set)) is { Set: var other }
+        && decision.Ranking.FirstOrDefault(placedSet => placedSet.IsEligible && result.MayBeBest(placedSet.Set)) is { Set: var other }
             ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
-                + result.AvoidableSymptomsOf(leader).Select(one => SymptomText.Noun(one.Symptom))
+                + result.AvoidableSymptomsOf(leader).Select(scopedSymptom => SymptomText.Noun(scopedSymptom.Symptom))
                     .FirstOrDefault("lost transactions") + ")."
             : null;
 
@@ -119,7 +119,7 @@ internal static class DecisionText
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
     private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
-        .Any(one => one.VersusBaseline is { Verdict: VerdictKind.Differs, IsDirected: true, IsMixed: false })
+        .Any(estimate => estimate.VersusBaseline is { Verdict: VerdictKind.Differs, IsDirected: true, IsMixed: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 

@@ -23,7 +23,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     /// <summary>Each set under its worst condition.</summary>
     private DivergenceArm[] Sets => field ??=
-        [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, own) => own.MaxBy(Severity)!)];
+        [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, arms) => arms.MaxBy(Severity)!)];
 
     private DivergenceArm[] Diverged => Array.FindAll(Sets, HasDiverged);
 
@@ -47,8 +47,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     /// <summary>The codes of the problems whose counts the lines give in full.</summary>
     public string[] ReportedProblems => [.. Harms.Select(harm => harm.Tally)
-        .Where(tally => !rates.Arms.Except(Listed).Any(arm => Occurs(tally, arm)))
-        .Where(tally => Listed.Any(arm => Occurs(tally, arm))).Select(tally => tally.Code!)];
+        .Where(rate => !rates.Arms.Except(Listed).Any(arm => Occurs(rate, arm)))
+        .Where(rate => Listed.Any(arm => Occurs(rate, arm))).Select(rate => rate.Code!)];
 
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
     public static DivergenceCounts? Of(ScenarioResult result, DisplayNames names)
@@ -57,7 +57,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
         {
-            Starts = [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(one => one?.Rate is not null)!],
+            Starts = [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(entry => entry?.Rate is not null)!],
             Deciding = result.Decides,
             Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
         };
@@ -72,8 +72,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     private string Heading()
     {
         // If starts recur at random, a longer window adds harmless ones to the total.
-        bool needsWindow = Starts.Any(tally =>
-            tally.Rate!.DependsOnWindow && Listed.Any(arm => arm.Returns is null && Occurs(tally, arm)));
+        bool needsWindow = Starts.Any(rate =>
+            rate.Rate!.DependsOnWindow && Listed.Any(arm => arm.Returns is null && Occurs(rate, arm)));
         string start = needsWindow ? $"Within {PeriodText.Length(rates)}, nodes diverged" : "Nodes diverged";
         string sets = Diverged.Length == Sets.Length ? "every set" : Count(Diverged.Length, "set");
         if (Listed.Length < Diverged.Length) return $"{start} with {sets}, of which these include the worst and best";
@@ -83,28 +83,28 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     private RichText Item(DivergenceArm arm)
     {
-        CountedRate[] starts = Array.FindAll(Starts, tally => Occurs(tally, arm));
+        CountedRate[] starts = Array.FindAll(Starts, rate => Occurs(rate, arm));
         List<RichText> facts = [];
-        if (Deciding.Contains(CountedRate.DivergedRuns.Metric) || !starts.Any(tally => Deciding.Contains(tally.Metric)))
+        if (Deciding.Contains(CountedRate.DivergedRuns.Metric) || !starts.Any(rate => Deciding.Contains(rate.Metric)))
             facts.Add(CountedRate.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
-        facts.AddRange(starts.Select(tally => tally.Words(arm) + CalculatedRisk(tally, arm)));
-        foreach ((CountedRate tally, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
-            facts.Add($"{tally.Words(arm)} {predicate}");
+        facts.AddRange(starts.Select(rate => rate.Words(arm) + CalculatedRisk(rate, arm)));
+        foreach ((CountedRate rate, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
+            facts.Add($"{rate.Words(arm)} {predicate}");
         return $"{nameOf(arm)}{Condition(arm)}: {RichText.Join("; ", facts)}";
     }
 
-    private static RichText CalculatedRisk(CountedRate tally, DivergenceArm arm)
+    private static RichText CalculatedRisk(CountedRate rate, DivergenceArm arm)
     {
-        if (ResultCells.CalculatedRisk(tally.Rate!, arm) is not { } risk) return "";
+        if (ResultCells.CalculatedRisk(rate.Rate!, arm) is not { } risk) return "";
         return $" (calculated risk: {risk.Words})";
     }
 
     private string Condition(DivergenceArm arm)
     {
-        DivergenceArm[] own = [.. rates.Arms.Where(one => one.Set == arm.Set)];
-        if (own.Length == 1) return "";
+        DivergenceArm[] arms = [.. rates.Arms.Where(divergenceArm => divergenceArm.Set == arm.Set)];
+        if (arms.Length == 1) return "";
         string where = arm.Condition is null ? "in the base case" : $"under '{arm.Condition}'";
-        return own.Count(HasDiverged) > 1 ? $", at worst {where}" : $" {where}";
+        return arms.Count(HasDiverged) > 1 ? $", at worst {where}" : $" {where}";
     }
 
     private string? WithoutDivergence()
@@ -143,9 +143,9 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     }
 
     /// <summary>It orders the sets whose counts are equal.</summary>
-    private double? HighestRisk(DivergenceArm arm) => Starts.Max(tally => arm.CalculatedRisk(tally.Rate!)?.Value);
+    private double? HighestRisk(DivergenceArm arm) => Starts.Max(rate => arm.CalculatedRisk(rate.Rate!)?.Value);
 
-    private static bool Occurs(CountedRate tally, DivergenceArm arm) => tally.In(arm)?.Events > 0;
+    private static bool Occurs(CountedRate rate, DivergenceArm arm) => rate.In(arm)?.Events > 0;
 
     private static bool HasDiverged(DivergenceArm arm) => Occurs(CountedRate.DivergedRuns, arm);
 

@@ -29,9 +29,9 @@ internal sealed class DowntimeText(ScenarioResult result)
     /// <summary>Compares the best change to flow-go with the best arm without one; null if there is none.</summary>
     public RichText? BestChange()
     {
-        string? changed = result.Decision!.Ranking.Where(one => one.IsEligible).Select(one => one.Set)
+        string? changed = result.Decision!.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
-        if (result.Verdicts.FirstOrDefault(one => (one.Metric, one.Set, one.Reference, one.Condition)
+        if (result.Verdicts.FirstOrDefault(contrast => (contrast.Metric, contrast.Set, contrast.Reference, contrast.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
         if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
         return Say($"The change to flow-go with the lowest estimate is {changed}, with {Value(changed!)}")
@@ -44,7 +44,7 @@ internal sealed class DowntimeText(ScenarioResult result)
     {
         if (result.Downtime is not { } terms) yield break;
         string[] names = [.. result.Conditions
-            .Except(terms.Chances.Select(one => one.Condition)).Select(name => $"'{name}'")];
+            .Except(terms.Chances.Select(chance => chance.Condition)).Select(name => $"'{name}'")];
         if (names.Length > 0)
             yield return $"The expected downtime leaves out {Joined(names, "and")}; write a 'chance' to include it.";
     }
@@ -55,8 +55,8 @@ internal sealed class DowntimeText(ScenarioResult result)
     /// </summary>
     public IEnumerable<string> Failures() =>
         from failure in result.Decision!.FailsMore
-            .Where(one => result.Decision.PlaceOf(one.Set).Place is not SetPlace.SealsIncorrectly)
-            .GroupBy(one => one.Harm, one => one.Set)
+            .Where(entry => result.Decision.PlaceOf(entry.Set).Place is not SetPlace.SealsIncorrectly)
+            .GroupBy(entry => entry.Harm, entry => entry.Set)
         let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>
             result.IsInFlowGo(set) && !present.FailsMore.Contains((set, failure.Key))).ToArray()
         select $"{Joined(failure, "and")} cannot lead"
@@ -67,18 +67,18 @@ internal sealed class DowntimeText(ScenarioResult result)
     /// <summary>For each condition, the probability at which another arm becomes best, if any.</summary>
     public IEnumerable<RichText> BreakEvens()
     {
-        if (result.Downtime is not { } terms || !terms.Contests.Any(contest => contest.Arms.Count > 1)) yield break;
-        foreach (BreakEven one in terms.BreakEvens.DistinctBy(one => (one.Condition, one.Below, one.Above)))
+        if (result.Downtime is not { } terms || !terms.Contests.Any(ranking => ranking.Arms.Count > 1)) yield break;
+        foreach (BreakEven breakEven in terms.BreakEvens.DistinctBy(even => (even.Condition, even.Below, even.Above)))
         {
-            bool isAbove = one.Chance > terms.Chances.First(chance => chance.Condition == one.Condition).Chance;
-            yield return Say($"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
-                + $"'{one.Condition}' is {(isAbove ? "above" : "below")} {Notation.Rate.Text(one.Chance)}, ")
-                + (isAbove ? $"{one.Above} overtakes {one.Below}" : $"{one.Below} overtakes {one.Above}")
-                + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+            bool isAbove = breakEven.Chance > terms.Chances.First(chance => chance.Condition == breakEven.Condition).Chance;
+            yield return Say($"Break-even{(breakEven.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
+                + $"'{breakEven.Condition}' is {(isAbove ? "above" : "below")} {Notation.Rate.Text(breakEven.Chance)}, ")
+                + (isAbove ? $"{breakEven.Above} overtakes {breakEven.Below}" : $"{breakEven.Below} overtakes {breakEven.Above}")
+                + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
         }
 
-        string[] stable = [.. terms.Chances.Skip(1).Select(one => one.Condition)
-            .Except(terms.BreakEvens.Select(one => one.Condition)).Select(name => $"'{name}'")];
+        string[] stable = [.. terms.Chances.Skip(1).Select(chance => chance.Condition)
+            .Except(terms.BreakEvens.Select(breakEven => breakEven.Condition)).Select(name => $"'{name}'")];
         if (stable.Length > 0)
         {
             yield return $"Whatever the chance of {Joined(stable, "or")}, no other set's mean leads by more than "
@@ -92,7 +92,7 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Downtime is { } terms)
         {
             yield return "Assumed chances, by which the expected downtime is weighted: " + Joined(terms.Chances.Skip(1)
-                .Select(one => Say($"{Notation.Written.Text(one.Chance)} for '{one.Condition}'")), "and")
+                .Select(conditionChance => Say($"{Notation.Written.Text(conditionChance.Chance)} for '{conditionChance.Condition}'")), "and")
                     + ". Changing them needs no new "
                 + "runs.";
         }
@@ -107,7 +107,7 @@ internal sealed class DowntimeText(ScenarioResult result)
             + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }
 
-    private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(one => one.Set == set);
+    private static bool FailsMore(Decision decision, string set) => decision.FailsMore.Any(entry => entry.Set == set);
 
     private RichText Value(string set) => new ResultCells(result).Words(Metric, set);
 }

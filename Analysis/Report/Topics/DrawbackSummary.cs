@@ -29,9 +29,9 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         Contrast[] quoted = result.Tune is null ? new LeaderGains(result, decision).Quoted : [];
         Drawback? warned = result.Tune is { } tune ? new TuneText(result, tune).Warned : null;
         ILookup<string, Drawback> costs = PeriodCosts.FindAll(result).Concat(result.Drawbacks)
-            .Where(one => one != warned && IsCost(one) && !quoted.Any(gain => Mentions(gain, one)))
-            .Where(one => !IsAtThreshold(one))
-            .ToLookup(one => one.Contrast.Set);
+            .Where(drawback => drawback != warned && IsCost(drawback) && !quoted.Any(gain => Mentions(gain, drawback)))
+            .Where(drawback => !IsAtThreshold(drawback))
+            .ToLookup(drawback => drawback.Contrast.Set);
         IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MaxLeaders);
         return Lists(leaders.SelectMany(set => costs[set]));
     }
@@ -41,10 +41,10 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     public RichText? AtThreshold(string set)
     {
         Drawback[] all = [.. PeriodCosts.FindAll(result).Concat(result.Sweep!.Costs)
-            .Where(one => one.Contrast.Set == set && IsAtThreshold(one) && one.Kind is not DrawbackKind.LargeChange)];
-        Drawback[] losses = [.. Losses(all).OrderBy(one => IsMechanism(one.Contrast.Metric))];
+            .Where(drawback => drawback.Contrast.Set == set && IsAtThreshold(drawback) && drawback.Kind is not DrawbackKind.LargeChange)];
+        Drawback[] losses = [.. Losses(all).OrderBy(drawback => IsMechanism(drawback.Contrast.Metric))];
         IEnumerable<RichText> further = losses.Skip(MaxQuoted)
-            .GroupBy(one => one.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(one.Contrast))
+            .GroupBy(drawback => drawback.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(drawback.Contrast))
             .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
         RichText[] items = [.. losses.Take(MaxQuoted).Select(Loss), .. further, .. BesideLosses(all)];
         return items is [] ? null : List($"Against {names.Set(set)}", items);
@@ -55,10 +55,10 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     {
         RichText[] lists =
         [
-            .. from own in drawbacks.GroupBy(one => one.Contrast.Set)
-               let items = Items([.. own]).ToArray()
-               group (Set: own.Key, Items: items) by RichText.Concat(items) into same
-               select List($"Against {names.Sets(same.Select(one => one.Set))}", same.First().Items),
+            .. from ownGroup in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
+               let items = Items([.. ownGroup]).ToArray()
+               group (Set: ownGroup.Key, Items: items) by RichText.Concat(items) into same
+               select List($"Against {names.Sets(same.Select(entry => entry.Set))}", same.First().Items),
         ];
         return lists is [] ? null : RichText.Join("\n", lists);
     }
@@ -72,7 +72,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
 
     private IEnumerable<string> Leaders(Decision decision)
     {
-        if (result.Tune is not null) return result.Drawbacks.Select(one => one.Contrast.Set);
+        if (result.Tune is not null) return result.Drawbacks.Select(drawback => drawback.Contrast.Set);
         IEnumerable<string> inFlowGo = result.BestInFlowGo?.Winners.Take(1) ?? [];
         // Beside a threshold, the costs of values that the runs give no reason to choose would only distract.
         bool hasNoChoice = result.Sweep is { Thresholds: [_, ..] } && decision.Standing.Candidate is null
@@ -80,22 +80,22 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.Named(result, decision));
     }
 
-    private bool IsAtThreshold(Drawback one) => result.Sweep is { } sweep && sweep.Thresholds.Contains(one.Contrast.Set)
-        && one.Contrast.Reference == sweep.ReferenceFor(one.Contrast.Set, result);
+    private bool IsAtThreshold(Drawback drawback) => result.Sweep is { } sweep && sweep.Thresholds.Contains(drawback.Contrast.Set)
+        && drawback.Contrast.Reference == sweep.ReferenceFor(drawback.Contrast.Set, result);
 
     /// <summary>A significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.
     /// </summary>
-    private bool IsCost(Drawback one)
+    private bool IsCost(Drawback drawback)
     {
-        if (one.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(one)) return false;
-        if (!IsDeciding(one)) return one.Kind is not DrawbackKind.NotSignificant && !IsMechanism(one.Contrast.Metric);
+        if (drawback.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(drawback)) return false;
+        if (!IsDeciding(drawback)) return drawback.Kind is not DrawbackKind.NotSignificant && !IsMechanism(drawback.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
-        if (CountedRate.Of(one.Contrast.Metric) is not null) return false;
-        return one.Kind is not DrawbackKind.NotSignificant || one.Contrast.IsSuspect || one.Contrast.IsCostOfChange;
+        if (CountedRate.Of(drawback.Contrast.Metric) is not null) return false;
+        return drawback.Kind is not DrawbackKind.NotSignificant || drawback.Contrast.IsSuspect || drawback.Contrast.IsCostOfChange;
     }
 
-    private bool IsDeciding(Drawback one) =>
-        ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(one.Contrast.Metric));
+    private bool IsDeciding(Drawback drawback) =>
+        ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(drawback.Contrast.Metric));
 
     /// <summary>Whether the line on a gain has a drawback already, as in a trade-off.</summary>
     private static bool Mentions(Contrast gain, Drawback drawback)
@@ -106,40 +106,40 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     }
 
     /// <summary>One for each metric, the gravest first.</summary>
-    private Drawback[] Losses(Drawback[] own) =>
+    private Drawback[] Losses(Drawback[] drawbacks) =>
     [
-        .. own.Where(one => one.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
-            .OrderBy(one => (!IsDeciding(one), one.Kind, !one.IsOffSchedule, !one.IsSerious))
-            .ThenBy(one => one.Contrast.Reference != result.Sets[0])
-            .DistinctBy(one => PeriodMetrics.Plain(one.Contrast.Metric)),
+        .. drawbacks.Where(drawback => drawback.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
+            .OrderBy(drawback => (!IsDeciding(drawback), drawback.Kind, !drawback.IsOffSchedule, !drawback.IsSerious))
+            .ThenBy(drawback => drawback.Contrast.Reference != result.Sets[0])
+            .DistinctBy(drawback => PeriodMetrics.Plain(drawback.Contrast.Metric)),
     ];
 
-    private IEnumerable<RichText> Items(Drawback[] own)
+    private IEnumerable<RichText> Items(Drawback[] ownDrawbacks)
     {
-        Drawback[] losses = Losses(own);
-        if (losses is [var gravest, ..]) yield return Loss(gravest);
-        if (losses.Skip(1).Where(one => one.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
+        Drawback[] losses = Losses(ownDrawbacks);
+        if (losses is [var mostSevere, ..]) yield return Loss(mostSevere);
+        if (losses.Skip(1).Where(drawback => drawback.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
             yield return $"also worse in {Metrics(others)}";
-        foreach (RichText item in BesideLosses(own)) yield return item;
+        foreach (RichText item in BesideLosses(ownDrawbacks)) yield return item;
     }
 
-    private IEnumerable<RichText> BesideLosses(Drawback[] own)
+    private IEnumerable<RichText> BesideLosses(Drawback[] drawbacks)
     {
-        if (Array.FindAll(own, one => one.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
+        if (Array.FindAll(drawbacks, drawback => drawback.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
             yield return $"rare runs are worse in {Metrics(rare)}";
-        if (Array.Find(own, one => one.Kind is DrawbackKind.MoreBlocks) is { } blocks)
+        if (Array.Find(drawbacks, drawback => drawback.Kind is DrawbackKind.MoreBlocks) is { } blocks)
             yield return DrawbackText.MoreBlocks(blocks.Contrast) + Than(blocks.Contrast);
     }
 
     private RichText Loss(Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
-        if (new ResultCells(result).Format(loss.Metric, loss.Set, loss.Condition) is not { } own)
+        if (new ResultCells(result).Format(loss.Metric, loss.Set, loss.Condition) is not { } cell)
             return $"worse in {Metrics([drawback])}";
         RichText values = LeaderGains.Values(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
         if (drawback.IsOffSchedule)
-            return $"epochs end {own.Words} {(loss.SetValue < 0 ? "early" : "late")}"
+            return $"epochs end {cell.Words} {(loss.SetValue < 0 ? "early" : "late")}"
                 + $"{MetricFormatter.Under(loss, result)}";
         return IsPooled(loss) ? values + ", over the whole run" : values;
     }
@@ -149,14 +149,14 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         && !RunPeriods.Has(loss.Metric) && !Recovery.Has(loss.Metric) && !PeriodMetrics.IsLatency(loss.Metric)
         && SamplePeriods.Of(result, loss.Set, loss.Condition) is { IsDisturbed: true };
 
-    private string Metrics(Drawback[] some)
+    private string Metrics(Drawback[] drawbacks)
     {
-        string[] titles = Titles(some);
+        string[] titles = Titles(drawbacks);
         if (titles.Length <= MaxNamedMetrics) return Strings.Joined(titles, "and");
         return $"{titles[0]} and {Strings.Count(titles.Length - 1, "more metric")}";
     }
 
-    private string[] Titles(IEnumerable<Drawback> some) => [.. some.Select(one => one.Contrast)
+    private string[] Titles(IEnumerable<Drawback> drawbacks) => [.. drawbacks.Select(drawback => drawback.Contrast)
         .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Format(result, loss.Metric, loss.Condition))];
 
     private string Than(Contrast cost) =>

@@ -9,8 +9,8 @@ internal static class DrawbackText
 {
     /// <summary>A sentence for each drawback. Sets with the same one share it.</summary>
     public static IEnumerable<RichText> Lines(ScenarioResult result, IReadOnlyList<Drawback> drawbacks) =>
-        from same in drawbacks.Where(IsReported).GroupBy(one => Line(result, one, ""))
-        let sets = same.Select(one => one.Contrast.Set).Distinct()
+        from same in drawbacks.Where(IsReported).GroupBy(drawback => Line(result, drawback, ""))
+        let sets = same.Select(drawback => drawback.Contrast.Set).Distinct()
         select Line(result, same.First(), Strings.Capped(sets, "and"));
 
     /// <summary>Whether to report a drawback. For a metric of the upgrade's observation window, the CI of the

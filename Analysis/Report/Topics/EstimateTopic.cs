@@ -15,12 +15,12 @@ internal static class EstimateTopic
 
     /// <summary>Notes that state the estimates behind the report's conclusion.</summary>
     private static IEnumerable<RichText> Notes(ScenarioResult result) =>
-        from one in InAnswer(result)
+        from estimate in InAnswer(result)
         let rate = result.Divergence?.Arms
-            .FirstOrDefault(arm => arm.Condition is null && arm.Set == one.Set)
+            .FirstOrDefault(arm => arm.Condition is null && arm.Set == estimate.Set)
             ?.Find(Role.Execution)?.Nodes.Rate
-        select EstimateText.Sentence(one, one.Set)
-            + (one.Share < rate?.Low || one.Share > rate?.High
+        select EstimateText.Sentence(estimate, estimate.Set)
+            + (estimate.Share < rate?.Low || estimate.Share > rate?.High
                 ? " That lies outside the simulated rate's 95% CI, by chance or because the network halted or lagged; "
                     + "quote the simulated rate."
                 : "")
@@ -36,15 +36,15 @@ internal static class EstimateTopic
         if (estimate.Inputs is not [var widest, ..] || widest.Span(written) <= noise) return null;
         RichText subject = $"The estimated divergence of {estimate.Set}, {EstimateText.Percent(written)},";
         RichText raised = Text(widest.Ends(written).High);
-        if (estimate.Inputs.FirstOrDefault(one => written - one.Ends(written).Low.Share > noise) is not { } input)
+        if (estimate.Inputs.FirstOrDefault(effect => written - effect.Ends(written).Low.Share > noise) is not { } input)
             return $"{subject} would rise most with {widest.Called}: {raised}.";
         (InputLevel low, InputLevel high) = input.Ends(written);
         return Say($"{subject} {(low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to")} "
             + $"{input.Called}: "
             + $"{Text(low)}, {Text(high)}.")
             + (ReferenceEquals(input, widest) ? "" : Say($" It would rise more with {widest.Called}: {raised}."))
-            + string.Concat(estimate.Inputs.Where(one => one.IsCapped && !ReferenceEquals(one, input))
-                .Select(one => $" The window limits the range of {one.Called}."));
+            + string.Concat(estimate.Inputs.Where(effect => effect.IsCapped && !ReferenceEquals(effect, input))
+                .Select(effect => $" The window limits the range of {effect.Called}."));
     }
 
     /// <summary>A table of the estimate's range per study input, the widest first.</summary>
@@ -64,15 +64,15 @@ internal static class EstimateTopic
     public static SummaryTable TableOfAll(ScheduleEstimate[] all) => new(
         "Diverged execution nodes: estimates from the schedule", ["", "input", "lowest", "highest"],
         [
-            .. from one in all
-               from row in Table(one).Cells.Index()
-               let set = row.Index > 0 ? "" : Say($"{one.Set} ({EstimateText.Percent(one.Share)} as written)")
+            .. from estimate in all
+               from row in Table(estimate).Cells.Index()
+               let set = row.Index > 0 ? "" : Say($"{estimate.Set} ({EstimateText.Percent(estimate.Share)} as written)")
                select (RichText[])[set, .. row.Item],
         ], [])
     { LabelColumns = 2 };
 
     private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
-        result.ScheduleEstimates?.Where(one => result.HasOnlySets && one.Inputs.Count > 0) ?? [];
+        result.ScheduleEstimates?.Where(estimate => result.HasOnlySets && estimate.Inputs.Count > 0) ?? [];
 
     private static RichText Text(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
 }

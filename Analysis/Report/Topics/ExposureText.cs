@@ -18,9 +18,9 @@ internal static class ExposureText
         if (arms.Length == 0) return null;
         RichText[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<RichText>()];
         RichText?[] risks = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
-        bool isAsked = IsRequested(result) && result.Runs > 1;
+        bool isRequested = IsRequested(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
-        bool isPeriodTold = result.Runs > 1 && (isAsked || hasDiverged);
+        bool isPeriodTold = result.Runs > 1 && (isRequested || hasDiverged);
         bool isInResults = ReportedMetrics.ShowsExposure(result);
         ExposureTable table = new(result);
         return new AnswerContent
@@ -28,9 +28,9 @@ internal static class ExposureText
             Assumptions =
             [
                 .. Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (RichText?)text)),
-                .. risks.Where(_ => isAsked && isInResults).Select(risk => ("exposure", risk)),
+                .. risks.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
             ],
-            Details = isAsked && isInResults ? [] : risks,
+            Details = isRequested && isInResults ? [] : risks,
             Notes = isPeriodTold ? [] : [.. Periods(rates, arms)],
             Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
         };
@@ -45,7 +45,7 @@ internal static class ExposureText
     {
         RiskCurve[] curves = RiskCurve.Compute(rates);
         if (curves.Length == 0) return null;
-        double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(one => one.SecondsBehind)];
+        double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
         RichText[] ends = [Time(times.Min()), Time(times.Max())];
         RichText range = RichText.Join(" to ", ends.Distinct());
         return Say($"Exposed starts were {range} behind")

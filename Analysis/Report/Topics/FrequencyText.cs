@@ -4,12 +4,12 @@ using static FlowSim.Analysis.Report.Strings;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Says in how many runs or starts of the only set something happened, under each condition.</summary>
-internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
+internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
 {
     /// <summary>Of more conditions that differ in their counts, it gives the first, the best and the worst.</summary>
     private const int MaxConditions = 3;
 
-    private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => tally.In(arm) is not null)];
+    private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => rate.In(arm) is not null)];
 
     /// <summary>Whether the sentences give every count.</summary>
     public bool IsComplete => arms.Length <= MaxConditions;
@@ -28,8 +28,8 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
     public static string Roles(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        int ofExecution = arm.Cases.Where(one => one is { DivergedInWindow: true, Case.Role: Role.Execution })
-            .DistinctBy(one => one.Run).Count();
+        int ofExecution = arm.Cases.Where(windowed => windowed is { DivergedInWindow: true, Case.Role: Role.Execution })
+            .DistinctBy(windowed => windowed.Run).Count();
         if (roles is [] || ofExecution == arm.RunsWithDivergence.Events) return "";
         return ofExecution > 0 ? FormattableString.Invariant($" (execution nodes in {ofExecution})")
             : $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
@@ -39,7 +39,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
     public string Sentences()
     {
         if (arms is not [var first, .. var others]) return "";
-        if (result.Arms.Count == 1) return $"{MetricFormatter.Capitalized(tally.Event)} in {Counts(first)}.";
+        if (result.Arms.Count == 1) return $"{MetricFormatter.Capitalized(rate.Event)} in {Counts(first)}.";
 
         bool areBugs = others is [_, ..] && !first.HasBug && others.All(arm => arm.HasBug);
         string opening = Sentence(areBugs ? "Without a bug" : Under([first.Condition]), Counts(first));
@@ -50,7 +50,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
         return $"{opening} {Sentence("Under the other conditions", range)}";
     }
 
-    private string Sentence(string where, string counts) => $"{where}, {tally.Event} in {counts}.";
+    private string Sentence(string where, string counts) => $"{where}, {rate.Event} in {counts}.";
 
     private static string Under(string?[] names) => names switch
     {
@@ -59,7 +59,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate tally)
         _ => $"Under {Joined(names.Select(name => $"'{name}'"), "and")}",
     };
 
-    private string Counts(DivergenceArm arm) => $"{tally.Fraction(arm)} {tally.NounFor(tally.In(arm)!.Total)}";
+    private string Counts(DivergenceArm arm) => $"{rate.Fraction(arm)} {rate.NounFor(rate.In(arm)!.Total)}";
 
-    private double Share(DivergenceArm arm) => (double)tally.In(arm)!.Events / tally.In(arm)!.Total;
+    private double Share(DivergenceArm arm) => (double)rate.In(arm)!.Events / rate.In(arm)!.Total;
 }

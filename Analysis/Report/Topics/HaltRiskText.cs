@@ -20,16 +20,16 @@ internal static class HaltRiskText
         {
             Verdict = [only is null ? null : Answer(only.AsWritten!)],
             Reasons = [Basis(result), .. Safest(result, arms)],
-            Assumptions = risk.BreakEvens.Select(one => ("release", (RichText?)Text(one))),
+            Assumptions = risk.BreakEvens.Select(breakEven => ("release", (RichText?)Text(breakEven))),
             Tables = [table],
             Key = only is null ? null : WithWrittenShare(table, arms),
         };
 
-        RichText Text(ShareBreakEven one) => $"Break-even{(one.IsAmongFlowGo ? " on today's flow-go" : "")}"
+        RichText Text(ShareBreakEven breakEven) => $"Break-even{(breakEven.IsAmongFlowGo ? " on today's flow-go" : "")}"
             + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
                 : MetricFormatter.Under(result.Conditions[0], result))
-            + Say($": above {Notation.Risk.Text(one.Share)} of chunks, {one.Above} ")
-            + $"overtakes {one.Below}" + (one.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+            + Say($": above {Notation.Risk.Text(breakEven.Share)} of chunks, {breakEven.Above} ")
+            + $"overtakes {breakEven.Below}" + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
 
     /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>

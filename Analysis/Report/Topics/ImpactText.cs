@@ -23,7 +23,7 @@ internal static class ImpactText
         string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
         Told[] told = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
         RichText[] summary = told is [] && measured is not [] ? [OnlyMeans]
-            : [.. told.Select(one => Sentence(one, latencies)).OfType<RichText>()];
+            : [.. told.Select(candidate => Sentence(candidate, latencies)).OfType<RichText>()];
         bool leads = scenario.Subject is AnswerSubject.Impact;
         return new AnswerContent
         {
@@ -35,8 +35,8 @@ internal static class ImpactText
             Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
         };
 
-        IEnumerable<RichText> CoursesOf(Told one) =>
-            latencies.SelectMany(latency => PeriodTopic.Course(one.Sample, latency, one.Where));
+        IEnumerable<RichText> CoursesOf(Told candidate) =>
+            latencies.SelectMany(latency => PeriodTopic.Course(candidate.Sample, latency, candidate.Where));
     }
 
     /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
@@ -56,20 +56,20 @@ internal static class ImpactText
         Told[] sets =
         [
             .. from sample in SamplePeriods.All(result)
-               let own = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
-               from arm in arms.Where(one => (one.Scenario, one.Set) == (own?.Scenario, own?.Set))
+               let divergenceArm = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
+               from arm in arms.Where(candidate => (candidate.Scenario, candidate.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
                orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
                select new Told(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
         ];
-        if (sets.MaxBy(one => one.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
+        if (sets.MaxBy(told => told.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
         return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];
     }
 
-    private static RichText? Sentence(Told one, string[] latencies)
+    private static RichText? Sentence(Told told, string[] latencies)
     {
-        RichText[] clauses = [.. latencies.Select(latency => Clause(one.Sample, latency, one.Period)).OfType<RichText>()];
+        RichText[] clauses = [.. latencies.Select(latency => Clause(told.Sample, latency, told.Period)).OfType<RichText>()];
         if (clauses is [_, .., var last]) clauses[^1] = "and " + last;
-        return clauses is [] ? null : Say($"{one.Period} the rollout{one.Where}, {Join(", ", clauses)}.");
+        return clauses is [] ? null : Say($"{told.Period} the rollout{told.Where}, {Join(", ", clauses)}.");
     }
 
     private static RichText? Clause(SamplePeriods sample, string latency, Period period)

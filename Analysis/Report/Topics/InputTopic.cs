@@ -13,10 +13,10 @@ internal static class InputTopic
     public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
-        ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(one => one.Inputs.Count > 0) ?? []];
-        RichText[] deciding = [.. ranked.Select(one => EstimateTopic.Deciding(one)
-            ?? Say($"No input moves the estimated divergence of {one.Set}, {EstimateText.Percent(one.Share)}."))];
-        string[] reversals = [.. inputs.Reversals.GroupBy(one => one.Set).Select(Reversal)];
+        ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(estimate => estimate.Inputs.Count > 0) ?? []];
+        RichText[] deciding = [.. ranked.Select(estimate => EstimateTopic.Deciding(estimate)
+            ?? Say($"No input moves the estimated divergence of {estimate.Set}, {EstimateText.Percent(estimate.Share)}."))];
+        string[] reversals = [.. inputs.Reversals.GroupBy(reversal => reversal.Set).Select(Reversal)];
         RichText[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
             : [.. deciding, .. reversals];
@@ -32,7 +32,7 @@ internal static class InputTopic
             Key = !leads ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
                 : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
             Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
-                .. inputs.Skipped.Select(one => ("variants", (RichText?)$"Skipped {one.Variant}: {one.Reason}."))],
+                .. inputs.Skipped.Select(skippedVariant => ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
         };
     }
@@ -42,14 +42,14 @@ internal static class InputTopic
     public static bool Leads(ScenarioResult result) =>
         result.Sensitivity is { Inputs: { Estimated.Count: > 0 } inputs } varied
         && (result.Sets.Count > 1 || inputs.Reversals.Count > 0
-            || result.ScheduleEstimates?.Any(one => one.Inputs.Count > 0) is true)
+            || result.ScheduleEstimates?.Any(estimate => estimate.Inputs.Count > 0) is true)
         && !result.Problems.Any(problem => problem.IsHalt)
-        && varied.Answers.All(one => SensitivityText.Reversal(one) is null);
+        && varied.Answers.All(answer => SensitivityText.Reversal(answer) is null);
 
     private static string Reversal(IGrouping<string, EstimatedReversal> set) =>
         $"By the estimates, {set.Key} is {SensitivityText.Relation(set.First().Assumed)} {set.First().Reference} "
-        + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(one => one.Verdict).Select(same =>
-            $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(one => one.Variant), "or")}")) + ".";
+        + "in divergence as assumed, but " + string.Join("; ", set.GroupBy(reversal => reversal.Verdict).Select(same =>
+            $"{Ordering.NameOf(same.Key)} with {Joined(same.Select(reversal => reversal.Variant), "or")}")) + ".";
 
     private static IEnumerable<string> Notes(VariedInputs inputs, bool hasEstimates)
     {

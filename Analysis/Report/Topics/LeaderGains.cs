@@ -22,8 +22,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     public IEnumerable<RichText> Lists(DisplayNames names)
     {
-        foreach (IGrouping<string, Contrast> own in Quoted.GroupBy(gain => gain.Set))
-            yield return AnswerLines.List($"For {names.Set(own.Key)}", own.Select(gain => Gain(gain, names)))!;
+        foreach (IGrouping<string, Contrast> group in Quoted.GroupBy(gain => gain.Set))
+            yield return AnswerLines.List($"For {names.Set(group.Key)}", group.Select(gain => Gain(gain, names)))!;
         IEnumerable<RichText> ranges = Ranged().Select(lead => Range(lead, names)).OfType<RichText>();
         if (AnswerLines.List("Range", ranges) is { } list) yield return list;
     }
@@ -32,10 +32,10 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     public static RichText Values(ScenarioResult result, Contrast pair, DisplayNames names)
     {
         ResultCells cells = new(result);
-        RichText own = cells.Words(pair.Metric, pair.Set, pair.Condition);
+        RichText ownText = cells.Words(pair.Metric, pair.Set, pair.Condition);
         RichText other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
         string title = BlockTitle.Format(result, pair.Metric, pair.Condition);
-        return $"{title}: {own}, vs {other} with {names.Set(pair.Reference)}";
+        return $"{title}: {ownText}, vs {other} with {names.Set(pair.Reference)}";
     }
 
     private RichText Gain(Contrast gain, DisplayNames names)
@@ -59,13 +59,13 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         IEnumerable<Contrast> advantages =
             from lead in leads
-            from own in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
-            let overRival = own.FirstOrDefault(gain => leaders.Contains(gain.Reference))
+            from ownGroup in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
+            let overRival = ownGroup.FirstOrDefault(gain => leaders.Contains(gain.Reference))
             where overRival is not null
-            orderby own.Key != lead.Set
-            select (Gain: own.FirstOrDefault(IsOverBaseline, overRival), lead) into found
+            orderby ownGroup.Key != lead.Set
+            select (Gain: ownGroup.FirstOrDefault(IsOverBaseline, overRival), lead) into found
             group found by found.Gain.Set into side
-            from found in side.Where((one, i) => i == 0 || one.lead.Set == side.Key)
+            from found in side.Where((entry, i) => i == 0 || entry.lead.Set == side.Key)
             select found.Gain;
         return advantages.DistinctBy(gain => (gain.Set, PeriodMetrics.Plain(gain.Metric)))
             .GroupBy(gain => gain.Set).SelectMany(side => side.Index())
@@ -76,13 +76,13 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private IEnumerable<Contrast> GainsIn(MetricLead lead)
     {
         IEnumerable<Contrast> tested = result.Verdicts.Concat(decision.Gains).Concat(decision.Costs)
-            .Where(one => (one.Metric, one.Condition) == (lead.Metric, lead.Condition));
-        HashSet<string> rivals = [.. decision.Ranking.Select(one => one.Set)];
-        return lead.All.Concat(tested).SelectMany(one => (Contrast[])[one, one.Reversed])
-            .Where(one => leaders.Contains(one.Set) && rivals.Contains(one.Reference))
-            .Where(one => !decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (one.Set, one.Metric))
+            .Where(contrast => (contrast.Metric, contrast.Condition) == (lead.Metric, lead.Condition));
+        HashSet<string> rivals = [.. decision.Ranking.Select(placedSet => placedSet.Set)];
+        return lead.All.Concat(tested).SelectMany(contrast => (Contrast[])[contrast, contrast.Reversed])
+            .Where(contrast => leaders.Contains(contrast.Set) && rivals.Contains(contrast.Reference))
+            .Where(contrast => !decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (contrast.Set, contrast.Metric))
                 || decision.Outcome is DecisionOutcome.TradeOff)
-            .Where(one => (one.Prevails && !(one.IsMixed && one.MedianGain < 0)) || IsCandidateAhead(one));
+            .Where(contrast => (contrast.Prevails && !(contrast.IsMixed && contrast.MedianGain < 0)) || IsCandidateAhead(contrast));
     }
 
     /// <summary>The set that opens the Answer has the values of each significant gain, whatever its size.</summary>
@@ -118,19 +118,19 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         bool hasGain = leads.SelectMany(GainsIn).Any(IsOverRealRival);
         return leads.Where(lead => !IsCounted(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
             .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
-            .Select(same => same.MaxBy(lead => lead.All.Max(one => one.Size))!).Take(MaxLines);
+            .Select(same => same.MaxBy(lead => lead.All.Max(contrast => contrast.Size))!).Take(MaxLines);
     }
 
     /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
     private bool IsLoss(MetricLead lead) => leaders is [var only] && CountedRate.Of(lead.Metric) is null
-        && result.Drawbacks.Any(one => one.Kind is DrawbackKind.Worse
-            && (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Condition) == (only, lead.Metric, lead.Condition));
+        && result.Drawbacks.Any(drawback => drawback.Kind is DrawbackKind.Worse
+            && (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Condition) == (only, lead.Metric, lead.Condition));
 
-    private static bool IsTied(MetricLead lead) => lead.All.All(one => one.Higher + one.Lower == 0);
+    private static bool IsTied(MetricLead lead) => lead.All.All(contrast => contrast.Higher + contrast.Lower == 0);
 
     private RichText? Range(MetricLead lead, DisplayNames names)
     {
-        var values = (from set in result.Sets.Intersect(decision.Ranking.Select(one => one.Set))
+        var values = (from set in result.Sets.Intersect(decision.Ranking.Select(placedSet => placedSet.Set))
                       where !RankingLeaders.StartsFromBaseline(result, decision) || Compared.Contains(set)
                       let cell = cells.Format(lead.Metric, set, lead.Condition)
                       where cell is not null
@@ -140,8 +140,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         if (values.Length < 2) return null;
         var (low, high) = (values[0], values[^1]);
         RichText start = $"{BlockTitle.Format(result, lead.Metric, lead.Condition)}: {low.Words} with ";
-        if (values.Any(one => !one.Words.Equals(low.Words)))
+        if (values.Any(value => !value.Words.Equals(low.Words)))
             return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
-        return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(one => one.Set)));
+        return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(value => value.Set)));
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class LimitRange(ScenarioResult result)
 {
     private readonly ILookup<string, BoundResult> limits =
-        result.Bounds.Where(one => one.Key is BoundKey.Limits).ToLookup(one => one.Set);
+        result.Bounds.Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => bound.Set);
 
     /// <summary>The lines with the levels that a limit judges, lowest first.</summary>
     private CurveLine[] Lines => field ??=
@@ -22,10 +22,10 @@ internal sealed class LimitRange(ScenarioResult result)
     public bool Applies => Lines is not [];
 
     /// <summary>The limit that bounds the sweep: the one that most levels break, or else may break.</summary>
-    public BoundResult Binding => limits.SelectMany(set => set).GroupBy(one => one.Entry)
-        .MaxBy(same => (same.Max(one => one.Verdict), same.Count(one => one.Verdict is not BoundVerdict.Met)))!.First();
+    public BoundResult Binding => limits.SelectMany(set => set).GroupBy(bound => bound.Entry)
+        .MaxBy(same => (same.Max(bound => bound.Verdict), same.Count(bound => bound.Verdict is not BoundVerdict.Met)))!.First();
 
-    private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(one => one.Entry).Skip(1).Any();
+    private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
     public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
@@ -55,7 +55,7 @@ internal sealed class LimitRange(ScenarioResult result)
     {
         Point[] met = With(BoundVerdict.Met), missed = With(BoundVerdict.Missed), open = With(BoundVerdict.Unknown);
         // A range is told towards the level that breaks a limit.
-        if (met is [var low, ..] && missed is [.., var last] && points.TakeWhile(one => one != low).Contains(last))
+        if (met is [var low, ..] && missed is [.., var last] && points.TakeWhile(point => point != low).Contains(last))
             points = [.. points.Reverse()];
         if (met is not [])
         {
@@ -76,12 +76,12 @@ internal sealed class LimitRange(ScenarioResult result)
 
         Point[] With(BoundVerdict verdict) => [.. points.Where(point => Worst(point).Verdict == verdict)];
 
-        string Where(Point[] some)
+        string Where(Point[] entries)
         {
-            string all = some.Length < Math.Max(2, points.Count) ? "" : $"at {(met is [] ? "any" : "every")} level, ";
+            string all = entries.Length < Math.Max(2, points.Count) ? "" : $"at {(met is [] ? "any" : "every")} level, ";
             string factor = key is null ? "" : $"for {key} ";
             key = null;
-            return all + factor + SweepLabels.Ranges([.. points.Select(point => (point.Level, some.Contains(point)))]);
+            return all + factor + SweepLabels.Ranges([.. points.Select(point => (point.Level, entries.Contains(point)))]);
         }
     }
 
@@ -95,14 +95,14 @@ internal sealed class LimitRange(ScenarioResult result)
         bool IsMet(int at) => at >= 0 && at < known.Length && Worst(known[at]).Verdict is BoundVerdict.Met;
     }
 
-    private BoundResult Worst(Point point) => limits[point.Set].MaxBy(one => one.Verdict)!;
+    private BoundResult Worst(Point point) => limits[point.Set].MaxBy(bound => bound.Verdict)!;
 
     /// <summary>A level's gravest symptom, without which "met" would read as an all-clear; null for none.</summary>
     private string? NameHarm(Point point)
     {
-        if (result.Problems.Any(one => one.IsHalt && one.Set == point.Set)) return "a halt";
-        ScopedSymptom? gravest = SymptomLabel.Primary(result.SymptomsOf(point.Set)).FirstOrDefault();
-        return gravest is null ? null : SymptomLabel.NounOf(gravest.Symptom);
+        if (result.Problems.Any(problem => problem.IsHalt && problem.Set == point.Set)) return "a halt";
+        ScopedSymptom? mostSevere = SymptomLabel.Primary(result.SymptomsOf(point.Set)).FirstOrDefault();
+        return mostSevere is null ? null : SymptomLabel.NounOf(mostSevere.Symptom);
     }
 
     /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>

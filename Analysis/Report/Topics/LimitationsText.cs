@@ -24,8 +24,8 @@ internal static class LimitationsText
             Details = [.. Counts(result)],
             Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
             Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
-            Drawbacks = [.. result.Mechanisms.Where(one => one.Assumes.Count > 0).Select(one =>
-                $"{one.Name}: unlike in flow-go, {string.Join(", and ", one.Assumes)}.")],
+            Drawbacks = [.. result.Mechanisms.Where(mechanism => mechanism.Assumes.Count > 0).Select(mechanism =>
+                $"{mechanism.Name}: unlike in flow-go, {string.Join(", and ", mechanism.Assumes)}.")],
             Notes =
             [
                 $"Goals: {string.Join("; ", Goals.Select(goal => $"({goal.Number}) {goal.Text}"))}.",
@@ -41,35 +41,35 @@ internal static class LimitationsText
         if (current.Orderings.Count < Ordering.All.Count)
             return Invariant($"Only {current.Orderings.Count} of {Ordering.All.Count} orderings of {current.Name} ")
                 + Invariant($"have a run so far, and a node diverges in {count} of them.");
-        string[] left = [.. current.Limitations.Where(one => one.IsMet is false)
-            .Select(one => Invariant($"{one.Number}"))];
+        string[] left = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
+            .Select(criterion => Invariant($"{criterion.Number}"))];
         string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
-            : current.Limitations.All(one => one.IsMet is true) ? "removes all four limitations"
+            : current.Limitations.All(criterion => criterion.IsMet is true) ? "removes all four limitations"
             : "shows no limitation in the runs so far";
         string start = Invariant($"{current.Name} {has}: {count} of {current.Orderings.Count} orderings diverge");
         string[] repair = result.Repair is { } smallest && Removed(smallest) is [_, ..] removed
             ? [$"the smallest repair, {Qualified(smallest)}, removes "
                 + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
             : [];
-        string[] all = [.. Complete(result).Where(one => !ReferenceEquals(one, result.Repair)).Select(Qualified)];
+        string[] all = [.. Complete(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
         if (all is not []) all = [$"{Listed(all)} remove{(all is [_] ? "s" : "")} all"];
         return $"{string.Join("; ", [start, .. repair, .. all])}.";
 
-        static string Qualified(MechanismResult one) =>
-            one.Name + (one.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
+        static string Qualified(MechanismResult mechanism) =>
+            mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
 
-        string[] Removed(MechanismResult other) => [.. other.Limitations.Where(one => one.IsMet is true)
-            .Select(one => Invariant($"{one.Number}")).Intersect(left)];
+        string[] Removed(MechanismResult other) => [.. other.Limitations.Where(criterion => criterion.IsMet is true)
+            .Select(criterion => Invariant($"{criterion.Number}")).Intersect(left)];
     }
 
     /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>
     private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
-        .Where(one => !ReferenceEquals(one, result.Current) && one.Limitations.All(of => of.IsMet is true));
+        .Where(mechanism => !ReferenceEquals(mechanism, result.Current) && mechanism.Limitations.All(criterion => criterion.IsMet is true));
 
     /// <summary>The limitations behind the unsafe orderings, the most frequent first.</summary>
     private static (string Reason, int Orderings)[] Causes(LimitationsResult result) =>
     [
-        .. from cause in result.Current.With(OrderingOutcome.Diverges).CountBy(one => one.Limitation!.Value)
+        .. from cause in result.Current.With(OrderingOutcome.Diverges).CountBy(ordering => ordering.Limitation!.Value)
            orderby cause.Value descending
            select (Invariant($"because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"), cause.Value),
     ];
@@ -87,7 +87,7 @@ internal static class LimitationsText
         string[] causes = [.. Causes(result).Select(cause => Invariant($"{cause.Orderings} diverge {cause.Reason}"))];
         if (causes.Length > 0) yield return $"Of the orderings, {Listed(causes)}.";
         if (result.Repair is { } repair) yield return $"{repair.Name} prevents these divergences.";
-        string[] best = [.. Complete(result).Select(one => one.Name)];
+        string[] best = [.. Complete(result).Select(mechanism => mechanism.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The runs of one set under one condition, in a study with late operators or a phase.</summary>
 internal sealed record LivenessRow(string Set, Measurement[] Runs)
 {
-    public CensoredValue[] Stalls => [.. Runs.Select(StallOf).Where(one => one.Value > 0)];
+    public CensoredValue[] Stalls => [.. Runs.Select(StallOf).Where(value => value.Value > 0)];
 
     public bool HasSwitchover => Runs.Any(run => run[WindowMetrics.MissedEpoch.Name] is not null);
 

@@ -17,7 +17,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private AnswerContent Sentences()
     {
         bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
-        RichText text = Own() is { } own ? Say($"{Observed()} {own}") : Observed();
+        RichText text = Own() is { } ownText ? Say($"{Observed()} {ownText}") : Observed();
 
         // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
         return new AnswerContent
@@ -38,12 +38,12 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 
     private RichText? Own()
     {
-        if (lowest.Own is not { } own) return null;
-        if (own != cell) return $"The scenario's own values, {Named(own.Set)}, give {Value(own)}.";
-        return $"The scenario's own values are {SweepLabels.InFull(result, own.Set)}.";
+        if (lowest.Own is not { } estimate) return null;
+        if (estimate != cell) return $"The scenario's own values, {Named(estimate.Set)}, give {Value(estimate)}.";
+        return $"The scenario's own values are {SweepLabels.InFull(result, estimate.Set)}.";
     }
 
-    private RichText Value(MetricEstimate one) => new ResultCells(result).Words(one.Metric, one.Set, one.Condition);
+    private RichText Value(MetricEstimate estimate) => new ResultCells(result).Words(estimate.Metric, estimate.Set, estimate.Condition);
 
     private RichText? Difference()
     {

@@ -22,7 +22,7 @@ internal static class ModelText
         // The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.Select(result, metric))];
-        bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(one => one.Runs.Take(1)).Any(SkipsDkg);
+        bool skipsDkg = !isOfConsensus && result.Samples.Take(1).SelectMany(scope => scope.Runs.Take(1)).Any(SkipsDkg);
         return new AnswerContent
         {
             Reasons =
@@ -38,7 +38,7 @@ internal static class ModelText
             ],
             Assumptions =
             [
-                .. result.AssumptionRows.Where(one => !one.IsStated).Select(one => (one.Label, (RichText?)one.Text)),
+                .. result.AssumptionRows.Where(assumption => !assumption.IsStated).Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
                 ("network", isOfConsensus && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
                 ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", !skipsDkg ? null
@@ -53,7 +53,7 @@ internal static class ModelText
             Notes =
             [
                 // The file states these itself.
-                .. result.AssumptionRows.Where(one => one.IsStated).Select(one => $"{one.Label}: {one.Text}"),
+                .. result.AssumptionRows.Where(assumption => assumption.IsStated).Select(assumption => $"{assumption.Label}: {assumption.Text}"),
                 .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
             ],
         };
@@ -61,12 +61,12 @@ internal static class ModelText
 
     /// <summary>Whether a run has a switchover, but no protocol state with epoch phases.</summary>
     private static bool SkipsDkg(Measurement run) => RecordedTimeline.Of(run.Course)?.Events is { } events
-        && events.Exists(one => one.Kind is TimelineEventKind.Switchover)
-        && !events.Exists(one => one.Kind is TimelineEventKind.Phase);
+        && events.Exists(entry => entry.Kind is TimelineEventKind.Switchover)
+        && !events.Exists(entry => entry.Kind is TimelineEventKind.Phase);
 
     private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
         || health.Drops is not null
-        || health.Overloads.Any(one => one.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
+        || health.Overloads.Any(overload => overload.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
 
     private static bool IsBiased(ScenarioResult result) => result.TimeCompression is { } compression
         && (compression.ExceedsRule || (result.Divergence is { } rates && AnswerSubjects.HasOnlyImpact(rates))

@@ -50,17 +50,17 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         if (Obstacle(result, decision) is { } obstacle) return obstacle;
         if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision))) return new(MistimedRejoins, null);
         Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
-        Contrast[] open = Array.FindAll(all, one => one is { IsGain: false, IsCost: false, IsEqual: false });
+        Contrast[] open = Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
         if (all is []) return new(NoMetric, null);
-        if (Array.Find(open, one => one.Verdict is VerdictKind.Incomplete || one.HidesOwnValue) is { } censored)
+        if (Array.Find(open, contrast => contrast.Verdict is VerdictKind.Incomplete || contrast.HidesOwnValue) is { } censored)
             return WhyCensored(result, censored);
-        if (!all.Any(one => one.IsGain) && open.All(one => one.CannotDiffer)) return new(CannotDiffer, all[0]);
+        if (!all.Any(contrast => contrast.IsGain) && open.All(contrast => contrast.CannotDiffer)) return new(CannotDiffer, all[0]);
         if (Array.Find(open, IsAheadByStalls) is { } stalling) return new(StallsLonger, Forwards(stalling));
-        if ((Array.Find(all, one => one.IsGain) ?? Array.Find(open, one => one.IsAhead)) is { } gain)
+        if ((Array.Find(all, contrast => contrast.IsGain) ?? Array.Find(open, contrast => contrast.IsAhead)) is { } gain)
             return DespiteGain(result, decision, gain, open);
         if (LikelyGain(result, open) is { } likely) return new(OnlyLikely, likely);
         if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
-        return new(open.All(one => one.IsSmall) ? WithinMargin : Noise, open[0]);
+        return new(open.All(contrast => contrast.IsSmall) ? WithinMargin : Noise, open[0]);
     }
 
     /// <summary>What keeps a study from ranking its sets at all; null for nothing.</summary>
@@ -97,8 +97,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// <summary>Whether a set's runs ended too early to compare it with an eligible rival in a primary metric.
     /// </summary>
     public static bool IsOnlyBound(ScenarioResult result, Decision decision, string set) =>
-        result.Verdicts.Any(one => one.Set == set && one.HidesOwnValue && result.PrimaryMetrics.Contains(one.Metric)
-            && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == one.Reference));
+        result.Verdicts.Any(contrast => contrast.Set == set && contrast.HidesOwnValue && result.PrimaryMetrics.Contains(contrast.Metric)
+            && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == contrast.Reference));
 
     private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
     {
@@ -123,29 +123,29 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         bool NeverSettle(Measurement[] runs) =>
             runs is not [] && 2 * runs.Count(run => Recovery.NeverEnds(change.Metric, run)) >= runs.Length;
 
-        bool HasHalt(string set) => result.Problems.Any(one => one.IsHalt && one.Set == set)
-            || result.Decision?.Ranking.Any(one => one.Set == set && one.HarmKinds.Contains(Harm.Halt)) is true
+        bool HasHalt(string set) => result.Problems.Any(problem => problem.IsHalt && problem.Set == set)
+            || result.Decision?.Ranking.Any(placedSet => placedSet.Set == set && placedSet.HarmKinds.Contains(Harm.Halt)) is true
             || result.Find(WindowMetrics.Halted.Name, set, change.Condition)?.Estimate?.Value > 0;
     }
 
     private static NoVerdict DespiteGain(ScenarioResult result, Decision decision, Contrast gain, Contrast[] open)
     {
-        if (Array.Find(open, one => one.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
-        if (decision.FailsMore.Any(one => one.Set == gain.Set)) return new(FailsMore, gain);
+        if (Array.Find(open, contrast => contrast.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
+        if (decision.FailsMore.Any(entry => entry.Set == gain.Set)) return new(FailsMore, gain);
         if (Flaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
         if (gain.IsGain) return new(SettlesLater, gain);
-        return new(open.Where(one => one.IsAhead).All(one => one.IsSmall) ? SmallSoFar : MayBeNegligible, gain);
+        return new(open.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall) ? SmallSoFar : MayBeNegligible, gain);
     }
 
-    private static bool IsAheadByStalls(Contrast one) =>
-        one.MedianGain != 0 && (one.IsSignificant || one is { IsLikely: true, HidesHarm: true });
+    private static bool IsAheadByStalls(Contrast contrast) =>
+        contrast.MedianGain != 0 && (contrast.IsSignificant || contrast is { IsLikely: true, HidesHarm: true });
 
     private static Contrast Forwards(Contrast pair) => pair.MedianGain < 0 ? pair.Reversed : pair;
 
     /// <summary>A likely gain of either set that no suspected loss offsets; null for none.</summary>
     private static Contrast? LikelyGain(ScenarioResult result, Contrast[] open)
     {
-        Contrast[] both = [.. open, .. open.Select(one => one.Reversed)];
+        Contrast[] both = [.. open, .. open.Select(contrast => contrast.Reversed)];
         return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
             && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
     }

@@ -40,7 +40,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     {
         var why = NoVerdict.Find(result, decision);
         bool isOpen = decision.Outcome is DecisionOutcome.Inconclusive;
-        if (why.IsObstacle || decision.Forecast.Telling is not { } told)
+        if (why.IsObstacle || decision.Forecast.Telling is not { } reported)
         {
             if (!isOpen) return null;
             return why.NeedsSeeds ? "More seeds narrow the intervals." : "More seeds cannot rank the sets.";
@@ -48,22 +48,22 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
         if (result.Seeds < decision.FewestSeeds)
         {
-            string equivalence = told.IsWindowMetric ? "" : Invariant($", and equivalence {SequentialTest.MinForMean}");
+            string equivalence = reported.IsWindowMetric ? "" : Invariant($", and equivalence {SequentialTest.MinForMean}");
             return Invariant($"A difference needs at least {decision.FewestSeeds} seeds{equivalence}.");
         }
 
-        return OnSeeds(result, told);
+        return OnSeeds(result, reported);
     }
 
     /// <summary>The same for one comparison; null if it has a verdict.</summary>
-    public static string? OnSeeds(ScenarioResult result, Contrast? told)
+    public static string? OnSeeds(ScenarioResult result, Contrast? reported)
     {
-        if (told is null or { IsSignificant: true } or { IsEqual: true }) return null;
-        if (told is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete }) return "More seeds cannot rank the sets.";
-        string gap = told is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
-        string sets = new DisplayNames(result, isMarked: false).Sets([told.Set, told.Reference]);
-        return $"{sets} {gap} the {MarginOf(told)} margin in {result.Labelled(told.Metric).DisplayName}"
-            + $"{MetricFormatter.Under(told, result)}; {Forecast(told)}.";
+        if (reported is null or { IsSignificant: true } or { IsEqual: true }) return null;
+        if (reported is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete }) return "More seeds cannot rank the sets.";
+        string gap = reported is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
+        string sets = new DisplayNames(result, isMarked: false).Sets([reported.Set, reported.Reference]);
+        return $"{sets} {gap} the {MarginOf(reported)} margin in {result.Labelled(reported.Metric).DisplayName}"
+            + $"{MetricFormatter.Under(reported, result)}; {Forecast(reported)}.";
     }
 
     /// <summary>The whole reason, with the sets that it is about.</summary>
@@ -133,8 +133,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     private string Avoided(ScopedSymptom symptom)
     {
         string rival = result.SetsThatAvoid(symptom).First();
-        bool hasItToo = result.SymptomsOf(rival).Any(own =>
-            own.Symptom.Kind == symptom.Symptom.Kind && own.Scope.Condition == symptom.Scope.Condition);
+        bool hasItToo = result.SymptomsOf(rival).Any(scopedSymptom =>
+            scopedSymptom.Symptom.Kind == symptom.Symptom.Kind && scopedSymptom.Scope.Condition == symptom.Scope.Condition);
         string contrast = hasItToo ? $"is smaller with {name(rival)}" : $"{name(rival)} avoids";
         return $"has a problem that {contrast}: {SymptomLabel.NounOf(symptom.Symptom)}"
             + MetricFormatter.Under(symptom.Scope.Condition ?? result.Conditions[0], result);

@@ -93,14 +93,14 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
         StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
         string name = RareCauseTopic.Qualified(result, worst.Strategy);
-        RichText one = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
+        RichText text = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
             return $"The {risk} per upgrade is " + Joined(totals.Select(total =>
                 Say($"{SizeOf(total)} under {RareCauseTopic.Qualified(result, total.Strategy)}")), "and") + ".";
         }
 
-        return worst.Events == 0 ? Say($"{one}; no run halted.") : Say($"{one} (95% CI {Ends(worst)}).");
+        return worst.Events == 0 ? Say($"{text}; no run halted.") : Say($"{text} (95% CI {Ends(worst)}).");
     }
 
     /// <summary>Null if no run had one.</summary>

@@ -23,10 +23,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        IEnumerable<RichText?> told = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
+        IEnumerable<RichText?> reported = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
                 .. DescribeCommon(comparison, lines, places)];
-        foreach (RichText? sentence in told) yield return sentence;
+        foreach (RichText? sentence in reported) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
         {
             double longest = returns.Max(fate => fate.Size!.Value);

@@ -7,8 +7,8 @@ internal static class OverrideTopic
 {
     private static string Answer(ScenarioResult result)
     {
-        IGrouping<string, string> sets = result.OverriddenConditions.Where(one => one.IsRanked)
-            .GroupBy(one => one.Variant, one => one.Set).First();
+        IGrouping<string, string> sets = result.OverriddenConditions.Where(cancelled => cancelled.IsRanked)
+            .GroupBy(cancelled => cancelled.Variant, cancelled => cancelled.Set).First();
         return $"No verdict: '{sets.Key}' does not reach {OverrideText.Named(sets)}.";
     }
 

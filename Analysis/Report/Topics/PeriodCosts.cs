@@ -16,7 +16,7 @@ internal static class PeriodCosts
     {
         if (result.Subject is AnswerSubject.Impact || !ShortRuns.Matter(result)) return [];
         string[] metrics = [.. LatencySubject.Deciding(result), RunPeriods.RecoveryLength];
-        return from change in result.Estimates.Select(one => one.VersusBaseline).OfType<Contrast>()
+        return from change in result.Estimates.Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
                where metrics.Contains(PeriodMetrics.Plain(change.Metric))
                where !result.PrimaryMetrics.Contains(change.Metric)
                from loss in (Contrast[])[change, change.Reversed]
@@ -32,12 +32,12 @@ internal static class PeriodCosts
     private static bool IsAboutRecovery(ScenarioResult result, Contrast loss)
     {
         if (!loss.IsCost) return false;
-        SamplePeriods? own = SamplePeriods.Of(result, loss.Set, loss.Condition);
+        SamplePeriods? ownSample = SamplePeriods.Of(result, loss.Set, loss.Condition);
         SamplePeriods? other = SamplePeriods.Of(result, loss.Reference, loss.Condition);
-        if (own is not { IsDisturbed: true, HaltedRuns: 0 } || other is not { HaltedRuns: 0 }) return false;
+        if (ownSample is not { IsDisturbed: true, HaltedRuns: 0 } || other is not { HaltedRuns: 0 }) return false;
         if (loss.Metric is RunPeriods.RecoveryLength)
             return other.IsDisturbed && !result.RankingMetrics.Contains(Recovery.Time.Name);
-        return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery && IsLongEnough(own) && IsLongEnough(other);
+        return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery && IsLongEnough(ownSample) && IsLongEnough(other);
     }
 
     private static bool IsLongEnough(SamplePeriods side) =>

@@ -12,26 +12,26 @@ internal static class PeriodTopic
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
-        AnswerContent claims = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
-        if (OfWholeRun(result) is [_, ..] asked)
+        AnswerContent content = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
+        if (OfWholeRun(result) is [_, ..] requested)
         {
-            string have = asked is [_] ? "has" : "have";
-            return claims with
+            string have = requested is [_] ? "has" : "have";
+            return content with
             {
-                Reasons = [$"No set is disturbed, so {Joined(asked, "and")} {have} the whole run's value."],
+                Reasons = [$"No set is disturbed, so {Joined(requested, "and")} {have} the whole run's value."],
             };
         }
 
-        if (SamplePeriods.All(result) is not [_, ..] samples) return claims;
+        if (SamplePeriods.All(result) is not [_, ..] samples) return content;
         if (!result.AsksVerdict || !ShortRuns.Matter(result))
-            return claims with { Tables = result.Subject.IsUpgrade() ? PeriodTable.Build(result, samples) : [] };
-        return claims + new AnswerContent
+            return content with { Tables = result.Subject.IsUpgrade() ? PeriodTable.Build(result, samples) : [] };
+        return content + new AnswerContent
         {
             Evidence = [During(result, samples)],
 
             // These explain a ranking, for which a file with only limits does not ask.
             Reasons = result.HasDefaultMetric ? [] : [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
-            Assumptions = samples.GroupBy(one => one.Condition)
+            Assumptions = samples.GroupBy(sample => sample.Condition)
                 .Select(same => ("period", (RichText?)Times(result, [.. same]))),
         };
     }
@@ -39,7 +39,7 @@ internal static class PeriodTopic
     /// <summary>The metrics with a period that the scenario names, although no set is disturbed.</summary>
     public static string[] OfWholeRun(ScenarioResult result) =>
     [
-        .. result.PrimaryMetrics.Union(result.Bounds.Select(one => one.Metric))
+        .. result.PrimaryMetrics.Union(result.Bounds.Select(bound => bound.Metric))
             .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
     ];
 
@@ -88,17 +88,17 @@ internal static class PeriodTopic
     }
 
     private static string NameOf(IEnumerable<Disturbance> all) =>
-        all.Where(one => one.IsTemporary).Select(one => one.Kind).Distinct().ToArray() is [var only]
+        all.Where(disturbance => disturbance.IsTemporary).Select(disturbance => disturbance.Kind).Distinct().ToArray() is [var only]
             ? Strings.NameOf(only).Replace('-', ' ')
             : "disturbances";
 
     /// <summary>When the periods are under one condition.</summary>
     private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
     {
-        double from = sets.Min(one => one.DisturbedFrom)!.Value, until = sets.Max(one => one.DisturbedUntil)!.Value;
+        double from = sets.Min(sample => sample.DisturbedFrom)!.Value, until = sets.Max(sample => sample.DisturbedUntil)!.Value;
         RichText disturbed = $"Runs{MetricFormatter.Under(sets[0].Condition, result)} are disturbed "
             + $"{(until - from < 1 ? "at" : "from")} {Notation.Seconds.Range(from, until)}";
-        double[] lengths = [.. sets.Select(one => one.End - one.AfterFrom).OfType<double>()];
+        double[] lengths = [.. sets.Select(sample => sample.End - sample.AfterFrom).OfType<double>()];
         return lengths is [] ? Say($"{disturbed}.")
             : Say($"{disturbed}; after covers their last {Notation.Seconds.Range(lengths.Min(), lengths.Max())}.");
     }

@@ -15,17 +15,17 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
 
     /// <summary>The codes of the findings whose counts the sentences give in full.</summary>
     public string[] Codes => [.. result.Decides.Select(TallyOf).OfType<CountedRate>()
-        .Where(tally => TextOf(tally).IsComplete && !IsZero(tally)).Select(tally => tally.Code).OfType<string>()];
+        .Where(rate => TextOf(rate).IsComplete && !IsZero(rate)).Select(rate => rate.Code).OfType<string>()];
 
     /// <summary>Null unless Results has the metric as a count.</summary>
     public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
     /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
-    public RichText? Describe(CountedRate tally)
+    public RichText? Describe(CountedRate rate)
     {
-        if (tally.Code is null) return TextOf(tally with { Event = Window(tally) + tally.Event }).Sentences();
-        if (!IsZero(tally)) return TextOf(tally).IsComplete ? TextOf(tally).Sentences() : null;
-        return $"{MetricFormatter.Capitalized(tally.Event)} in no run"
+        if (rate.Code is null) return TextOf(rate with { Event = Window(rate) + rate.Event }).Sentences();
+        if (!IsZero(rate)) return TextOf(rate).IsComplete ? TextOf(rate).Sentences() : null;
+        return $"{MetricFormatter.Capitalized(rate.Event)} in no run"
             + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
     }
 
@@ -43,10 +43,10 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
         if (risks is []) return null;
         string start = $"The calculated risk {rate.Heading}";
         if (risks.Length > 1 && risks[0].Words.Equals(risks[^1].Words))
-            return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(one => one.Set))}.";
-        RichText[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(one => one.Words
-            + (result.Sets.Count > 1 ? $" with {names.Set(one.Set)}" : "")
-            + MetricFormatter.Under(one.Condition, result))];
+            return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(risk => risk.Set))}.";
+        RichText[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(entry => entry.Words
+            + (result.Sets.Count > 1 ? $" with {names.Set(entry.Set)}" : "")
+            + MetricFormatter.Under(entry.Condition, result))];
         return risks.Length > 2 ? Say($"{start} ranges from {ends[0]} to {ends[1]}.")
             : Say($"{start} is {Joined(ends, "and")}.");
     }
@@ -55,7 +55,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     private RatePerCase? RateBeside(string metric)
     {
         if (!RankingLeaders.CountsRuns(result)) return null;
-        if (result.Decides.Append(metric).Any(one => RateMetrics.Find(one) is not null))
+        if (result.Decides.Append(metric).Any(text => RateMetrics.Find(text) is not null))
             return RateMetrics.Find(metric);
         bool hasStarts = ReportedMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
         return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
@@ -63,12 +63,12 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
 
     /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.
     /// </summary>
-    private string Window(CountedRate tally) => tally.Rate is { DependsOnWindow: true }
-        && Rates.Arms.Any(arm => arm.Returns is null && tally.In(arm) is not null)
+    private string Window(CountedRate rate) => rate.Rate is { DependsOnWindow: true }
+        && Rates.Arms.Any(arm => arm.Returns is null && rate.In(arm) is not null)
             ? $"within {PeriodText.Length(Rates)}, "
             : "";
 
-    private bool IsZero(CountedRate tally) => Rates.Arms.All(arm => tally.In(arm) is null or { Events: 0, Censored: 0 });
+    private bool IsZero(CountedRate rate) => Rates.Arms.All(arm => rate.In(arm) is null or { Events: 0, Censored: 0 });
 
-    private FrequencyText TextOf(CountedRate tally) => new(Rates, tally);
+    private FrequencyText TextOf(CountedRate rate) => new(Rates, rate);
 }

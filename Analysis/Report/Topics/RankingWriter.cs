@@ -61,10 +61,10 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         string leader = present.Ranking[0].Set;
         IReadOnlyList<string> ruledOut = present.At(SetPlace.SealsIncorrectly);
-        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(one => one.Reversed))
-            .Where(one => one.Set == leader && ruledOut.Contains(one.Reference))
-            .Where(one => one.IsCost && result.RankingMetrics.Contains(one.Metric))
-            .MaxBy(one => one.Size);
+        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(contrast => contrast.Reversed))
+            .Where(contrast => contrast.Set == leader && ruledOut.Contains(contrast.Reference))
+            .Where(contrast => contrast.IsCost && result.RankingMetrics.Contains(contrast.Metric))
+            .MaxBy(contrast => contrast.Size);
         if (loss is null) return null;
         string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
             : $"is worse in {result.Labelled(loss.Metric).DisplayName}";

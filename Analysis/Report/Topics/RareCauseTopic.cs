@@ -147,8 +147,8 @@ internal static class RareCauseTopic
         RichText[] Row(Stratum stratum, Func<StratumRisk, RichText> cell) =>
         [
             $"per upgrade: divergence {Where(result, stratum)}",
-            .. strategies.Select(one =>
-                result.Find(one, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
+            .. strategies.Select(strategy =>
+                result.Find(strategy, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
         ];
 
         static RichText Share(StratumRisk risk) => OrderingRiskText.FigureOf(risk).Compact;
@@ -171,7 +171,7 @@ internal static class RareCauseTopic
             ["", .. strategies.Select(strategy => Qualified(result, strategy))],
             [
                 .. rows.Select(row => (RichText[])
-                    [row.Label, .. strategies.Select(one => Cell(result.Find(one, stratum, row.Outcome)))]),
+                    [row.Label, .. strategies.Select(strategy => Cell(result.Find(strategy, stratum, row.Outcome)))]),
             ], []);
 
         RichText Cell(StratumRisk? risk) => risk is not { Risk: { Low: not null, High: not null } } ? "-"

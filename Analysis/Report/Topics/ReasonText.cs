@@ -34,7 +34,7 @@ internal static class ReasonText
     private static RichText? WhyNodesDiverged(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
-        CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(one => (one.Cause, one.Role))
+        CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(entry => (entry.Cause, entry.Role))
             .Select(same => same.ToArray())];
         if (alike is []) return null;
         int divergedSets =
@@ -45,7 +45,7 @@ internal static class ReasonText
         if (alike is [var all] && all.Length == divergedSets && areKnown) return $"Why nodes diverged: {Clause(all)}.";
 
         DisplayNames names = new(result, isMarked: false);
-        IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(one => one.Set))}, "
+        IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(cause => cause.Set))}, "
             + Clause(same));
         return $"Why nodes diverged: {string.Join("; ", clauses)}.";
     }
@@ -53,9 +53,9 @@ internal static class ReasonText
     /// <summary>The cause that some sets share, with its count if they also have other divergences.</summary>
     private static string Clause(CommonestCause[] sets)
     {
-        (int cases, int total) = (sets.Sum(one => one.Cases.Count), sets.Sum(one => one.Total));
+        (int cases, int total) = (sets.Sum(cause => cause.Cases.Count), sets.Sum(cause => cause.Total));
         string share = cases == total ? "" : Invariant($" ({cases} of {total} divergences)");
-        bool areRestores = sets.SelectMany(one => one.Cases).All(one => one.Case.Kind is CaseKind.Restore);
+        bool areRestores = sets.SelectMany(cause => cause.Cases).All(windowed => windowed.Case.Kind is CaseKind.Restore);
         return (areRestores ? "after a restore from a backup, " : "") + Wording(sets[0].Cause, sets[0].Role) + share;
     }
 

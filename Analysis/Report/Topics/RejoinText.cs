@@ -9,7 +9,7 @@ internal static class RejoinText
 {
     /// <summary>Whether a metric does not rank a set under any condition.</summary>
     public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.CountIn(metric)
-        && result.Conditions.All(one => PrintedRates.ArmOf(result, set, one)?.Returns is { IsMistimed: true });
+        && result.Conditions.All(condition => PrintedRates.ArmOf(result, set, condition)?.Returns is { IsMistimed: true });
 
     /// <summary>Whether that leaves fewer than two of some sets to be compared in the primary metrics.</summary>
     public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>
@@ -19,7 +19,7 @@ internal static class RejoinText
     public static RichText? Describe(DivergenceResult result)
     {
         ILookup<bool, TimedRejoins> isMistimed =
-            result.Arms.Select(arm => arm.Returns).OfType<TimedRejoins>().ToLookup(one => one.IsMistimed);
+            result.Arms.Select(arm => arm.Returns).OfType<TimedRejoins>().ToLookup(rejoins => rejoins.IsMistimed);
         if (!isMistimed[true].Any()) return null;
         const string Reason =
             "A rolling upgrade is not ranked by its rate per rejoin, as it has no planned activation.";
@@ -30,7 +30,7 @@ internal static class RejoinText
 
     private static string? Missed(IEnumerable<TimedRejoins> returns)
     {
-        long[] medians = [.. returns.Select(one => one.OldBlocks).OfType<long>().Distinct().Order()];
+        long[] medians = [.. returns.Select(rejoins => rejoins.OldBlocks).OfType<long>().Distinct().Order()];
         if (medians is []) return null;
         string least = medians.Length > 1 ? FormattableString.Invariant($"{medians[0]} to ") : "";
         return least + Count((int)medians[^1], "old block");

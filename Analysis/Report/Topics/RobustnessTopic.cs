@@ -12,28 +12,28 @@ internal static class RobustnessTopic
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
         RobustnessResult robustness = result.Robustness!;
-        AnswerContent claims = new()
+        AnswerContent content = new()
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
             Tables = [.. Tables(robustness)],
             Key = Tables(robustness).FirstOrDefault(),
         };
-        if (result.Unchanged.NoSetCanDiffer) return claims;
+        if (result.Unchanged.NoSetCanDiffer) return content;
 
-        claims = claims with
+        content = content with
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
             Assumptions = SensitivityTopic.NotVaried(robustness.NotVaried, robustness.Unfit),
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };
-        if (result.HasUntestedSet) return claims;
+        if (result.HasUntestedSet) return content;
         string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
         RichText? assumed = result.Decision is not { } decision ? null
             : "With the assumed model: "
                 + Join("\n", new RankingWriter(result, decision).Write().List().Select(claim => claim.Content));
-        return claims + new AnswerContent
+        return content + new AnswerContent
         {
             Verdict = [result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0 ? null
                 : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
@@ -75,7 +75,7 @@ internal static class RobustnessTopic
 
         IReadOnlyList<string> sets = robustness.Unbeaten;
         string names = Capped(sets, "and");
-        if (robustness.Cases.Count(one => one.IsUntested) is > 0 and var untested)
+        if (robustness.Cases.Count(variant => variant.IsUntested) is > 0 and var untested)
         {
             return Invariant($"No verdict: not every set is tested in {Count(untested, "case")}. ")
                 + $"No set beats {sets[0]} in the rest.";
@@ -110,8 +110,8 @@ internal static class RobustnessTopic
                 .. metric.Select(worst => (RichText[])
                 [
                     worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
-                    format.Cell(robustness.Cases[0].Estimates.FirstOrDefault(one =>
-                        (one.Metric, one.Set) == (worst.Metric, worst.Set))?.Estimate),
+                    format.Cell(robustness.Cases[0].Estimates.FirstOrDefault(estimate =>
+                        (estimate.Metric, estimate.Set) == (worst.Metric, worst.Set))?.Estimate),
                     worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
                         : format.Cell(worst.Estimate),
                     MetricFormatter.Heading(worst.Case),
@@ -123,16 +123,16 @@ internal static class RobustnessTopic
     {
         IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
         return new SummaryTable("All tested cases: medians unless marked",
-            ["condition", "model variant", .. columns.Select(one => $"{one.Set}: {one.Metric} [{one.Unit}]"), "losers"],
+            ["condition", "model variant", .. columns.Select(estimate => $"{estimate.Set}: {estimate.Metric} [{estimate.Unit}]"), "losers"],
             [
-                .. robustness.Counted.Select(one => (RichText[])
+                .. robustness.Counted.Select(entry => (RichText[])
                 [
-                    MetricFormatter.Heading(one.Condition), one.Variant ?? "as assumed",
+                    MetricFormatter.Heading(entry.Condition), entry.Variant ?? "as assumed",
                     .. from column in columns
-                       let own = one.Estimates.FirstOrDefault(there =>
-                           (there.Metric, there.Set) == (column.Metric, column.Set))?.Estimate
-                       select new MetricFormatter(column.Metric, [column.Estimate?.Value, own?.Value]).Cell(own),
-                    string.Join("; ", one.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
+                       let estimate = entry.Estimates.FirstOrDefault(metricEstimate =>
+                           (metricEstimate.Metric, metricEstimate.Set) == (column.Metric, column.Set))?.Estimate
+                       select new MetricFormatter(column.Metric, [column.Estimate?.Value, estimate?.Value]).Cell(estimate),
+                    string.Join("; ", entry.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
                 ]),
             ], []);
     }
@@ -145,6 +145,6 @@ internal static class RobustnessTopic
         RichText start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
                 : Say($"{format.DisplayName} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
-        return $"{start}, " + $"{Where(robustness.Cases.First(one => one.Name == worst.Case))}.";
+        return $"{start}, " + $"{Where(robustness.Cases.First(variant => variant.Name == worst.Case))}.";
     }
 }

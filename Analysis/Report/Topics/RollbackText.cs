@@ -34,13 +34,13 @@ internal static class RollbackText
     /// <param name="Runs">Those in which a node started the old image after it diverged, and was not repaired.</param>
     private sealed record Tally(DivergenceArm Arm, int Runs)
     {
-        public static Tally Of(DivergenceArm arm) => new(arm, arm.Cases.Where(one => one.Case.Role is Role.Execution)
-            .GroupBy(one => (one.Run, one.Case.Node), one => one.Case)
-            .Where(node => WentBack([.. node.SkipWhile(one => one.Divergence is not { RepairedAt: null })]))
+        public static Tally Of(DivergenceArm arm) => new(arm, arm.Cases.Where(windowed => windowed.Case.Role is Role.Execution)
+            .GroupBy(windowed => (windowed.Run, windowed.Case.Node), windowed => windowed.Case)
+            .Where(node => WentBack([.. node.SkipWhile(nodeCase => nodeCase.Divergence is not { RepairedAt: null })]))
             .DistinctBy(node => node.Key.Run).Count());
 
         /// <param name="cases">A node's cases, from the one in which it diverged.</param>
-        private static bool WentBack(DivergenceCase[] cases) => cases.Any(one =>
-            one is { WasDiverged: true, Group.IsImageNew: false } && one.Image != cases[0].Image);
+        private static bool WentBack(DivergenceCase[] cases) => cases.Any(nodeCase =>
+            nodeCase is { WasDiverged: true, Group.IsImageNew: false } && nodeCase.Image != cases[0].Image);
     }
 }

@@ -17,24 +17,24 @@ internal static class RuleRolloutText
     public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.RuleRollouts is not { } all) return null;
-        RuleRollout[] rolling = [.. all.Where(one => one.IsNodeByNode)];
-        AnswerContent claims =
-            new() { Assumptions = [("messages", rolling.Any(one => one.AddsMessage) ? UnknownMessage : null)] };
+        RuleRollout[] rolling = [.. all.Where(rollout => rollout.IsNodeByNode)];
+        AnswerContent content =
+            new() { Assumptions = [("messages", rolling.Any(rollout => rollout.AddsMessage) ? UnknownMessage : null)] };
         if (!result.Subject.IsUpgrade() || rolling.Length > 1 || all.Count > rolling.Length + 1)
-            return claims with { Reasons = [.. all.Select(DescribeRollout)], Values = Disputes(all) };
+            return content with { Reasons = [.. all.Select(DescribeRollout)], Values = Disputes(all) };
         RuleRollout first = rolling.FirstOrDefault(all[0]);
-        claims = claims with
+        content = content with
         {
             Verdict = [Verdict(result, first)],
             Recommended = [first.Set],
-            Evidence = [.. all.Where(one => one != first).Select(DescribeRollout)],
+            Evidence = [.. all.Where(rollout => rollout != first).Select(DescribeRollout)],
         };
-        if (!AsksOnlyThis(result)) return claims with { Values = Disputes(all) };
+        if (!AsksOnlyThis(result)) return content with { Values = Disputes(all) };
         SummaryTable table = Table(all);
-        return claims with { Tables = [table], Key = table };
+        return content with { Tables = [table], Key = table };
 
-        string DescribeRollout(RuleRollout one) => one.RunsWithHalt > 0 ? $"{one.Set}: {Verdict(result, one)}"
-            : $"{one.Set}: {Verdict(result, one)[..^1]}{SymptomText.Beside(result, one.Set)}.";
+        string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0 ? $"{rollout.Set}: {Verdict(result, rollout)}"
+            : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Beside(result, rollout.Set)}.";
     }
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
@@ -42,37 +42,37 @@ internal static class RuleRolloutText
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
-    private static RichText[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(one => one.RunsWithDispute > 0)
-        .Select(one => RichText.Say($"Runs of {one.Set} with a disputed leader: {one.RunsWithDispute} of {one.Runs}."))];
+    private static RichText[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(rollout => rollout.RunsWithDispute > 0)
+        .Select(rollout => RichText.Say($"Runs of {rollout.Set} with a disputed leader: {rollout.RunsWithDispute} of {rollout.Runs}."))];
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
         "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],
         [
-            .. all.Select(one => (string[])
+            .. all.Select(rollout => (string[])
             [
-                one.Set + ArmLabels.NotInFlowGo,
-                .. ((int[])[one.RunsWithDispute, one.RunsWithDivergence, one.RunsWithStall, one.RunsWithHalt])
-                    .Select(runs => Invariant($"{runs}/{one.Runs}")),
+                rollout.Set + ArmLabels.NotInFlowGo,
+                .. ((int[])[rollout.RunsWithDispute, rollout.RunsWithDivergence, rollout.RunsWithStall, rollout.RunsWithHalt])
+                    .Select(runs => Invariant($"{runs}/{rollout.Runs}")),
             ]),
         ], []);
 
-    private static string Verdict(ScenarioResult result, RuleRollout one) => one switch
+    private static string Verdict(ScenarioResult result, RuleRollout rollout) => rollout switch
     {
-        { IsNodeByNode: false } => $"With a protocol version, the new rules (not in flow-go) had {Evidence(one)}.",
+        { IsNodeByNode: false } => $"With a protocol version, the new rules (not in flow-go) had {Evidence(rollout)}.",
         { RunsWithDispute: > 0 } =>
-            $"The new rules (not in flow-go) need a protocol version: node by node, they had {Evidence(one)}.",
+            $"The new rules (not in flow-go) need a protocol version: node by node, they had {Evidence(rollout)}.",
         { ChangesLeaders: true } => "The new rules (not in flow-go) need a protocol version, as they change the "
-            + $"leaders, although node by node they had {Evidence(one)}.",
-        _ when one.RunsWithHalt > 0 || result.SymptomsOf(one.Set).Any() =>
-            $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(one)}.",
+            + $"leaders, although node by node they had {Evidence(rollout)}.",
+        _ when rollout.RunsWithHalt > 0 || result.SymptomsOf(rollout.Set).Any() =>
+            $"The new rules (not in flow-go) are not shown to be safe node by node: they had {Evidence(rollout)}.",
         { AddsMessage: true } =>
             "The new rules (not in flow-go) can ship node by node if old nodes relay QC messages: "
-                + $"{Evidence(one)}.",
-        _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(one)}.",
+                + $"{Evidence(rollout)}.",
+        _ => $"The new rules (not in flow-go) can ship node by node: {Evidence(rollout)}.",
     };
 
-    private static string Evidence(RuleRollout one) => one is { RunsWithDispute: 0, RunsWithHalt: 0 }
-        ? $"no disputed leader and no halt in {Count(one.Runs, "run")}"
-        : Invariant($"disputed leaders in {one.RunsWithDispute} of {Count(one.Runs, "run")} ")
-            + (one.RunsWithHalt == 0 ? "and no halt" : "and halted the chain");
+    private static string Evidence(RuleRollout rollout) => rollout is { RunsWithDispute: 0, RunsWithHalt: 0 }
+        ? $"no disputed leader and no halt in {Count(rollout.Runs, "run")}"
+        : Invariant($"disputed leaders in {rollout.RunsWithDispute} of {Count(rollout.Runs, "run")} ")
+            + (rollout.RunsWithHalt == 0 ? "and no halt" : "and halted the chain");
 }

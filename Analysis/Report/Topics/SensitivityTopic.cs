@@ -15,18 +15,18 @@ internal static class SensitivityTopic
     {
         SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
         SensitivityAnswer[] answers = InOrder(sensitivity);
-        int tested = answers[0].Variants.Count(one => !one.IsUntested);
+        int tested = answers[0].Variants.Count(effect => !effect.IsUntested);
         bool leads = !InputTopic.Leads(result);
-        AnswerContent claims = new()
+        AnswerContent content = new()
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(tested + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Tables = [.. answers.Select(Table)],
             Key = Table(answers[0]),
         };
-        if (result.Unchanged.NoSetCanDiffer) return claims;
+        if (result.Unchanged.NoSetCanDiffer) return content;
 
-        claims = claims with
+        content = content with
         {
             Assumptions = NotVaried(sensitivity.NotVaried, sensitivity.Unfit),
             Notes =
@@ -35,14 +35,14 @@ internal static class SensitivityTopic
                     : "Shift: the median of the per-seed changes from the assumed model, which need not equal the "
                         + "change of the medians.")
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",
-                .. sensitivity.Combined.Select(one =>
-                    $"{MetricFormatter.Capitalized(VariedAnswer.Together)}, {one.Name}: "
-                    + $"{string.Join(", ", one.Variants)}."),
+                .. sensitivity.Combined.Select(variant =>
+                    $"{MetricFormatter.Capitalized(VariedAnswer.Together)}, {variant.Name}: "
+                    + $"{string.Join(", ", variant.Variants)}."),
             ],
         };
-        if (result.HasUntestedSet) return claims;
+        if (result.HasUntestedSet) return content;
 
-        return claims with
+        return content with
         {
             Verdict = [(leads ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
                 ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
@@ -60,9 +60,9 @@ internal static class SensitivityTopic
 
     /// <summary>The per-metric results in report order: reversed verdicts first.</summary>
     public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
-        .OrderByDescending(one => one.Variants.Any(variant => variant.Reverses))
-        .ThenByDescending(one => one.Variants.Any(variant => variant.MayReverse))
-        .ThenByDescending(one => one.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
+        .OrderByDescending(answer => answer.Variants.Any(variant => variant.Reverses))
+        .ThenByDescending(answer => answer.Variants.Any(variant => variant.MayReverse))
+        .ThenByDescending(answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
 
     public static IEnumerable<(string, RichText?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
         from names in all.GroupBy(name => unfit.Contains(name))
@@ -79,23 +79,23 @@ internal static class SensitivityTopic
         if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: VerdictKind.Better or VerdictKind.Worse }
-            && answer.Variants.Append(answer.Assumed).Any(one => one.HoldsForMostRuns);
+            && answer.Variants.Append(answer.Assumed).Any(effect => effect.HoldsForMostRuns);
         string claim =
             $"{answer.Set} is {(isTypical ? "typically " : "")}{Relation(answer.Assumed)} {answer.Reference}";
         claim += $" in {metric}";
-        if (answer.Variants.FirstOrDefault(one => one.Reverses) is { } reversed)
+        if (answer.Variants.FirstOrDefault(effect => effect.Reverses) is { } reversed)
         {
             return $"The verdict depends on {Subject(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
                 + $"{reversed.Name}.";
         }
 
-        if (answer.Variants.FirstOrDefault(one => one.MayReverse) is { } open)
+        if (answer.Variants.FirstOrDefault(effect => effect.MayReverse) is { } open)
             return $"The verdict may depend on {Subject(open)}: {claim} as assumed, but {open.Name} may reverse that.";
         string end = $". The difference {influence}.";
         if (!answer.Assumed.IsDecided)
             return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
-        if (answer.Variants.All(one => one.IsDecided)) return $"{claim} under every tested model variant{end}";
-        if (answer.Variants.FirstOrDefault(one => one.IsUntested) is { } left)
+        if (answer.Variants.All(effect => effect.IsDecided)) return $"{claim} under every tested model variant{end}";
+        if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } left)
             return $"{claim} as assumed; {left.Name} is {ContrastText.NotTested}{end}";
         return $"{claim}; no model variant is shown to reverse that{end}";
     }
@@ -106,7 +106,7 @@ internal static class SensitivityTopic
         MetricFormatter format = AmountsOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
-        string level = rows.Max(one => one.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
+        string level = rows.Max(effect => effect.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
         return new SummaryTable(
             MetricFormatter.Capitalized(format.Label)
                 + (isDifference ? $", {answer.Set} minus {answer.Reference}" : "")
@@ -114,17 +114,17 @@ internal static class SensitivityTopic
             ["", isDifference ? "difference" : "value", $"paired shift{level}",
                 .. isDifference ? ["verdict"] : (string[])[]],
             [
-                .. rows.Select(one => (RichText[])
+                .. rows.Select(effect => (RichText[])
                 [
-                    one.Name,
-                    one == answer.Assumed && one.Estimate is { } assumed ? format.Format(assumed, isDifference).Wide
-                        : format.Cell(one.Estimate, isDifference),
-                    one.Shift is null ? "" : format.Paired(one.Shift),
-                    .. isDifference ? [Verdict(one)] : (string[])[],
+                    effect.Name,
+                    effect == answer.Assumed && effect.Estimate is { } assumed ? format.Format(assumed, isDifference).Wide
+                        : format.Cell(effect.Estimate, isDifference),
+                    effect.Shift is null ? "" : format.Paired(effect.Shift),
+                    .. isDifference ? [Verdict(effect)] : (string[])[],
                 ]),
             ], [])
         {
-            Tones = [.. rows.Select(one => one.Reverses ? Tone.Bad : Tone.Plain)],
+            Tones = [.. rows.Select(effect => effect.Reverses ? Tone.Bad : Tone.Plain)],
         };
     }
 
@@ -148,21 +148,21 @@ internal static class SensitivityTopic
     {
         if (answer.Reference is null || answer.Assumed.Estimate is null) yield break;
         // Variants that are conclusive where the scenario's own model is not, or vice versa.
-        VariantEffect[] others = [.. answer.Variants.Where(one =>
-            one.IsDecided != answer.Assumed.IsDecided && !one.MayReverse && !one.IsUntested)];
+        VariantEffect[] others = [.. answer.Variants.Where(effect =>
+            effect.IsDecided != answer.Assumed.IsDecided && !effect.MayReverse && !effect.IsUntested)];
         if (others.Length == 0) yield break;
-        yield return answer.Assumed.IsDecided ? Say($"It is inconclusive with {Named(others, one => one.Name)}.")
-            : Say($"{answer.Set} is {Named(others, one => $"{Verdict(one)} with {one.Name}")}.");
+        yield return answer.Assumed.IsDecided ? Say($"It is inconclusive with {Named(others, effect => effect.Name)}.")
+            : Say($"{answer.Set} is {Named(others, effect => $"{Verdict(effect)} with {effect.Name}")}.");
     }
 
     private static IEnumerable<RichText> Winners(ScenarioResult result, SensitivityResult sensitivity)
     {
         Decision? decision = result.Decision;
-        VariantDecision[] others = [.. sensitivity.Decisions.Where(one => one.Winners.Count > 0
-            && !one.Winners.Intersect(decision?.Winners ?? []).Any())];
+        VariantDecision[] others = [.. sensitivity.Decisions.Where(variantDecision => variantDecision.Winners.Count > 0
+            && !variantDecision.Winners.Intersect(decision?.Winners ?? []).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
         yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
-            + $"{Named(others, one => $"{Joined(one.Winners, "and")} with {one.Variant}")}.";
+            + $"{Named(others, variantDecision => $"{Joined(variantDecision.Winners, "and")} with {variantDecision.Variant}")}.";
     }
 
     private static string Subject(VariantEffect variant) =>
@@ -171,9 +171,9 @@ internal static class SensitivityTopic
     /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
     public static RichText Range(SensitivityAnswer answer, string? assumption)
     {
-        IntervalEstimate[] values = [.. answer.Variants.Where(one =>
-                one.Assumption == (assumption ?? one.Assumption))
-            .Append(answer.Assumed).Select(one => one.Estimate).OfType<IntervalEstimate>().OrderBy(one => one.Value)];
+        IntervalEstimate[] values = [.. answer.Variants.Where(effect =>
+                effect.Assumption == (assumption ?? effect.Assumption))
+            .Append(answer.Assumed).Select(effect => effect.Estimate).OfType<IntervalEstimate>().OrderBy(estimate => estimate.Value)];
         return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
     }
 }

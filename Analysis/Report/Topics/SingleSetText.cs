@@ -24,7 +24,7 @@ internal static class SingleSetText
         RankingCounts counts = new(result, new DisplayNames(result));
         bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
         RichText?[] values = !hasTable ? [] : [.. result.Decides.Where(IsUnreported).Select(metric =>
-            counts.TallyOf(metric) is { } tally ? counts.Describe(tally) : Mean(result, metric))];
+            counts.TallyOf(metric) is { } rate ? counts.Describe(rate) : Mean(result, metric))];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
             && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsAboutNodes);
         RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Describe(rates)
@@ -60,7 +60,7 @@ internal static class SingleSetText
     /// </summary>
     private static string? Limits(ScenarioResult result)
     {
-        LimitResult? unmet = result.Limits.FirstOrDefault(one => one.State is not LimitState.Met);
+        LimitResult? unmet = result.Limits.FirstOrDefault(limit => limit.State is not LimitState.Met);
         if (unmet is { State: LimitState.Broken })
             return $"{unmet.Set} breaks the limit {unmet.Limit}"
                 + $"{MetricFormatter.Under(unmet.Condition, result, unmet.Metric)}.";
@@ -100,18 +100,18 @@ internal static class SingleSetText
         IEnumerable<string> metrics = IsReached(result) ? result.Decides : result.PrimaryMetrics;
         return metrics.Where(metric => metric != told && !IsUnreached(result, metric))
             .Select(metric => result.Find(metric, result.Sets[0])).OfType<MetricEstimate>()
-            .Select(one => Value(result, one));
+            .Select(estimate => Value(result, estimate));
     }
 
     private static RichText Value(ScenarioResult result, MetricEstimate main)
     {
-        MetricEstimate[] others = [.. result.Estimates.Where(one => one != main && one.Estimate is not null
-            && one.Metric == main.Metric)];
+        MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main && metricEstimate.Estimate is not null
+            && metricEstimate.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)
         {
-            if (Worst(others, usual: 0) is not { Estimate: { } value } there) return Unmeasured(result, main.Metric);
+            if (Worst(others, usual: 0) is not { Estimate: { } value } metricEstimate) return Unmeasured(result, main.Metric);
             MetricFormatter alone = new(main.Metric, [value.Value]);
-            string where = MetricFormatter.Under(there.Condition, result);
+            string where = MetricFormatter.Under(metricEstimate.Condition, result);
             return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
         }
 
@@ -125,7 +125,7 @@ internal static class SingleSetText
             { SkewedMean: { } mean } => Say($" in the median run, but {format.Text(mean)} on average"),
             _ => format.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
-        MetricEstimate? worst = Worst(others.Where(one => one.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
+        MetricEstimate? worst = Worst(others.Where(metricEstimate => metricEstimate.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
         RichText under = worst is null ? ""
             : Say($", and {format.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
@@ -134,12 +134,12 @@ internal static class SingleSetText
     /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the usual value.
     /// </summary>
     private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
-        estimates.MaxBy(one => MetricCatalogue.Named(one.Metric).Criterion.Preferred switch
+        estimates.MaxBy(metricEstimate => MetricCatalogue.Named(metricEstimate.Metric).Criterion.Preferred switch
         {
-            PreferredDirection.Lower => one.Estimate!.Value,
-            PreferredDirection.Higher => -one.Estimate!.Value,
-            PreferredDirection.Zero => Math.Abs(one.Estimate!.Value),
-            _ => Math.Abs(one.Estimate!.Value - usual),
+            PreferredDirection.Lower => metricEstimate.Estimate!.Value,
+            PreferredDirection.Higher => -metricEstimate.Estimate!.Value,
+            PreferredDirection.Zero => Math.Abs(metricEstimate.Estimate!.Value),
+            _ => Math.Abs(metricEstimate.Estimate!.Value - usual),
         });
 
     private static string Unmeasured(ScenarioResult result, string metric)
@@ -153,7 +153,7 @@ internal static class SingleSetText
 
     /// <summary>Whether a metric is of a period that the runs ended before, which the answer says separately.</summary>
     private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.Has(metric)
-        && !IsReached(result) && result.Estimates.All(one => one.Metric != metric || one.Estimate is null);
+        && !IsReached(result) && result.Estimates.All(metricEstimate => metricEstimate.Metric != metric || metricEstimate.Estimate is null);
 
     private static bool IsReached(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };

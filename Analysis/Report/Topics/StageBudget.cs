@@ -37,7 +37,7 @@ internal sealed class StageBudget
     private StageBudget(ScenarioResult result, SampleBudget[] all, string subject)
     {
         (this.result, this.all) = (result, all);
-        Compared = [.. all.Where(one => one.Runs > 0 && (one.Set == result.Sets[0] || one.Set == subject))];
+        Compared = [.. all.Where(budget => budget.Runs > 0 && (budget.Set == result.Sets[0] || budget.Set == subject))];
         Sets = Leading(MaxSets);
     }
 
@@ -62,9 +62,9 @@ internal sealed class StageBudget
         get
         {
             if (Compared.Count < 2) return [];
-            StageText[] asked = [.. Stages.Where(stage => !(stage.Stage > LastRequested(result)))];
-            double least = MinChange * Compared.Max(set => asked.Sum(stage => set.Means[stage.Index]));
-            StageText[] largest = [.. asked.Where(stage => Size(stage) > least).OrderByDescending(Size)];
+            StageText[] requested = [.. Stages.Where(stage => !(stage.Stage > LastRequested(result)))];
+            double min = MinChange * Compared.Max(set => requested.Sum(stage => set.Means[stage.Index]));
+            StageText[] largest = [.. requested.Where(stage => Size(stage) > min).OrderByDescending(Size)];
             if (largest is [var first, ..] && IsClear(first)) largest = [.. largest.TakeWhile(IsClear)];
             return [.. largest.Take(MaxNamed)];
 
@@ -85,12 +85,12 @@ internal sealed class StageBudget
         SampleBudget[] budgets = Reported(result);
         if (All(result, budgets, null) is not [var first, ..] conditions)
         {
-            return budgets.All(one => one.IsStored) ? null
+            return budgets.All(budget => budget.IsStored) ? null
                 : new AnswerContent { Notes = [$"The time to seal by stage is {SymptomText.NotStored}."] };
         }
 
         bool isCompared = IsRequested(result) || result is { HasDefaultMetric: true, Subject: AnswerSubject.Metrics };
-        SummaryTable[] tables = [.. conditions.Select(one => one.Table(one.all))];
+        SummaryTable[] tables = [.. conditions.Select(budget => budget.Table(budget.all))];
         return new AnswerContent
         {
             Details = [isCompared ? first.Sentence() : null],
@@ -131,22 +131,22 @@ internal sealed class StageBudget
         string other = candidates.OfType<string>().FirstOrDefault(set => set != result.Sets[0], result.Sets[0]);
         return
         [
-            .. budgets.GroupBy(one => one.Condition)
-                .Where(sets => sets.Any(one => one.Runs > 0)).Select(sets => new StageBudget(result, [.. sets], other))
-                .OrderByDescending(one => IsRequested(result) && one.Condition == basis?.Condition),
+            .. budgets.GroupBy(budget => budget.Condition)
+                .Where(sets => sets.Any(budget => budget.Runs > 0)).Select(sets => new StageBudget(result, [.. sets], other))
+                .OrderByDescending(budget => IsRequested(result) && budget.Condition == basis?.Condition),
         ];
     }
 
     private static LatencyStage? LastRequested(ScenarioResult result) => Explained
-        .Where(one => one.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
-        .Max(one => (LatencyStage?)one.Last);
+        .Where(entry => entry.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
+        .Max(entry => (LatencyStage?)entry.Last);
 
     private double Change(StageText stage) => Compared[1].Means[stage.Index] - Compared[0].Means[stage.Index];
 
     private bool IsClear(StageText stage) => Compared[1].DiffersClearly(Compared[0], stage.Index);
 
     /// <summary>The compared sets and the first others, in the scenario's order.</summary>
-    private SampleBudget[] Leading(int most) => [.. all.Intersect(Compared.Union(all).Take(most))];
+    private SampleBudget[] Leading(int max) => [.. all.Intersect(Compared.Union(all).Take(max))];
 
     private RichText? Sentence()
     {

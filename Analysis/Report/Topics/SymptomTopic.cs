@@ -18,16 +18,16 @@ internal static class SymptomTopic
     /// </summary>
     private static string? Understated(ScenarioResult result)
     {
-        var symptoms = result.Samples.SelectMany(one => one.Symptoms).SelectMany(one => one.Each).ToArray();
+        var symptoms = result.Samples.SelectMany(scope => scope.Symptoms).SelectMany(symptom => symptom.Each).ToArray();
         Measurement[] runs =
         [
-            .. symptoms.Where(one => one.IsUnderstated).Select(one => one.Run)
+            .. symptoms.Where(symptom => symptom.IsUnderstated).Select(symptom => symptom.Run)
                 .OrderByDescending(run => run[WindowMetrics.FinalizationStall.Name]),
             .. LivenessRow.List(result).SelectMany(row => row.Runs)
                 .Where(LivenessRow.MayHaveUnseenStall)
                 .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
-            .. symptoms.Where(one => one.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
-                .Select(one => one.Run).Where(RealLengths.MayHideBackOff),
+            .. symptoms.Where(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+                .Select(symptom => symptom.Run).Where(RealLengths.MayHideBackOff),
         ];
         // The wait for a late quorum has its real length already.
         if (runs.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault()

@@ -13,13 +13,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
     {
-        AnswerContent claims = new()
+        AnswerContent content = new()
         {
             Tables = [.. Values(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)] : (SummaryTable[])[]],
         };
-        if (result.Unchanged.NoSetCanDiffer) return claims;
+        if (result.Unchanged.NoSetCanDiffer) return content;
 
-        claims = claims with
+        content = content with
         {
             Assumptions = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (RichText?)text)),
                 .. RangeEnds().Select(text => ("search", (RichText?)text))],
@@ -31,10 +31,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
             ],
         };
-        if (result.HasUntestedSet) return claims;
+        if (result.HasUntestedSet) return content;
 
         string? advised = tune.Overall.Set ?? RankingLeaders.RecommendedByTune(result);
-        return claims + new AnswerContent
+        return content + new AnswerContent
         {
             Verdict = [Answer()],
             Recommended = [.. new[] { advised, Stopgap }.OfType<string>()],
@@ -50,7 +50,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
     private bool NamesFlagsOnly => !AdvisesFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
-        || (tune.FlagsOnly is { } own && own.Set != tune.Overall.Set));
+        || (tune.FlagsOnly is { } choice && choice.Set != tune.Overall.Set));
 
     /// <summary>Whether the overall advice is to change flags.</summary>
     private bool AdvisesFlags =>
@@ -65,26 +65,26 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> Advised =>
-        tune.Chosen.Where(one => one.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
+        tune.Chosen.Where(proposedSet => proposedSet.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
 
     /// <summary>A row per changed parameter, a column per set; nothing without changes.</summary>
     public IEnumerable<SummaryTable> Values()
     {
-        ProposedSet[] sets = [.. tune.Chosen, .. tune.Proposals.Where(one => !tune.Chosen.Contains(one))];
+        ProposedSet[] sets = [.. tune.Chosen, .. tune.Proposals.Where(set => !tune.Chosen.Contains(set))];
         string[][] rows =
         [
-            .. from change in sets.SelectMany(set => set.Changes).DistinctBy(one => one.Name)
+            .. from change in sets.SelectMany(set => set.Changes).DistinctBy(parameter => parameter.Name)
                orderby change.NeedsRelease
                select (string[])[change.Name, change.Today, .. sets.Select(set =>
-                   set.Changes.FirstOrDefault(one => one.Name == change.Name)?.Value ?? "same")],
+                   set.Changes.FirstOrDefault(parameter => parameter.Name == change.Name)?.Value ?? "same")],
         ];
         if (rows.Length == 0) yield break;
-        yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(one => one.Set)],
+        yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(proposedSet => proposedSet.Set)],
         [
             .. rows,
-            ["needs", "", .. sets.Select(one =>
-                one.HasOtherChanges ? "other changes too" : one.NeedsRelease ? "a release"
-                    : one.Changes.All(change => change.IsFlag) ? "flags only" : "more than flags")],
+            ["needs", "", .. sets.Select(set =>
+                set.HasOtherChanges ? "other changes too" : set.NeedsRelease ? "a release"
+                    : set.Changes.All(change => change.IsFlag) ? "flags only" : "more than flags")],
         ], []);
     }
 
@@ -167,8 +167,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Serious(string set) => result.Drawbacks
-        .Where(one => one.IsSerious && one.Contrast.Set == set)
-        .OrderByDescending(one => one.IsOffSchedule).FirstOrDefault();
+        .Where(drawback => drawback.IsSerious && drawback.Contrast.Set == set)
+        .OrderByDescending(drawback => drawback.IsOffSchedule).FirstOrDefault();
 
     /// <summary>
     /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
@@ -235,7 +235,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
-        string[] ties = [.. choice.Decision.Winners.Where(one => one != set.Set)];
+        string[] ties = [.. choice.Decision.Winners.Where(winner => winner != set.Set)];
         if (ties.Length > 0 && ties.Length < choice.Decision.Winners.Count)
         {
             yield return choice.Decision.AreEquivalent ? $"{set.Set} is equivalent to {Joined(ties, "and")}."
@@ -245,7 +245,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         if (choice.Advice is TuneAdvice.Change && RankingLeaders.MissOf(result, set.Set) is null
             && set.Flags is { } flags)
             yield return $"Flags: {flags}";
-        if (set.NeedsRelease && set.Changes.Any(one => one.IsFlag))
+        if (set.NeedsRelease && set.Changes.Any(parameter => parameter.IsFlag))
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 

@@ -10,7 +10,7 @@ internal static class UnchangedText
     public static AnswerContent Describe(ScenarioResult result)
     {
         string[] builtIn =
-            [.. result.Unchanged.Inputs.Where(one => !NoEffectFindings.IsFinding(result, one)).Select(one => one.Name)];
+            [.. result.Unchanged.Inputs.Where(input => !NoEffectFindings.IsFinding(result, input)).Select(input => input.Name)];
         return new AnswerContent
         {
             Verdict = [Answer(result)],
@@ -33,7 +33,7 @@ internal static class UnchangedText
     {
         if (!result.Unchanged.NoSetDiffers) return null;
         string sets = result.HasCells ? "cells" : result.IsSearch ? "sets that the search tried" : "sets";
-        if (result.Unchanged.Inputs.Select(one => NoEffectFindings.Reason(one, result)).Distinct().ToArray()
+        if (result.Unchanged.Inputs.Select(input => NoEffectFindings.Reason(input, result)).Distinct().ToArray()
             is [{ } reason])
             return $"Nothing was compared, as {reason}.";
         return result.Unchanged.NoSetCanDiffer

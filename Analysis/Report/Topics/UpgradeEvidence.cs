@@ -76,7 +76,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         }
 
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
-            && result.Estimates.Any(one => IsPause(one.Metric) && one.Estimate?.Value == 0))
+            && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric) && metricEstimate.Estimate?.Value == 0))
         {
             yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "
                 + "downtime, and of at least 10 s.";

@@ -16,5 +16,5 @@ internal static class ComposedAnswerWriter
     }
 
     /// <summary>A statement as Markdown, ending with an empty line.</summary>
-    public static string Markdown(ComposedAnswer statement) => MarkdownAnswer.Format(statement);
+    public static string Markdown(ComposedAnswer answer) => MarkdownAnswer.Format(answer);
 }

@@ -40,21 +40,21 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     private bool Fits(KeyColumn[] columns) =>
         RoomBeside(Widths(columns, MaxHeadingLines)) >= Min;
 
-    private int RoomBeside(int[] widths) => width - Gap - widths.Sum(one => one + Gap);
+    private int RoomBeside(int[] widths) => width - Gap - widths.Sum(number => number + Gap);
 
     private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
-        int least = Min, ample = Math.Max(least, Math.Min(labelWidth, AmpleLabel));
+        int min = Min, ample = Math.Max(min, Math.Min(labelWidth, AmpleLabel));
         int lines = Enumerable.Range(1, MaxHeadingLines).FirstOrDefault(
-            most => RoomBeside(Widths(columns, most)) >= (most < DefaultHeadingLines ? ample : least),
+            max => RoomBeside(Widths(columns, max)) >= (max < DefaultHeadingLines ? ample : min),
             MaxHeadingLines);
         int[] values = Widths(columns, lines);
-        int first = Math.Clamp(RoomBeside(values), least, Math.Max(labelWidth, table.Corner.Length));
+        int first = Math.Clamp(RoomBeside(values), min, Math.Max(labelWidth, table.Corner.Length));
         int[] widths = [first, .. values];
         WriteRow(text, [first, .. Groups(columns).Select(group => Span(values[group]))],
             [[], .. Groups(columns).Select(group => Wrapped(columns[group][0].Group, Span(values[group])))]);
         WriteRow(text, widths,
-            [Wrapped(table.Corner, first), .. columns.Select((one, i) => Wrapped(one.Heading, values[i]))]);
+            [Wrapped(table.Corner, first), .. columns.Select((column, i) => Wrapped(column.Heading, values[i]))]);
         foreach ((int i, KeyRow row) in table.Rows.Index())
         {
             KeyRow? above = table.Rows.ElementAtOrDefault(i - 1);
@@ -62,7 +62,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
             string[][] cells =
             [
                 [.. TerminalLines.Wrapped(Indent(row) + row.Label, first, Indent(row) + " ")],
-                .. columns.Select((one, at) => Lines(one.Cells[i], one.IsText, values[at])),
+                .. columns.Select((column, at) => Lines(column.Cells[i], column.IsText, values[at])),
             ];
             WriteRow(text, widths, cells, [Tone.Plain, .. columns.Select(column => column.Cells[i].Tone)]);
         }
@@ -120,7 +120,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         return starts.Zip(starts.Skip(1), (from, until) => from..until);
     }
 
-    private static int Span(int[] widths) => widths.Sum(one => one + Gap) - Gap;
+    private static int Span(int[] widths) => widths.Sum(number => number + Gap) - Gap;
 
     private static string Indent(KeyRow row) => row.IsPart || row.Group is not "" ? "  " : "";
 

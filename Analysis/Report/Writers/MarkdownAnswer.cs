@@ -65,7 +65,7 @@ internal static class MarkdownAnswer
         if (table is null) return [];
         string[][] rows = [.. table.Rows.Select((row, i) => (string[])
             [row.IsPart ? $"… {row.Label}" : Within(row.Group, row.Label),
-                .. table.Columns.Select(one => one.Cells[i].Text)])];
+                .. table.Columns.Select(column => column.Cells[i].Text)])];
         string[] header = [table.Corner, .. table.Columns.Select(column => Within(column.Group, column.Heading))];
         string cells = rows is [] ? "" : Text(new SummaryTable("", header, rows, []));
         return [$"## {Literal(table.Heading(name))}", .. table.Blocks.SelectMany(Block), cells,
@@ -82,7 +82,7 @@ internal static class MarkdownAnswer
     }
 
     private static string List(IEnumerable<string> items) =>
-        string.Join('\n', items.Select(one => $"- {Literal(one)}"));
+        string.Join('\n', items.Select(item => $"- {Literal(item)}"));
 
     private static string Literal(string text) => Quote.Markdown(text);
 }

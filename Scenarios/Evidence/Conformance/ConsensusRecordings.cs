@@ -28,8 +28,8 @@ internal sealed class ConsensusRecordings : IRunRecordings
     public void Replay(string folder, Comparison comparison)
     {
         string[] cases = IsCase(folder) ? [folder] : Directory.GetDirectories(folder);
-        foreach (string one in cases.Order(StringComparer.Ordinal))
-            comparison.Case(Path.GetFileName(one), () => ReplayCase(one, comparison), steps: "view");
+        foreach (string text in cases.Order(StringComparer.Ordinal))
+            comparison.Case(Path.GetFileName(text), () => ReplayCase(text, comparison), steps: "view");
     }
 
     private static bool IsCase(string folder) =>

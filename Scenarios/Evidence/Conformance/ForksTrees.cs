@@ -162,13 +162,13 @@ internal sealed class LeaderSequences : IRecordings
     private static KnownEpochs? Built(JsonElement c, byte[] source)
     {
         View first = c.View("firstView");
-        List<CommitteeMember> seats = [.. c.Get("weights").EnumerateArray()
+        List<CommitteeMember> members = [.. c.Get("weights").EnumerateArray()
             .Select((weight, node) => new CommitteeMember(new NodeId(node), weight.GetUInt64(), false))];
         var final = new View(first.Value + c.Unsigned("count") - 1);
         if (final < first) return null;
         try
         {
-            var committee = Committee.Of(seats, seats.Count);
+            var committee = Committee.Of(members, members.Count);
             var leaders = new LeaderSelection(source, c.Bytes("customizer_hex"), committee.Weights, first);
             return new KnownEpochs([new CommittedEpoch(new EpochTiming(first, final, 0, 0), committee, leaders)]);
         }

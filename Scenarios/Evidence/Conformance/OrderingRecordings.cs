@@ -39,9 +39,9 @@ internal sealed class OrderingRecordings : IRunRecordings
     private static string OutcomeOf(RecordedRow row, LimitationsResult result)
     {
         OrderingResult found = result.Mechanisms
-            .Where(one => one.Name == row.Text("set")).SelectMany(one => one.Orderings)
-            .FirstOrDefault(one => one.Ordering.Role == Role.Execution
-                && one.Ordering.Name == row.Text("ordering"))
+            .Where(mechanism => mechanism.Name == row.Text("set")).SelectMany(mechanism => mechanism.Orderings)
+            .FirstOrDefault(orderingResult => orderingResult.Ordering.Role == Role.Execution
+                && orderingResult.Ordering.Name == row.Text("ordering"))
             ?? throw new RecordingException($"{ScenarioName} has no such ordering in set '{row.Text("set")}'");
         return JsonNamingPolicy.KebabCaseLower.ConvertName(found.Outcome.ToString());
     }

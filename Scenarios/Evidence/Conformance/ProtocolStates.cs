@@ -35,13 +35,13 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
             var id = new BlockId((ulong)number + 1);
             ids[block.Text("id")] = id;
             BlockId parent = ids.GetValueOrDefault(block.Text("parent"), Nowhere);
-            (TransitionResult? evolved, string? exception) = Evolve(snapshots, id, parent, block);
+            (TransitionResult? transition, string? exception) = Evolve(snapshots, id, parent, block);
             comparison.Same("exception",
                 block.TryGetProperty("exception", out JsonElement fault) ? fault.GetString() : null, exception);
             comparison.Same("stateChanged", block.Flag("stateChanged"),
-                evolved is { } done && done.Snapshot.Id != snapshots.Find(parent)!.Id);
-            Compare(block.Get("resultingState"), evolved?.Snapshot, comparison);
-            comparison.Same("telemetry", Recorded(block.Get("telemetry")), Describe(evolved?.Outcomes ?? []));
+                transition is { } done && done.Snapshot.Id != snapshots.Find(parent)!.Id);
+            Compare(block.Get("resultingState"), transition?.Snapshot, comparison);
+            comparison.Same("telemetry", Recorded(block.Get("telemetry")), Describe(transition?.Outcomes ?? []));
         }
     }
 
@@ -98,14 +98,14 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
 
     private static string Recorded(JsonElement telemetry)
     {
-        List<string> told = [];
+        List<string> reported = [];
         foreach (JsonElement t in telemetry.EnumerateArray())
         {
             string error = t.TryGetProperty("error", out JsonElement text) ? " " + text.GetString() : "";
-            told.Add($"{t.Text("machine")} {t.Text("kind")} {t.Get("event").GetRawText()}{error}");
+            reported.Add($"{t.Text("machine")} {t.Text("kind")} {t.Get("event").GetRawText()}{error}");
         }
 
-        return string.Join(", ", told);
+        return string.Join(", ", reported);
     }
 
     private static string Describe(IReadOnlyList<EventOutcome> outcomes) =>

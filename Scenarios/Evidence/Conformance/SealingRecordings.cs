@@ -91,14 +91,14 @@ internal sealed class SealingRecordings : IRunRecordings
         {
             Pipeline = pipeline with
             {
-                Deviations = [.. pipeline.Deviations.Select(one => one with { Behaviour = OfKind(one.Behaviour) })],
+                Deviations = [.. pipeline.Deviations.Select(deviation => deviation with { Behaviour = OfKind(deviation.Behaviour) })],
             },
             Upgrade = spec.Upgrade is not { } upgrade ? null : upgrade with
             {
                 Images = [.. upgrade.Images.Select(image => image with
                 {
                     Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
-                    Behaviours = [.. image.Behaviours.Select(one => one with { Behaviour = OfKind(one.Behaviour) })],
+                    Behaviours = [.. image.Behaviours.Select(imageBehaviour => imageBehaviour with { Behaviour = OfKind(imageBehaviour.Behaviour) })],
                 })],
             },
         };
@@ -113,7 +113,7 @@ internal sealed class SealingRecordings : IRunRecordings
         /// <summary>
         /// Identifies incorrect results. Without an upgrade, the original execution rules count as correct.
         /// </summary>
-        private readonly ReferenceExecution lineage = new ObservedState(spec with
+        private readonly ReferenceExecution reference = new ObservedState(spec with
         {
             Upgrade = spec.Upgrade ?? new UpgradeSpec { Images = [new Image("original", null, default, [])] },
         }).Reference;
@@ -144,7 +144,7 @@ internal sealed class SealingRecordings : IRunRecordings
                     built = Math.Max(built, height);
                     break;
                 case Notice.Executed { Result: { Height.Value: <= Affected } result }:
-                    isWrong[result.Id] = lineage.Hold(result).IsWrong;
+                    isWrong[result.Id] = reference.Hold(result).IsWrong;
                     break;
                 case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                     when block.Height.Value > Finalized:

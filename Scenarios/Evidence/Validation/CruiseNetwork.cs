@@ -50,7 +50,7 @@ internal static class CruiseNetwork
     public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> milliseconds, int node)
     {
         var script = milliseconds.ToDictionary(
-            one => Origin + one.View, one => SimDuration.FromMilliseconds(one.Milliseconds));
+            millisecond => Origin + millisecond.View, millisecond => SimDuration.FromMilliseconds(millisecond.Milliseconds));
         var curve = new ErrorCurve(node);
         TestHooks stretched = TestHooks.Default with
         {

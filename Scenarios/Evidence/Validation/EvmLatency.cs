@@ -56,9 +56,9 @@ internal sealed class EvmLatency : IPublishedFigures
         ValidationResult[] findings = [.. Retries.Zip(all.Shares, Compared)];
         return new FamilyResult(findings,
         [
-            .. findings.Zip(Retries, all.Shares).Where(one => one.First.Verdict == FigureVerdict.Agrees).Select(one =>
-                $"**The switch to quantiles yields the `agrees` of {one.First.Target.Id}.** As a share, the model "
-                + $"gives {Simulated(one.Second)} against the measured {Percent(one.Third)}.\n"),
+            .. findings.Zip(Retries, all.Shares).Where(entry => entry.First.Verdict == FigureVerdict.Agrees).Select(entry =>
+                $"**The switch to quantiles yields the `agrees` of {entry.First.Target.Id}.** As a share, the model "
+                + $"gives {Simulated(entry.Second)} against the measured {Percent(entry.Third)}.\n"),
             "Share of receipts by each retry. In brackets is the error of the simulated quantile at that share.", "",
             $"| month | n | {string.Join(" | ", Retries.Select(retry => Invariant($"by {retry.Seconds} s")))} |",
             "|---|---|---|---|",
@@ -120,8 +120,8 @@ internal sealed class EvmLatency : IPublishedFigures
 
         public void End(SimTime at) => Seconds =
         [
-            .. accepted.Where(one => one.At + TransactionTimes.Horizon <= at)
-                .Select(one => (executed.GetValueOrDefault(one.Id, at) - one.At).TotalSeconds).Order(),
+            .. accepted.Where(entry => entry.At + TransactionTimes.Horizon <= at)
+                .Select(entry => (executed.GetValueOrDefault(entry.Id, at) - entry.At).TotalSeconds).Order(),
         ];
     }
 }

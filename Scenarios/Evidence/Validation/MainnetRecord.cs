@@ -33,18 +33,18 @@ internal static class MainnetRecord
 
     /// <summary>The upgrades of the period whose incidents were collected.</summary>
     public static IReadOnlyList<RecordedUpgrade> Surveyed { get; } =
-        [.. Upgrades.Where(one => string.CompareOrdinal(one.Date, LastDay) <= 0)];
+        [.. Upgrades.Where(upgrade => string.CompareOrdinal(upgrade.Date, LastDay) <= 0)];
 
     /// <summary>The incidents of HCUs. Each was an execution fork after new software ran early.</summary>
-    public static IReadOnlyList<RecordedIncident> Forks { get; } = [.. Incidents.Where(one => one.Hcu.Length > 0)];
+    public static IReadOnlyList<RecordedIncident> Forks { get; } = [.. Incidents.Where(incident => incident.Hcu.Length > 0)];
 
     /// <summary>The forks that are known to have halted the network.</summary>
-    public static IReadOnlyList<RecordedIncident> Halts { get; } = [.. Forks.Where(one => one.Outcome is "halt")];
+    public static IReadOnlyList<RecordedIncident> Halts { get; } = [.. Forks.Where(incident => incident.Outcome is "halt")];
 
     /// <summary>The number of surveyed upgrades without an incident, with or without a ledger service.</summary>
-    public static int Uneventful(bool hasService) => Surveyed.Count(one => one.HasService == hasService)
+    public static int Uneventful(bool hasService) => Surveyed.Count(upgrade => upgrade.HasService == hasService)
         - Forks.Count(fork => Surveyed
-            .First(one => one.Date == fork.Hcu).HasService == hasService);
+            .First(upgrade => upgrade.Date == fork.Hcu).HasService == hasService);
 
     private static double? Number(string text) =>
         text.Length == 0 ? null : double.Parse(text, CultureInfo.InvariantCulture);

@@ -176,6 +176,6 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
         (ascending[(ascending.Count - 1) / 2] + ascending[ascending.Count / 2]) / 2;
 
     private static BookedPauses Read(bool hasService) => new([.. MainnetRecord.Upgrades
-        .Where(one => one.HasService == hasService && one.PauseMinutes is not null)
-        .Select(one => new BookedPause(one.Date, one.PauseMinutes!.Value))]);
+        .Where(upgrade => upgrade.HasService == hasService && upgrade.PauseMinutes is not null)
+        .Select(upgrade => new BookedPause(upgrade.Date, upgrade.PauseMinutes!.Value))]);
 }

@@ -64,8 +64,8 @@ internal sealed partial class ValidationQueue : IWork
     }
 
     /// <summary>Simulates one run with the oracles and an extra probe, within a work item.</summary>
-    public RunResult Run(RunSpec spec, IProbe probe, TestHooks? seams = null) =>
-        Simulation.Run(spec, [probe, .. OracleCatalogue.All(spec)], seams, cancel);
+    public RunResult Run(RunSpec spec, IProbe probe, TestHooks? hooks = null) =>
+        Simulation.Run(spec, [probe, .. OracleCatalogue.All(spec)], hooks, cancel);
 
     public string Do(string piece, CancellationToken cancel)
     {

@@ -9,14 +9,14 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
 /// <remarks>These are the runs of what the command selected, and of the conditions that it simulates with that.
 /// </remarks>
-internal sealed class BoundEvaluation(ScenarioRuns records)
+internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
     public IReadOnlyList<BoundResult> All => [.. ForDisplay, .. InOrder(Limits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> FailureMessages => StatusOfMiss is ResultStatus.Ok ? [] :
-        [.. Selected.SelectMany(bound => Expected.Lines(records.Scenario, bound), (_, line) => line.Text)];
+        [.. Selected.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound), (_, line) => line.Text)];
 
     /// <summary>Each expectation, summed over its sets and conditions.</summary>
     public IEnumerable<ExpectationResult> Tallies
@@ -24,28 +24,28 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
         get
         {
             ILookup<int, SetCheck> checks = ForDisplay.ToLookup(bound => bound.Entry, bound => bound.Check);
-            return records.Scenario.Expectations.Select((one, i) => new ExpectationResult(one.Metric, one.Set, one.Min,
-                one.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
-            { Than = one.Than, HasConditions = one.HasConditions });
+            return scenarioRuns.Scenario.Expectations.Select((expectation, i) => new ExpectationResult(expectation.Metric, expectation.Set, expectation.Min,
+                expectation.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
+            { Than = expectation.Than, HasConditions = expectation.HasConditions });
         }
     }
 
     /// <summary>A grid shows where its cells fail, so a miss fails no command there.</summary>
     private ResultStatus StatusOfMiss =>
-        records.Scenario.Grid is null || records.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
+        scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
     private BoundResult[] ForDisplay => field ??= InOrder(Expectations);
 
-    private BoundResult[] Selected => field ??= InOrder(there => Expectations(there.OnlyRequested));
+    private BoundResult[] Selected => field ??= InOrder(variant => Expectations(variant.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
     /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
     public static IEnumerable<BoundResult> Expectations(
-        Scenario scenario, VariantRuns there, Func<string, VariantRuns>? paired = null) =>
+        Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? paired = null) =>
         from entry in scenario.Expectations.Index()
         let bound = entry.Item.AsSetLimit
-        from set in SetsJudgedBy(bound, there)
-        let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : there
+        from set in SetsJudgedBy(bound, variant)
+        let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : variant
         let check = Expected.JudgeOf(scenario, set).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
 
@@ -64,32 +64,32 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
     }
 
-    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, VariantRuns there) => there.Runs
-        .Select(run => run.Key).Concat(there.Violations).Select(run => run.Set).Distinct()
-        .Where(set => bound.Judges(set, there.Condition));
+    private static IEnumerable<string> SetsJudgedBy(SetLimit bound, VariantRuns variant) => variant.Runs
+        .Select(run => run.Key).Concat(variant.Violations).Select(run => run.Set).Distinct()
+        .Where(set => bound.Judges(set, variant.Condition));
 
     private BoundResult[] InOrder(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
     [
-        .. records.In(records.Scenario.Conditions).Prepend(records).SelectMany(judge, WithRequirement)
+        .. scenarioRuns.In(scenarioRuns.Scenario.Conditions).Prepend(scenarioRuns).SelectMany(judge, WithRequirement)
             .OrderBy(bound => bound.Entry),
     ];
 
-    private static BoundResult WithRequirement(ScenarioRuns there, BoundResult bound)
+    private static BoundResult WithRequirement(ScenarioRuns variant, BoundResult bound)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
-        Requirement? lacking = there.Completed.Where(one => one.Run.Set.Name == bound.Set)
-            .Select(one => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, one.Run.Spec)).FirstOrDefault();
+        Requirement? lacking = variant.Completed.Where(completed => completed.Run.Set.Name == bound.Set)
+            .Select(completed => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, completed.Run.Spec)).FirstOrDefault();
         return bound with { Requires = lacking?.Text };
     }
 
-    private IEnumerable<BoundResult> Expectations(ScenarioRuns there) =>
-        Expectations(there.Scenario, there.AsRuns(there.Measured), than => there.WithReference(than).Paired);
+    private IEnumerable<BoundResult> Expectations(ScenarioRuns variant) =>
+        Expectations(variant.Scenario, variant.AsRuns(variant.Measured), than => variant.WithReference(than).Paired);
 
-    private IEnumerable<BoundResult> Limits(ScenarioRuns there)
+    private IEnumerable<BoundResult> Limits(ScenarioRuns variant)
     {
-        if (records.Scenario.Limits.Count == 0) return [];
-        VariantRuns runs = there.Paired;
-        return from entry in records.WrittenLimits.Index()
+        if (scenarioRuns.Scenario.Limits.Count == 0) return [];
+        VariantRuns runs = variant.Paired;
+        return from entry in scenarioRuns.WrittenLimits.Index()
                from set in SetsJudgedBy(entry.Item, runs)
                let check = BoundJudge.OfLimits.Judge(entry.Item, set, runs)
                select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
@@ -98,7 +98,7 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
     private ResultProblem ProblemOf(BoundResult bound)
     {
         RunKey[] runs = [.. bound.Check.Failing.Select(run => run.Key)];
-        bool isMain = bound.Condition == records.Scenario.Condition;
+        bool isMain = bound.Condition == scenarioRuns.Scenario.Condition;
         return new ResultProblem(ProblemKind.ExpectationMissed, runs.Length, bound.Runs)
         {
             Set = bound.Set,
@@ -111,7 +111,7 @@ internal sealed class BoundEvaluation(ScenarioRuns records)
             Max = bound.Max,
             Value = bound.Value,
             Bound = bound,
-            Detail = Path.GetFileName(records.Scenario.Expectations[bound.Entry].At.ToString()),
+            Detail = Path.GetFileName(scenarioRuns.Scenario.Expectations[bound.Entry].At.ToString()),
         };
     }
 }

@@ -14,9 +14,9 @@ internal static class DisturbanceHash
     {
         List<object?> inputs =
         [
-            .. spec.NodeFaults.Where(fault => Ends(fault.During)), .. spec.LinkFaults.Where(one => Ends(one.During)),
+            .. spec.NodeFaults.Where(fault => Ends(fault.During)), .. spec.LinkFaults.Where(fault => Ends(fault.During)),
             .. (spec.Pipeline?.Workload.Steps ?? []).Where(step => Ends(step.During)),
-            .. spec.LiveChanges.Where(one => one.Until > one.At).Select(one => one with { Values = [] }),
+            .. spec.LiveChanges.Where(change => change.Until > change.At).Select(change => change with { Values = [] }),
         ];
         if (spec.Upgrade is { } plan
             && (plan.Rollouts.Count + plan.Acts.Count + plan.Releases.Count > 0 || plan.MaySpork))

@@ -72,8 +72,8 @@ internal static class DivergenceEvaluation
     }
 
     private static string SweptCellOf(PlannedRun run) =>
-        run.Scenario.ReportedArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } own
-            ? string.Join('+', own.Factors.Select(level => level.Text))
+        run.Scenario.ReportedArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } studyArm
+            ? string.Join('+', studyArm.Factors.Select(level => level.Text))
             : SweepFormat.NameOf(run.Set.Swept);
 
     private static string VariantOf(PlannedRun run, Scenario scenario) =>
@@ -107,7 +107,7 @@ internal static class DivergenceEvaluation
                 + $", and {string.Join(", and ", bugs.DefaultIfEmpty("no bug"))}." + string.Concat(conditions)];
 
         static string? Shares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
-            ? string.Join(" or ", all.GroupBy(one => one.Kind, one => one.PerBillion).OrderBy(kind => kind.Key)
+            ? string.Join(" or ", all.GroupBy(entry => entry.Kind, entry => entry.PerBillion).OrderBy(kind => kind.Key)
                 .Select(kind => $"{Percents(kind)} of chunks{DifferenceFormat.Text(kind.Key)}"))
             : null;
 

@@ -33,39 +33,39 @@ internal static class Evaluator
 
     /// <summary>The outcome of one or more parameter sets.</summary>
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
-    public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison judged, IEnumerable<string>? metrics = null)
+    public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison comparison, IEnumerable<string>? metrics = null)
     {
         string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
         string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
         ScenarioOutcome common = CommonOutcome(runs);
-        ResultProblem[] reversals = [.. FindReversals(runs, judged)];
-        ScenarioResult result = SetEvaluation.AddedTo(common.Result, judged, [.. named, .. added]);
+        ResultProblem[] reversals = [.. FindReversals(runs, comparison)];
+        ScenarioResult result = SetEvaluation.AddedTo(common.Result, comparison, [.. named, .. added]);
         result = result with
         {
             HasStudyDefaults = runs.Scenario.HasStudyDefaults,
-            Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(judged)],
+            Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(comparison)],
         };
         if (runs.Scenario.ReportedArms is not [])
-            result = SetEvaluation.WithArms(result, judged,
+            result = SetEvaluation.WithArms(result, comparison,
                 [.. runs.Scenario.ReportedArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
         else if (result.Subject.IsUpgrade())
             result = result with
             {
                 BestInFlowGo = SetEvaluation.BestAmong(
-                [.. result.Sets.Where(IsInFlowGo)], result.Decision, judged)
+                [.. result.Sets.Where(IsInFlowGo)], result.Decision, comparison)
             };
         result = result with
         {
-            HaltRisk = HaltRiskResult.Of(result, judged),
-            DivergedRuns = DivergedRuns.Of(result, judged),
+            HaltRisk = HaltRiskResult.Of(result, comparison),
+            DivergedRuns = DivergedRuns.Of(result, comparison),
         };
-        result = SweepEvaluation.AddedTo(result, runs, judged);
+        result = SweepEvaluation.AddedTo(result, runs, comparison);
         if (runs.IsStudy) common = common with { Rates = (result, common.Runs) };
         return common with
         {
             Result = result,
-            Judged = judged,
+            Judged = comparison,
             Costs = runs.Costs,
             FailureMessages = [.. common.FailureMessages, .. reversals.Select(problem => problem.Detail!)],
         };
@@ -79,8 +79,8 @@ internal static class Evaluator
     /// divergences count.</remarks>
     public static ScenarioOutcome EvaluateStored(IReadOnlyList<Measurement> runs, Criteria criteria)
     {
-        var judged = StudyComparison.Of(runs, criteria);
-        ScenarioResult sets = SetEvaluation.Evaluate(judged);
+        var comparison = StudyComparison.Of(runs, criteria);
+        ScenarioResult sets = SetEvaluation.Evaluate(comparison);
         if (runs.Any(run => run.Upgrade is not null))
         {
             sets = sets with { PrimaryMetrics = [], KeyMetrics = [], IsAboutCruiseControl = false };
@@ -88,7 +88,7 @@ internal static class Evaluator
         }
 
         sets = sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] };
-        return new ScenarioOutcome(sets, runs) { Judged = judged };
+        return new ScenarioOutcome(sets, runs) { Judged = comparison };
     }
 
     public static ScenarioOutcome Evaluate(ScenarioRuns runs, MapStudy map)
@@ -254,8 +254,8 @@ internal static class Evaluator
             ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
     }
 
-    private static IEnumerable<ResultProblem> FindReversals(ScenarioRuns runs, StudyComparison judged) =>
-        from answer in judged.Challenged
+    private static IEnumerable<ResultProblem> FindReversals(ScenarioRuns runs, StudyComparison comparison) =>
+        from answer in comparison.Challenged
         where answer.IsReversed || IsReversedAsRun(runs, answer)
         let challenged = SensitivityAnswer.Of(answer)
         select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)

@@ -31,7 +31,7 @@ internal static class ImpactEvaluation
 
         return result with
         {
-            Arms = [.. result.Arms.Zip(arms, (arm, of) => arm with { Impact = ImpactOf(of, periods) })],
+            Arms = [.. result.Arms.Zip(arms, (arm, runs) => arm with { Impact = ImpactOf(runs, periods) })],
         };
     }
 
@@ -42,8 +42,8 @@ internal static class ImpactEvaluation
         if (impact is null || arm.Plans.Any(plan => plan.HasImageSwitches)) return impact;
         return impact with
         {
-            Measures = [.. impact.Measures.OrderBy(one =>
-                one.Name is RolloutImpact.TransactionFinality or RolloutImpact.TransactionSeal)],
+            Measures = [.. impact.Measures.OrderBy(measureImpact =>
+                measureImpact.Name is RolloutImpact.TransactionFinality or RolloutImpact.TransactionSeal)],
         };
     }
 }

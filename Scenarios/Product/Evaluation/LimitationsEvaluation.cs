@@ -33,9 +33,9 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private MechanismResult Evaluate(OrderingArm arm)
     {
         OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
-        bool isComplete = Ordering.All.All(one => RunsOf(one.Name).Count == grid.Seeds);
+        bool isComplete = Ordering.All.All(ordering => RunsOf(ordering.Name).Count == grid.Seeds);
         CriterionResult NoneAgainst(int number, Ordering test) =>
-            orderings.FirstOrDefault(one => one.Limitation == number) is { } against
+            orderings.FirstOrDefault(ordering => ordering.Limitation == number) is { } against
                 ? new CriterionResult(number, false, against.Run)
                 : new CriterionResult(number, isComplete ? true : null, ResultOf(test)?.Run);
 
@@ -83,9 +83,9 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 
     private CriterionResult Scored(string criterion)
     {
-        GridScore score = grid.Scoreboard.First(one => (one.Criterion, one.Strategy) == (criterion, name));
+        GridScore score = grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, name));
         Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
-            score.Conditions.All(one => one.Outcome.IsMet(run.Find(one.Outcome.Metric.Name))));
+            score.Conditions.All(condition => condition.Outcome.IsMet(run.Find(condition.Outcome.Metric.Name))));
         return new CriterionResult(0, score.Met < score.Seeds ? false : score.Seeds < score.Planned ? null : true,
             shown is null ? null : FindExample(shown));
     }
@@ -102,6 +102,6 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 
     private static RunExample FindExample(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 
-    private IReadOnlyList<Measurement> RunsOf(string one) => grid.Cell(name,
-        grid.Cases.First(other => other.Name == one), grid.Sensitivities[0]).Measured;
+    private IReadOnlyList<Measurement> RunsOf(string text) => grid.Cell(name,
+        grid.Cases.First(other => other.Name == text), grid.Sensitivities[0]).Measured;
 }

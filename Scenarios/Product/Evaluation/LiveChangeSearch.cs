@@ -7,10 +7,10 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Finds the live changes that some nodes did not get or did not keep.</summary>
 internal static class LiveChangeSearch
 {
-    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns records) => records.Completed
-        .Where(one => one.Run.Spec.LiveChanges.Count > 0)
-        .GroupBy(one => records.IsStudy ? one.Run.Set.Name : ProblemSearch.GroupOf(records.Scenario, one.Run.Set.Name))
-        .SelectMany(set => Partial([.. set.Select(one => one.Record.Measurement)]).Concat(Late([.. set]))
+    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs) => runs.Completed
+        .Where(completed => completed.Run.Spec.LiveChanges.Count > 0)
+        .GroupBy(completed => runs.IsStudy ? completed.Run.Set.Name : ProblemSearch.GroupOf(runs.Scenario, completed.Run.Set.Name))
+        .SelectMany(set => Partial([.. set.Select(run => run.Record.Measurement)]).Concat(Late([.. set]))
             .Select(problem => problem with { Set = set.Key }));
 
     private static IEnumerable<ResultProblem> Partial(Measurement[] runs) =>
@@ -24,16 +24,16 @@ internal static class LiveChangeSearch
     {
         Measurement[] affected = [.. runs.Where(run => nodes(run) > 0)];
         if (affected.Length == 0) return [];
-        int most = affected.Max(nodes);
-        string detail = (affected.Min(nodes) < most ? "up to " : "") + Words.Count(most, "node");
-        return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = most }];
+        int max = affected.Max(nodes);
+        string detail = (affected.Min(nodes) < max ? "up to " : "") + Words.Count(max, "node");
+        return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = max }];
     }
 
     private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) => runs
-        .SelectMany(one => LiveChangeRules.EndingAfter(one.Run, new SimTime(one.Record.EndedAtNanoseconds)).Take(1),
-            (one, change) => (one.Run.Key, Change: change))
-        .GroupBy(one => (Text: LiveChangeRules.TooLate(one.Change), End: LiveChangeRules.NeededEnd(one.Change)),
-            one => one.Key)
+        .SelectMany(completed => LiveChangeRules.EndingAfter(completed.Run, new SimTime(completed.Record.EndedAtNanoseconds)).Take(1),
+            (completed, change) => (completed.Run.Key, Change: change))
+        .GroupBy(entry => (Text: LiveChangeRules.TooLate(entry.Change), End: LiveChangeRules.NeededEnd(entry.Change)),
+            entry => entry.Key)
         .Select(same => Problem(ProblemKind.ActionTooLate, [.. same], runs.Length, same.Key.Text) with
         {
             NeededSeconds = same.Key.End.TotalSeconds,

@@ -15,7 +15,7 @@ internal static class OverloadSearch
     /// Reports sets whose sealing lag still grows after a rollout. In maps, grids and upgrade studies, also reports
     /// other sets with an overloaded pipeline stage.
     /// </summary>
-    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns records, IReadOnlyList<DivergenceArm> arms)
+    public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs, IReadOnlyList<DivergenceArm> arms)
     {
         ResultProblem[] trends =
         [
@@ -30,15 +30,15 @@ internal static class OverloadSearch
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
                    // The divergence report shows this problem too, except in a 'rare-cause' study, where it omits the
                    // rollout's impact.
-                   IsInDivergence = records.Scenario.Strata is null,
+                   IsInDivergence = runs.Scenario.Strata is null,
                },
         ];
-        return records.Scenario is { Map: null, Grid: null, Arms.Count: 0 } ? trends : trends.Concat(OfStages(records)
+        return runs.Scenario is { Map: null, Grid: null, Arms.Count: 0 } ? trends : trends.Concat(OfStages(runs)
             .Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
     }
 
-    private static IEnumerable<ResultProblem> OfStages(ScenarioRuns records) =>
-        from cell in records.Measured.Where(run => run.ForkedSince is null)
+    private static IEnumerable<ResultProblem> OfStages(ScenarioRuns runs) =>
+        from cell in runs.Measured.Where(run => run.ForkedSince is null)
             .GroupBy(run => run.Key.Set)
         from stage in StageLoads.All
         let loads = cell.Select(run => run[stage.Name]).OfType<double>().ToArray()

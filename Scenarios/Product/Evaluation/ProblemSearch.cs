@@ -16,21 +16,21 @@ namespace FlowSim.Scenarios.Running;
 internal static class ProblemSearch
 {
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
-    public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns records, BoundEvaluation? bounds = null) =>
+    public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns runs, BoundEvaluation? bounds = null) =>
     [
-        .. records.Others.Prepend(records).SelectMany(there => In(there, records.Divergence).Select(problem =>
-                ReferenceEquals(there, records) ? problem : problem with { Condition = there.Scenario.Variant }))
-            .Concat((bounds ?? new BoundEvaluation(records)).Problems()).OrderBy(problem => problem.Kind),
+        .. runs.Others.Prepend(runs).SelectMany(variant => In(variant, runs.Divergence).Select(problem =>
+                ReferenceEquals(variant, runs) ? problem : problem with { Condition = variant.Scenario.Variant }))
+            .Concat((bounds ?? new BoundEvaluation(runs)).Problems()).OrderBy(problem => problem.Kind),
     ];
 
     /// <summary>Finds violations, forks, halts and incorrect seals per set. A map or grid pools its sets.</summary>
     /// <param name="runs">The scenario's runs that have a result.</param>
     /// <param name="broken">The set and message of each run that violated an invariant.</param>
-    /// <param name="asked">The runs that affect the exit code.</param>
+    /// <param name="requested">The runs that affect the exit code.</param>
     public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
-        IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> asked)
+        IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> requested)
     {
-        HashSet<RunKey> keys = [.. asked.Select(run => run.Key)];
+        HashSet<RunKey> keys = [.. requested.Select(run => run.Key)];
         var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set));
         foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name))
             .Distinct())
@@ -81,18 +81,18 @@ internal static class ProblemSearch
         select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
 
     /// <summary>Runs that exhausted their epochs or ended before a scheduled fault.</summary>
-    public static IEnumerable<ResultProblem> OfEarlyEnds(ScenarioRuns records)
+    public static IEnumerable<ResultProblem> OfEarlyEnds(ScenarioRuns runs)
     {
         IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
         // A map repeats one fault in several cells, so deduplicate by its position in the file.
-        foreach (WrittenFault fault in records.Completed.SelectMany(run => CutShort.Missed(run.Run, run.Record))
+        foreach (WrittenFault fault in runs.Completed.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
             string detail =
                 $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
             found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.EffectiveScenario.Faults.Any(IsIt),
                     (run, record) => CutShort.Missed(run, record).Any(IsIt))
-                .Select(one => one with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
+                .Select(problem => problem with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 
             bool IsIt(WrittenFault other) => other.At == fault.At;
         }
@@ -101,8 +101,8 @@ internal static class ProblemSearch
 
         IEnumerable<ResultProblem> Where(
             ProblemKind kind, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo) =>
-            from set in records.Completed.Where(run => counts(run.Run))
-                .GroupBy(run => GroupOf(records.Scenario, run.Run.Set.Name))
+            from set in runs.Completed.Where(run => counts(run.Run))
+                .GroupBy(run => GroupOf(runs.Scenario, run.Run.Set.Name))
             let early = set.Where(run => isSo(run.Run, run.Record)).ToArray()
             where early.Length > 0
             select new ResultProblem(kind, early.Length, set.Count())
@@ -111,31 +111,31 @@ internal static class ProblemSearch
                 Example = early[0].Run.Key,
                 Affected = [.. early.Select(run => run.Run.Key)],
                 Status = ResultStatus.CheckFailed,
-                IsUnselected = !early.Any(run => IsRequested(records, run.Run.Key)),
+                IsUnselected = !early.Any(run => IsRequested(runs, run.Run.Key)),
             };
     }
 
-    private static IEnumerable<ResultProblem> In(ScenarioRuns records, DivergenceResult? divergence)
+    private static IEnumerable<ResultProblem> In(ScenarioRuns runs, DivergenceResult? divergence)
     {
-        ILookup<string?, RunKey> violated = records.Failures.Where(done => done.Failure!.IsResult)
-            .Select(done => done.Run.Key).ToLookup(run => GroupOf(records.Scenario, run.Set));
-        ResultProblem[] chains = [.. OfChains(records.Scenario, records.Measured,
-            [.. records.Failures.Where(done => done.Failure!.IsResult)
+        ILookup<string?, RunKey> violated = runs.Failures.Where(done => done.Failure!.IsResult)
+            .Select(done => done.Run.Key).ToLookup(run => GroupOf(runs.Scenario, run.Set));
+        ResultProblem[] chains = [.. OfChains(runs.Scenario, runs.Measured,
+            [.. runs.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
-            records.OnlyRequested.Measured).Select(one => one.Kind is not ProblemKind.ProtocolViolation ? one : one with
+            runs.OnlyRequested.Measured).Select(problem => problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
             {
-                Example = violated[one.Set].First(),
-                Affected = [.. violated[one.Set]],
-                IsUnselected = !violated[one.Set].Any(run => IsRequested(records, run)),
+                Example = violated[problem.Set].First(),
+                Affected = [.. violated[problem.Set]],
+                IsUnselected = !violated[problem.Set].Any(run => IsRequested(runs, run)),
             })];
-        DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == records.Scenario.Name) ?? []];
+        DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == runs.Scenario.Name) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
         // stall that began during a rollout.
         return
         [
-            .. OfFailures(records), .. OfEarlyEnds(records), .. arms.SelectMany(arm => OfArm(records, arm)),
-            .. OfGossip(records), .. OfDivergence(records), .. new UnfinishedSearch(records, divergence).Problems(),
-            .. OverloadSearch.FindAll(records, arms), .. LiveChangeSearch.FindAll(records),
+            .. OfFailures(runs), .. OfEarlyEnds(runs), .. arms.SelectMany(arm => OfArm(runs, arm)),
+            .. OfGossip(runs), .. OfDivergence(runs), .. new UnfinishedSearch(runs, divergence).Problems(),
+            .. OverloadSearch.FindAll(runs, arms), .. LiveChangeSearch.FindAll(runs),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 or ProblemKind.IncorrectSeal || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
         ];
@@ -143,9 +143,9 @@ internal static class ProblemSearch
 
     /// <summary>Oversized messages and split gossip meshes. These explain a result but do not affect the exit code.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfGossip(ScenarioRuns records)
+    private static IEnumerable<ResultProblem> OfGossip(ScenarioRuns runs)
     {
-        Scenario scenario = records.Scenario;
+        Scenario scenario = runs.Scenario;
         return
         [
             .. FindAll(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
@@ -157,7 +157,7 @@ internal static class ProblemSearch
 
         IEnumerable<ResultProblem> FindAll(
             ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
-            from set in records.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set))
+            from set in runs.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set))
             let times = set.Where(run => since(run) is not null)
                 .Select(run => RunClock.RealTime(run, since(run)!.Value)).ToArray()
             where times.Length > 0
@@ -171,9 +171,9 @@ internal static class ProblemSearch
     /// <summary>
     /// Finds diverged execution in runs without an upgrade. Runs with an upgrade report divergence rates instead.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfDivergence(ScenarioRuns records) =>
-        from set in records.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
-            .GroupBy(run => GroupOf(records.Scenario, run.Key.Set))
+    private static IEnumerable<ResultProblem> OfDivergence(ScenarioRuns runs) =>
+        from set in runs.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
+            .GroupBy(run => GroupOf(runs.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
             run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0).ToArray()
         where diverged.Length > 0
@@ -184,16 +184,16 @@ internal static class ProblemSearch
             Affected = [.. diverged.Select(run => run.Key)],
         };
 
-    private static IEnumerable<ResultProblem> OfArm(ScenarioRuns records, DivergenceArm arm) =>
+    private static IEnumerable<ResultProblem> OfArm(ScenarioRuns runs, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
-        let failing = records.Measured.Where(run => run.Key.Set == arm.Set
-            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(records.Scenario, [run]))
+        let failing = runs.Measured.Where(run => run.Key.Set == arm.Set
+            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(runs.Scenario, [run]))
             .ToArray()
         select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
             Set = arm.Set,
             Status = StatusOf(failing.Length > 0),
-            IsUnselected = !failing.Any(run => IsRequested(records, run.Key)),
+            IsUnselected = !failing.Any(run => IsRequested(runs, run.Key)),
             UnreadableMessages = Any(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
@@ -209,13 +209,13 @@ internal static class ProblemSearch
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    private static IEnumerable<ResultProblem> OfFailures(ScenarioRuns records) =>
-        from failed in records.Failures.Where(done => !done.Failure!.IsResult).GroupBy(done => done.Failure!.IsLost)
+    private static IEnumerable<ResultProblem> OfFailures(ScenarioRuns runs) =>
+        from failed in runs.Failures.Where(done => !done.Failure!.IsResult).GroupBy(done => done.Failure!.IsLost)
         select new ResultProblem(failed.Key ? ProblemKind.RunLost : ProblemKind.InternalError,
-            failed.Count(), records.Planned)
+            failed.Count(), runs.Planned)
         {
             Status = failed.Key ? ResultStatus.Incomplete : ResultStatus.InternalError,
-            IsUnselected = failed.All(done => done.IsReused && !IsRequested(records, done.Run.Key)),
+            IsUnselected = failed.All(done => done.IsReused && !IsRequested(runs, done.Run.Key)),
             Detail = failed.First().Failure!.Line,
         };
 
@@ -233,8 +233,8 @@ internal static class ProblemSearch
             return "consensus nodes crashed because the sealing stall filled their pools of candidate seals";
         if (kind is ProblemKind.SealingStall)
         {
-            Scenario own = scenario.In(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
-            return "emergency sealing was " + PipelineSwitches.EmergencyText(own.Pipeline!, own.Upgrade);
+            Scenario ownScenario = scenario.In(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
+            return "emergency sealing was " + PipelineSwitches.EmergencyText(ownScenario.Pipeline!, ownScenario.Upgrade);
         }
 
         if (kind is not ProblemKind.Stall) return null;
@@ -254,7 +254,7 @@ internal static class ProblemSearch
     /// </summary>
     public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
-    private static bool IsRequested(ScenarioRuns records, RunKey run) => records.Requested?.Contains(run) ?? true;
+    private static bool IsRequested(ScenarioRuns runs, RunKey run) => runs.Requested?.Contains(run) ?? true;
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 }

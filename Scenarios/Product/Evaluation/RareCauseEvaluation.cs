@@ -20,8 +20,8 @@ internal static class RareCauseEvaluation
         if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
         (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] parts =
         [
-            .. strata.All.Select(one => (one.Stratum, one.LostNodes, on.SelectSeeds(seed =>
-                strata.Find(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes))),
+            .. strata.All.Select(entry => (entry.Stratum, entry.LostNodes, on.SelectSeeds(seed =>
+                strata.Find(seed) == entry.Stratum && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])

@@ -18,13 +18,13 @@ internal static class RuleEvaluation
     /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
-    public static string[] Price(ScenarioRuns records) => !Compares(records.Scenario) || records.IsStudy ? [] :
+    public static string[] Price(ScenarioRuns runs) => !Compares(runs.Scenario) || runs.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
-        .. records.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
-            && records.Completed.Any(one => one.Record.Measurement[BlockShares.Min.Name] is not null)
+        .. runs.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
+            && runs.Completed.Any(run => run.Record.Measurement[BlockShares.Min.Name] is not null)
             ? (string[])[BlockShares.Min.Name] : [],
-        .. LeaderOnlyFinality(records.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
+        .. LeaderOnlyFinality(runs.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
     ];
 
     /// <inheritdoc cref="ScenarioResult.SetsWithLeaderOnlyFinality"/>
@@ -35,26 +35,26 @@ internal static class RuleEvaluation
     ];
 
     /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
-    public static string[] Sets(ScenarioRuns records) =>
+    public static string[] Sets(ScenarioRuns runs) =>
     [
-        .. records.Completed.Select(one => one.Run).DistinctBy(run => run.Set.Name)
+        .. runs.Completed.Select(completed => completed.Run).DistinctBy(run => run.Set.Name)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
-                || run.Spec.SwitchesOf(Role.Verification).Any(own => own.Verification.StartsWhenCertified))
+                || run.Spec.SwitchesOf(Role.Verification).Any(pipeline => pipeline.Verification.StartsWhenCertified))
             .Select(run => run.Set.Name),
     ];
 
     /// <summary>The sets whose software images differ in their consensus rules; null for none.</summary>
     /// <remarks>Seeds screened for a rare cause are not a random sample, so their runs are excluded. A spork changes
     /// all nodes at once, so it is not a rollout.</remarks>
-    public static RuleRollout[]? Rollouts(ScenarioRuns records)
+    public static RuleRollout[]? Rollouts(ScenarioRuns scenarioRuns)
     {
         RuleRollout[] all =
         [
-            .. from set in records.Completed.GroupBy(one => one.Run.Set.Name)
+            .. from set in scenarioRuns.Completed.GroupBy(completed => completed.Run.Set.Name)
                let spec = set.First().Run.Spec
-               where records.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
+               where scenarioRuns.Scenario.Strata is null && spec.AllRules.Skip(1).Any()
                    && spec.Upgrade!.Strategy.Spork is null
-               let runs = set.Select(one => one.Record.Measurement).Where(run => !StaysInactive(spec, run)).ToArray()
+               let runs = set.Select(run => run.Record.Measurement).Where(run => !StaysInactive(spec, run)).ToArray()
                where runs.Any(run => ChangesRules(spec, run))
                select new RuleRollout(set.Key, spec.AllRules.All(rules => rules.Activation is null),
                    spec.MayDisputeLeaders, runs.Length, runs.Count(run => run[LeaderDispute.Kind.Name] > 0),

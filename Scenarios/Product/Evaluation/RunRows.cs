@@ -23,19 +23,19 @@ internal static class RunRows
     public static RunRow[] List(ScenarioRuns on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
     {
         // A run's counts are those of the result that is printed, which covers its conditions too.
-        ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(there => there.Divergence)
+        ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(variant => variant.Divergence)
             .Concat(rare?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
             .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
-        var weighted = (rare is null ? [] : RunWeight.AllIn(rare)).ToDictionary(one => one.Run);
-        IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } some ? some : null;
+        var weighted = (rare is null ? [] : RunWeight.AllIn(rare)).ToDictionary(weight => weight.Run);
+        IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } selectedOrdinary ? selectedOrdinary : null;
         return
         [
-            .. on.Others.Prepend(on).SelectMany(there => there.Completed.Select(run => List(run.Run, run.Record))
-                .Concat(there.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
+            .. on.Others.Prepend(on).SelectMany(variant => variant.Completed.Select(run => List(run.Run, run.Record))
+                .Concat(variant.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
                 .DistinctBy(row => row.Key).Select(row => row with
                 {
                     Factors = factors(row.Key.Set),
-                    Chance = ChanceOf(on.Scenario.Chances, there.Scenario.Condition),
+                    Chance = ChanceOf(on.Scenario.Chances, variant.Scenario.Condition),
                     Counted = counted[row.Key].FirstOrDefault(),
                     Weighted = weighted.GetValueOrDefault(row.Key),
                     IsOrdinary = ordinary?.Contains(row.Key.Seed),
@@ -55,7 +55,7 @@ internal static class RunRows
     {
         ILookup<string, FactorLevel> levels = LevelsIn(scenario)
             .SelectMany(set => set.Levels, (set, level) => (set.Name, level))
-            .ToLookup(one => one.Name, one => one.level);
+            .ToLookup(entry => entry.Name, entry => entry.level);
         return set => [.. levels[set]];
     }
 
@@ -90,6 +90,6 @@ internal static class RunRows
     {
         if (chances.All.Count == 0) return null;
         if (condition is VariantComparison.BaseCase) return chances.Rest / 1e6;
-        return chances.All.Where(one => one.Condition == condition).Max(one => (double?)(one.Share / 1e6));
+        return chances.All.Where(entry => entry.Condition == condition).Max(entry => (double?)(entry.Share / 1e6));
     }
 }

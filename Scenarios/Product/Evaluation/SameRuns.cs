@@ -20,8 +20,8 @@ internal sealed class SameRuns
 
     private SameRuns(IEnumerable<CompletedRun> runs)
     {
-        this.runs = [.. runs.OrderBy(one => one.Run.Spec.Seed)];
-        Digests = string.Join(' ', this.runs.Select(one => one.Record.Digest));
+        this.runs = [.. runs.OrderBy(completed => completed.Run.Spec.Seed)];
+        Digests = string.Join(' ', this.runs.Select(run => run.Record.Digest));
         inputs = new Lazy<string?>(InputsOfOtherSeeds);
     }
 
@@ -39,7 +39,7 @@ internal sealed class SameRuns
 
     /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
     public static SameRuns[] FindAll(IEnumerable<CompletedRun> runs) =>
-        [.. runs.GroupBy(one => one.Run.Set.Name).Select(set => new SameRuns(set))];
+        [.. runs.GroupBy(completed => completed.Run.Set.Name).Select(set => new SameRuns(set))];
 
     /// <summary>For each set that cannot differ from an earlier one, the first such set.</summary>
     public static Dictionary<string, string> FindTwins(IEnumerable<CompletedRun> runs) => (
@@ -64,9 +64,9 @@ internal sealed class SameRuns
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] KeysVersus(SameRuns other) =>
-        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var own)
+        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var ownLookup)
         && all.TryGetValue(other.Set, out var theirs)
-            ? [.. own.Keys.Where(key => own[key] != theirs[key])]
+            ? [.. ownLookup.Keys.Where(key => ownLookup[key] != theirs[key])]
             : [];
 
     /// <summary>The run's own values. Expected downtime is left out, as it can include other conditions' runs.
@@ -95,10 +95,10 @@ internal sealed class SameRuns
         try
         {
             if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
-            Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, isWatched: false);
+            Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, checksInvariants: false);
             // A rare candidate, or a small chance, may decide nothing in any of these seeds.
             return RunId.HashInputs(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
-                + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(one => one.ChancePerMillion) ?? [])
+                + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(initial => initial.ChancePerMillion) ?? [])
                 + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).InputHash));
         }
         catch (ScenarioException)

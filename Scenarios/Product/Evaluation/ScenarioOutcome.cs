@@ -72,7 +72,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     {
         get
         {
-            var specs = (On?.Completed ?? []).ToDictionary(one => one.Run.Key, one => one.Run.Spec);
+            var specs = (On?.Completed ?? []).ToDictionary(completed => completed.Run.Key, completed => completed.Run.Spec);
             return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
     }

@@ -28,12 +28,12 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     internal static ScenarioRuns Simulate(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
-        PlannedRun[] own = [.. plan.Where(run => run.Scenario == scenario)];
-        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindAll(own, plan);
-        IReadOnlyList<FinishedRun> finished = source.Simulate(file, [.. own, .. variantRuns], cancel);
-        if (Controls.Derive(own) is [_, ..] controls) source.Simulate(file, controls, cancel);
+        PlannedRun[] runs = [.. plan.Where(run => run.Scenario == scenario)];
+        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindAll(runs, plan);
+        IReadOnlyList<FinishedRun> finished = source.Simulate(file, [.. runs, .. variantRuns], cancel);
+        if (Controls.Derive(runs) is [_, ..] controls) source.Simulate(file, controls, cancel);
         return LoadWithVariants(scenario, variantRuns.Select(run => run.Scenario).Distinct(), plan, source.Find,
-            finished, asked: null).WithControl(source.Find);
+            finished, requested: null).WithControl(source.Find);
     }
 
     /// <summary>Loads a scenario's runs in the base case and the given model variants.</summary>
@@ -41,10 +41,10 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <param name="plan">All runs of its file.</param>
     /// <param name="find">Returns a run's record, or null.</param>
     /// <param name="finished">The runs that this command finished.</param>
-    /// <param name="asked">The keys of the requested runs; null for all.</param>
+    /// <param name="requested">The keys of the requested runs; null for all.</param>
     internal static ScenarioRuns LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios,
         IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished,
-        IReadOnlySet<RunKey>? asked)
+        IReadOnlySet<RunKey>? requested)
     {
         string baseline = SweepRules.BaselineOf(scenario);
         ScenarioRuns[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isWhole: false))];
@@ -56,7 +56,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
 
         ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, baseline, plan, find, isWhole) with
         {
-            Requested = asked,
+            Requested = requested,
             Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
                 .OrderBy(result => result.Run.Spec.Seed).ThenBy(result => result.Run.Set.Name, StringComparer.Ordinal)],
         };
@@ -207,8 +207,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
     internal ScenarioRuns WithReference(string set)
     {
-        HashSet<RunKey> own = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];
-        return Whole?.SelectRuns(run => own.Contains(run) || run.Set == set) ?? this;
+        HashSet<RunKey> keys = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];
+        return Whole?.SelectRuns(run => keys.Contains(run) || run.Set == set) ?? this;
     }
 
     private ScenarioRuns SelectRuns(Func<RunKey, bool> isWanted) => this with

@@ -22,12 +22,12 @@ internal sealed class UnchangedSearch
     private UnchangedSearch(ScenarioRuns on)
     {
         scenario = on.Scenario;
-        sets = [.. on.Completed.Select(one => one.Run.Set.Name).Distinct()];
+        sets = [.. on.Completed.Select(completed => completed.Run.Set.Name).Distinct()];
         variantRuns =
         [
-            .. on.Others.Where(there => there.Completed.Count > 0).Prepend(on)
-                .Select(there => (there.Scenario.Origin.Parts,
-                    SameRuns.FindAll(there.Completed).ToDictionary(set => set.Set))),
+            .. on.Others.Where(variant => variant.Completed.Count > 0).Prepend(on)
+                .Select(variant => (variant.Scenario.Origin.Parts,
+                    SameRuns.FindAll(variant.Completed).ToDictionary(set => set.Set))),
         ];
         levels = (scenario.ReportedArms.Count > 0 ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
@@ -47,8 +47,8 @@ internal sealed class UnchangedSearch
             NoSetDiffers = search.sets.Length > 1
                 && search.sets.Skip(1).All(set => Repeat(search.Pairs(set, search.sets[0]))),
             NoVariantDiffers = parts.Length > 0 && variants.Length == parts.Length,
-            IdleVariants = [.. on.Others.Select(there => there.Scenario.Origin)
-                .Where(name => name.Parts.All(part => variants.Any(one => one.Name == part.Text)))
+            IdleVariants = [.. on.Others.Select(variant => variant.Scenario.Origin)
+                .Where(name => name.Parts.All(part => variants.Any(input => input.Name == part.Text)))
                 .Select(name => name.Variant!)],
         };
     }
@@ -117,6 +117,6 @@ internal sealed class UnchangedSearch
 
     private bool IsWritten(VariantPart part) =>
         scenario.Conditions.Concat(scenario.Challenge).SelectMany(VariantPart.Decode).Contains(part)
-        || scenario.Assumed.Any(one => !InputFile.IsBuiltIn(one.Name.At.File)
-            && part.Name == one.Name.Text);
+        || scenario.Assumed.Any(assumption => !InputFile.IsBuiltIn(assumption.Name.At.File)
+            && part.Name == assumption.Name.Text);
 }

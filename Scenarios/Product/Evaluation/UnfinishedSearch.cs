@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Running;
 /// <summary>Finds what a scenario's runs ended too early to observe: returning nodes, and late actions. None of these
 /// problems affects the exit code.</summary>
 /// <param name="divergence">The divergence result that covers the runs; null for none.</param>
-internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? divergence)
+internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResult? divergence)
 {
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
     private const ulong Slow = ulong.MaxValue / 100 * 99;
@@ -19,41 +19,41 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
 
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
 
-    private Scenario Scenario => records.Scenario;
+    private Scenario Scenario => scenarioRuns.Scenario;
 
     /// <summary>The divergence window in simulated time.</summary>
     private DivergenceWindow Window => field ??= Scenario.DivergenceWindow
         ?? (divergence is { Compression: null } ? divergence.Window
-            : PlannedWindow.Compute([.. records.Completed.Select(run => run.Run)]));
+            : PlannedWindow.Compute([.. scenarioRuns.Completed.Select(run => run.Run)]));
 
-    public IEnumerable<ResultProblem> Problems() => records.Completed
+    public IEnumerable<ResultProblem> Problems() => scenarioRuns.Completed
         .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
-        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, one) => one with { Set = set.Key });
+        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, problem) => problem with { Set = set.Key });
 
     private IEnumerable<ResultProblem> DueBack(CompletedRun[] runs)
     {
         (PlannedRun Run, UnobservedNode Node)[] all = [.. runs.SelectMany(NodesOf, (run, node) => (run.Run, node))];
         if (all.Length == 0) yield break;
-        SimDuration needed = Written(all.Max(one => ObservedBy(one.Run.Spec, one.Node)));
-        var byRun = all.ToLookup(one => one.Run.Key, one => one.Node.Spec.Role);
+        SimDuration needed = Written(all.Max(entry => ObservedBy(entry.Run.Spec, entry.Node)));
+        var byRun = all.ToLookup(entry => entry.Run.Key, entry => entry.Node.Spec.Role);
         string[] roles = [.. byRun.MaxBy(run => run.Count())!.CountBy(role => role).OrderBy(role => role.Key)
             .Select(role => Words.Count(role.Value, $"{NodesFormat.NameOf(role.Key)} node"))];
         yield return new ResultProblem(ProblemKind.NodesDueBack, byRun.Count, runs.Length)
         {
-            Example = all.MaxBy(one => one.Node.MayDiverge).Run.Key,
+            Example = all.MaxBy(entry => entry.Node.MayDiverge).Run.Key,
             Affected = [.. byRun.Select(run => run.Key)],
             Nodes = all.Length,
-            Censors = all.Any(one => one.Node.MayDiverge),
+            Censors = all.Any(entry => entry.Node.MayDiverge),
             Value = needed.TotalSeconds,
             Detail = Words.List(roles) + (byRun.Count > 1 ? " in the worst run" : ""),
         };
     }
 
-    private IEnumerable<UnobservedNode> NodesOf(CompletedRun one)
+    private IEnumerable<UnobservedNode> NodesOf(CompletedRun completed)
     {
-        (RunSpec spec, SimTime end) = (one.Run.Spec, new SimTime(one.Record.EndedAtNanoseconds));
-        if (spec.Upgrade is not null) return UnobservedNode.FindAll(one.Record.Measurement, spec, end, Window);
-        return UnobservedNode.FindAll(one.Record.Measurement, spec, end, null).Where(IsNotable);
+        (RunSpec spec, SimTime end) = (completed.Run.Spec, new SimTime(completed.Record.EndedAtNanoseconds));
+        if (spec.Upgrade is not null) return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, Window);
+        return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, null).Where(IsNotable);
 
         // A fault that ends with the run is meant to last. Random outages go on however long a run is, so they matter
         // only if most of their ends are missed.
@@ -93,7 +93,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
     private IEnumerable<ResultProblem> TooLate(CompletedRun[] runs) =>
         from same in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
                 .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
-            .GroupBy(one => one.sentence, one => one.Key)
+            .GroupBy(entry => entry.sentence, entry => entry.Key)
         select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
         {
             Example = same.First(),
@@ -132,7 +132,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns records, DivergenceResult? d
 
     /// <summary>A study's file gives its duration and window in real time.</summary>
     private SimDuration Real(SimDuration simulated) =>
-        simulated.Times(records.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
+        simulated.Times(scenarioRuns.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
 
     private static string Number(int line) => line.ToString(CultureInfo.InvariantCulture);
 }

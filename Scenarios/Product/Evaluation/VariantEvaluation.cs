@@ -35,10 +35,10 @@ internal static class VariantEvaluation
             {
                 Sensitivity = effects,
                 ScheduleEstimates = StudyEstimates.Of(on.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
-                Problems = [.. assumed.Result.Problems.Select(one =>
-                    one.Status is ResultStatus.CheckFailed && varied.VariesStudyInput(one.Condition)
-                        ? one with { Status = ResultStatus.Ok }
-                        : one)],
+                Problems = [.. assumed.Result.Problems.Select(problem =>
+                    problem.Status is ResultStatus.CheckFailed && varied.VariesStudyInput(problem.Condition)
+                        ? problem with { Status = ResultStatus.Ok }
+                        : problem)],
             },
             Command = ReportingCommands.Sensitivity,
             Sensitivity = study,
@@ -65,7 +65,7 @@ internal static class VariantEvaluation
                where robustness.Unbeaten.Count == 0 && result.Decision is not null
                // A variant in which all sets halt does not reverse the verdict; the scenario decides whether halts fail
                // the command.
-               where !robustness.Tested.Any(one => robustness.LossesOf(one).All(lost =>
+               where !robustness.Tested.Any(text => robustness.LossesOf(text).All(lost =>
                    lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
                {
@@ -89,18 +89,18 @@ internal static class VariantEvaluation
     /// </summary>
     private static ScenarioOutcome Assumed(ScenarioRuns on, IReadOnlyList<VariedAnswer> challenged)
     {
-        StudyComparison judged = on.Judged;
+        StudyComparison comparison = on.Judged;
         ScenarioOutcome outcome =
-            Evaluator.EvaluateSets(on, (judged with { Challenged = challenged }).WithDefaultMetric());
+            Evaluator.EvaluateSets(on, (comparison with { Challenged = challenged }).WithDefaultMetric());
         return outcome with
         {
-            Judged = judged,
+            Judged = comparison,
             Result = Evaluator.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
-                HasDefaultMetric = judged.Decisive == 0,
+                HasDefaultMetric = comparison.Decisive == 0,
                 Challenges = [],
-                Runs = on.Others.Append(on).Sum(there => there.Completed.Count),
-                PlannedRuns = on.Others.Append(on).Sum(there => there.Planned),
+                Runs = on.Others.Append(on).Sum(variant => variant.Completed.Count),
+                PlannedRuns = on.Others.Append(on).Sum(variant => variant.Planned),
             },
         };
     }

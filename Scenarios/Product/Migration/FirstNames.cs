@@ -69,6 +69,6 @@ internal static class FirstNames
                 .Select(name => name.Key + now[name.Value.Length..]).FirstOrDefault(now);
 
     /// <summary>A start class's legacy name, or its current one if never renamed.</summary>
-    public static string ClassThen(RejoinClass of) => Classes.FirstOrDefault(name =>
-        name.Value == ClassMetrics.NameOf(of)).Key ?? ClassMetrics.NameOf(of);
+    public static string ClassThen(RejoinClass rejoin) => Classes.FirstOrDefault(name =>
+        name.Value == ClassMetrics.NameOf(rejoin)).Key ?? ClassMetrics.NameOf(rejoin);
 }

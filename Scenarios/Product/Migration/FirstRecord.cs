@@ -57,5 +57,5 @@ internal static class FirstRecord
 
     private static JsonNode Name(JsonNode? number) => $"{number}";
 
-    private static JsonNode In(JsonNode of, string name) => of[name] ?? throw new KeyNotFoundException(name);
+    private static JsonNode In(JsonNode json, string name) => json[name] ?? throw new KeyNotFoundException(name);
 }

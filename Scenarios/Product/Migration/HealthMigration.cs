@@ -40,7 +40,7 @@ internal static class HealthMigration
         {
             yield return NotStored.WrongClocks;
             // Releases before 0.10.0 included the time that was lost in temporary disturbances.
-            if (error > 0 && run.Periods is { } periods && periods.Disturbances.Any(one => IsDelay(one, periods.End)))
+            if (error > 0 && run.Periods is { } periods && periods.Disturbances.Any(disturbance => IsDelay(disturbance, periods.End)))
                 yield return NotStored.ScheduleError;
         }
 
@@ -88,8 +88,8 @@ internal static class HealthMigration
     private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
         && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
-    private static bool IsDelay(Disturbance one, SimTime end) => one is { IsTemporary: true, AffectsConsensus: true }
-        && !(one.Kind is DisturbanceKind.Fault && new Window(one.From, one.Until).LastsUntil(end));
+    private static bool IsDelay(Disturbance disturbance, SimTime end) => disturbance is { IsTemporary: true, AffectsConsensus: true }
+        && !(disturbance.Kind is DisturbanceKind.Fault && new Window(disturbance.From, disturbance.Until).LastsUntil(end));
 
     /// <summary>Releases before 0.7.0 stored the number of repairs and, with the runbook, their total length.</summary>
     private static IEnumerable<Outage> FindRepairs(Measurement run)
@@ -153,8 +153,8 @@ internal static class HealthMigration
         if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.AtLeast } gap
             && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
 
-        static Stall Lasting(StalledStage of, double seconds, bool isOpen) =>
-            new(of, null, DurationOf(seconds), isOpen);
+        static Stall Lasting(StalledStage stage, double seconds, bool isOpen) =>
+            new(stage, null, DurationOf(seconds), isOpen);
     }
 
     /// <summary>
@@ -171,7 +171,7 @@ internal static class HealthMigration
         return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);
 
         double Longest(string layer) => run.Upgrade.Layers
-            .Where(one => one.Name == layer).SelectMany(one => one.Standstills)
+            .Where(timeline => timeline.Name == layer).SelectMany(timeline => timeline.Standstills)
             .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0;
     }
 }

@@ -9,7 +9,7 @@ internal static class HistoryMigration
     {
         ILookup<string, HistoryEntry.Checked> byText = stored.Select(check => check.Stored).Where(HasRunInputs)
             .SelectMany(TextHashes, (check, hash) => (Hash: hash, Check: check))
-            .ToLookup(one => one.Hash, one => one.Check);
+            .ToLookup(entry => entry.Hash, entry => entry.Check);
         return [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, byText) })];
     }
 
@@ -17,7 +17,7 @@ internal static class HistoryMigration
     /// 0.3.0 have no other hash.</summary>
     public static HistoryEntry.Checked KeepHash(
         HistoryEntry.Checked check, IEnumerable<HistoryEntry.Checked> earlier) =>
-        earlier.FirstOrDefault(one => one.SortedInputs?.Equals(check.SortedInputs) is true) is { } same
+        earlier.FirstOrDefault(scenario => scenario.SortedInputs?.Equals(check.SortedInputs) is true) is { } same
             ? check with { Inputs = same.Inputs }
             : check;
 

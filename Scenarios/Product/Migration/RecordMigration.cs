@@ -90,7 +90,7 @@ internal static class RecordMigration
     /// <summary>Rows before 0.11.0 lack the faults and the disruptions of execution, and later ones a flag.</summary>
     private static void Lengthen(JsonNode? disruptions)
     {
-        foreach (JsonArray row in disruptions?.AsArray().Select(one => one!.AsArray()) ?? [])
+        foreach (JsonArray row in disruptions?.AsArray().Select(json => json!.AsArray()) ?? [])
         {
             JsonNode?[] added = [nameof(FaultKinds.None), null, false];
             foreach (JsonNode? cell in added[(row.Count - 12)..]) row.Add(cell);
@@ -101,7 +101,7 @@ internal static class RecordMigration
     private static IEnumerable<NotStored> FindGaps(Measurement run)
     {
         if (run is { Upgrade: not null, Divergence: null }) yield return NotStored.DivergenceCases;
-        if (run.Divergence?.Cases.Any(one => one.Group is null) is true) yield return NotStored.CaseStates;
+        if (run.Divergence?.Cases.Any(nodeCase => nodeCase.Group is null) is true) yield return NotStored.CaseStates;
         if (run.Views.Rows is [_, ..] rows && rows.All(row => row.Timeouts is null))
             yield return NotStored.ControllerTerms;
         if (run.Disruptions is null) yield return NotStored.Causes;
@@ -117,6 +117,6 @@ internal static class RecordMigration
     {
         if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
         return run[PipelineMetrics.Unsealed.Name] > 0
-            || run.Periods!.Values.Any(one => one is { Censoring: not CensoringKind.None, Name: not RunPeriods.RecoveryLength });
+            || run.Periods!.Values.Any(value => value is { Censoring: not CensoringKind.None, Name: not RunPeriods.RecoveryLength });
     }
 }

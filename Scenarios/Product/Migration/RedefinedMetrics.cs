@@ -52,7 +52,7 @@ internal static class RedefinedMetrics
 
         static double ValueOf(BaselineRun run, string name) => run.Figures.GetValueOrDefault(name).Value;
 
-        bool IsAmong(MetricDefinition[] metrics) => metrics.Any(one => one.Name == metric);
+        bool IsAmong(MetricDefinition[] metrics) => metrics.Any(candidate => candidate.Name == metric);
     }
 
     /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases, and unsealed transactions

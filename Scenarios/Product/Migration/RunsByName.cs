@@ -17,11 +17,11 @@ internal static class RunsByName
     {
         if (!OldPlanning.HasUnknownRunIds) return [];
         ILookup<RunKey, RunRecord> named = build.Records.SelectMany(names.FindAll, (record, key) => (record, key))
-            .ToLookup(one => one.key, one => one.record);
+            .ToLookup(entry => entry.key, entry => entry.record);
         List<(UInt128, RunKey)> found = [];
         foreach (PlannedRun run in plan.Where(run => named.Contains(run.Key)))
         {
-            RunRecord[] fitting = [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(one => one.Digest)];
+            RunRecord[] fitting = [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(record => record.Digest)];
             if (fitting is not [var only]) return [];
             found.Add((RunId.Short(only.Id), run.Key));
         }

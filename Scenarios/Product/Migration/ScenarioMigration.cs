@@ -62,9 +62,9 @@ internal static class ScenarioMigration
             {
                 Value = margins with
                 {
-                    Entries = [.. margins.Entries.Select(one => one with
+                    Entries = [.. margins.Entries.Select(yamlEntry => yamlEntry with
                     {
-                        Key = Named(one.Key, FirstNames.MetricNow),
+                        Key = Named(yamlEntry.Key, FirstNames.MetricNow),
                     })],
                 },
             },

@@ -31,8 +31,8 @@ internal static class StoredReading
     public static T ReadAs<T>(string build, Func<T> read, Version? named = null)
     {
         Version? before = Ambient.Value;
-        Ambient.Value = Unnamed.Where(one => build.StartsWith(one.Hash, StringComparison.Ordinal))
-            .Select(one => new Version(one.Release)).FirstOrDefault(named ?? Current);
+        Ambient.Value = Unnamed.Where(entry => build.StartsWith(entry.Hash, StringComparison.Ordinal))
+            .Select(entry => new Version(entry.Release)).FirstOrDefault(named ?? Current);
         try
         {
             return read();

@@ -15,22 +15,22 @@ internal static class CopiedFlags
     {
         ParameterSet baseline = scenario.Sets[0];
         ILookup<Role, string> flags = Changed(ParameterFormat.FlagSettings, baseline, set)
-            .Select(one => (Role: Role.Consensus, Text: $"--{one.Field.Key}={one.TextIn(set.Parameters)}"))
+            .Select(setting => (Role: Role.Consensus, Text: $"--{setting.Field.Key}={setting.TextIn(set.Parameters)}"))
             .Concat(from flag in RoleFlag.All
                     let text = flag.ChangedIn(scenario.In(set), set)
                     where text is not null && (text, text) != (InBaseline(flag), flag.InProfileOf(scenario))
                     from role in flag.Roles
                     select (Role: role, Text: text))
-            .ToLookup(one => one.Role, one => one.Text);
+            .ToLookup(entry => entry.Role, entry => entry.Text);
         string[] dropped = [.. RoleFlag.All.Where(flag => flag.ChangedIn(scenario.In(set), set) is null)
             .Select(InBaseline).OfType<string>()];
-        List<string> lines = [.. flags.OrderBy(own => own.Key != Role.Consensus).ThenBy(own => own.Key)
-            .Select(own => $"# For {NodesFormat.NameOf(own.Key)} nodes\n{string.Join(' ', own)}")];
+        List<string> lines = [.. flags.OrderBy(group => group.Key != Role.Consensus).ThenBy(group => group.Key)
+            .Select(group => $"# For {NodesFormat.NameOf(group.Key)} nodes\n{string.Join(' ', group)}")];
         lines.AddRange(dropped.Select(flag => $"# Remove the baseline's flag '{flag}'."));
         if (lines.Count == 0) lines.Add("# No flag changes.");
         lines.AddRange(ListUnreleased(scenario, set));
         lines.AddRange((scenario.In(set).Pipeline?.NodeSwitches ?? [])
-            .Select(some => $"# On some nodes only: {OwnSwitchesFormat.TextOf(some.Switches)}"));
+            .Select(nodeSwitches => $"# On some nodes only: {OwnSwitchesFormat.TextOf(nodeSwitches.Switches)}"));
         return string.Concat(lines.Concat(OfEpoch(scenario, set.Epoch.TargetView)).Select(line => $"{line}\n"));
 
         string? InBaseline(RoleFlag flag) => flag.ChangedIn(scenario.In(baseline), baseline);
@@ -39,8 +39,8 @@ internal static class CopiedFlags
     /// <summary>The comments on a set's changes that need a flow-go release.</summary>
     public static IEnumerable<string> ListUnreleased(Scenario scenario, ParameterSet set)
     {
-        string[] constants = [.. Changed(ParameterFormat.ConstantSettings, scenario.Sets[0], set).Select(one =>
-            $"{one.Field.Key}={one.TextIn(set.Parameters)} (default {one.TextIn(Parameters.Shipped)})")];
+        string[] constants = [.. Changed(ParameterFormat.ConstantSettings, scenario.Sets[0], set).Select(setting =>
+            $"{setting.Field.Key}={setting.TextIn(set.Parameters)} (default {setting.TextIn(Parameters.Shipped)})")];
         if (constants.Length > 0)
             yield return $"# Constants that need a flow-go release: {string.Join(", ", constants)}";
         if (set.Parameters.Rules is not null)
@@ -50,16 +50,16 @@ internal static class CopiedFlags
     }
 
     private static IEnumerable<Setting<Parameters>> Changed(
-        IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) => settings.Where(one =>
+        IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) => settings.Where(setting =>
             ((Parameters[])[baseline.Parameters, Parameters.Shipped]).Any(other =>
-                one.TextIn(set.Parameters) != one.TextIn(other)));
+                setting.TextIn(set.Parameters) != setting.TextIn(other)));
 
     /// <summary>How governance gives the profile's network this view time. Cruise control divides an epoch's target
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>
     private static IEnumerable<string> OfEpoch(Scenario scenario, SimDuration viewTime)
     {
-        EpochPlan? real = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } own && EpochFormat.Section.Takes(own)
-            ? EpochFormat.Section.Read(own)
+        EpochPlan? real = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } node && EpochFormat.Section.Takes(node)
+            ? EpochFormat.Section.Read(node)
             : null;
         SimDuration before = scenario.Sets[0].Epoch.TargetView;
         if (viewTime == before && viewTime == (real?.TargetView ?? before)) yield break;

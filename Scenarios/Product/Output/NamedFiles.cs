@@ -24,8 +24,8 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
 
     /// <summary>The files of several scenarios, as seen from the folder above theirs.</summary>
     public static NamedFiles Above(IReadOnlyList<NamedFiles> all) => new(Path.GetDirectoryName(all[^1].Folder)!,
-        [.. all.SelectMany(one => one.Data, (_, name) => $"*/{name}").Distinct()],
-        [.. all.SelectMany(one => one.Figures, (one, name) => $"{Path.GetFileName(one.Folder)}/{name}")]);
+        [.. all.SelectMany(files => files.Data, (_, name) => $"*/{name}").Distinct()],
+        [.. all.SelectMany(files => files.Figures, (files, name) => $"{Path.GetFileName(files.Folder)}/{name}")]);
 
     /// <summary>For instance <c>all-runs.csv, estimates.csv; figures: decides.png and 7 more</c>.</summary>
     public string Text => string.Join(", ", Data) + Figures switch

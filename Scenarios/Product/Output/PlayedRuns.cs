@@ -18,7 +18,7 @@ internal sealed class PlayedRuns
     private const int HealthySeeds = 2;
 
     private readonly Dictionary<RunKey, (ScenarioRuns On, PlannedRun Plan, Measurement Run)> all = [];
-    private readonly IReadOnlyList<Measurement> own;
+    private readonly IReadOnlyList<Measurement> ownRuns;
     private readonly ScenarioResult result;
 
     /// <summary>The base case's runs: those that the user asked for first, and among them the worst.</summary>
@@ -27,13 +27,13 @@ internal sealed class PlayedRuns
     public PlayedRuns(ScenarioOutcome outcome)
     {
         (ScenarioRuns on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
-        foreach (ScenarioRuns there in on.Others.Prepend(on))
+        foreach (ScenarioRuns variant in on.Others.Prepend(on))
         {
-            foreach (var (plan, record) in there.Completed) all[plan.Key] = (there, plan, record.Measurement);
+            foreach (var (plan, record) in variant.Completed) all[plan.Key] = (variant, plan, record.Measurement);
         }
 
-        own = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
-        ranked = [.. own.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
+        ownRuns = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
+        ranked = [.. ownRuns.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
     }
 
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
@@ -47,7 +47,7 @@ internal sealed class PlayedRuns
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (ranked.Length == 0) return null;
-        string[] sets = [.. own.Select(run => run.Key.Set).Distinct()];
+        string[] sets = [.. ownRuns.Select(run => run.Key.Set).Distinct()];
         RunKey[] keys = [.. ranked.Select(run => run.Key)];
         RunKey[] worst = [.. keys.DistinctBy(key => key.Set)];
         ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
@@ -57,7 +57,7 @@ internal sealed class PlayedRuns
         Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MaxBytes);
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
-        foreach (Measurement run in ReplayChart.WithTimeline(own).Where(run => !shown.ContainsKey(run.Key)))
+        foreach (Measurement run in ReplayChart.WithTimeline(ownRuns).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
         return ReplayChart.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
@@ -65,8 +65,8 @@ internal sealed class PlayedRuns
             IsStored = shown[keys[0]].Course is not null,
         };
 
-        IEnumerable<RunKey> Beside(IEnumerable<RunKey> runs, int most) => runs.SelectMany(key =>
-            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(most));
+        IEnumerable<RunKey> Beside(IEnumerable<RunKey> runs, int max) => runs.SelectMany(key =>
+            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(max));
 
         IEnumerable<RunKey> InAllSets(RunKey[] runs) =>
             Beside(runs.DistinctBy(key => (key.Scenario, key.Seed)), sets.Length);
@@ -87,24 +87,24 @@ internal sealed class PlayedRuns
     /// </summary>
     private static PlayedRun[] WithEvents(IReadOnlyCollection<PlayedRun> runs)
     {
-        ILookup<bool, PlayedRun> isQuiet = runs.ToLookup(one => one.Story is { HasEvents: false });
+        ILookup<bool, PlayedRun> isQuiet = runs.ToLookup(run => run.Story is { HasEvents: false });
         HashSet<(string, ulong)> eventful = [.. isQuiet[false].Select(SeedOf)];
-        return [.. isQuiet[false], .. isQuiet[true].Where(one => eventful.Contains(SeedOf(one)))];
+        return [.. isQuiet[false], .. isQuiet[true].Where(run => eventful.Contains(SeedOf(run)))];
 
-        static (string, ulong) SeedOf(PlayedRun one) => (one.Run.Key.Scenario, one.Run.Key.Seed);
+        static (string, ulong) SeedOf(PlayedRun playedRun) => (playedRun.Run.Key.Scenario, playedRun.Run.Key.Seed);
     }
 
     private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
         (ScenarioRuns on, PlannedRun plan, Measurement run) = all[key];
         if (hasTimeline) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
-        var arm = result.Divergence?.Arms.FirstOrDefault(one => one.Set == key.Set);
+        var arm = result.Divergence?.Arms.FirstOrDefault(divergenceArm => divergenceArm.Set == key.Set);
         return new PlayedRun(run, hasTimeline ? plan.Spec : null)
         {
             Label = arm?.Name,
             IsInFlowGo = result.IsInFlowGo(key.Set)
-                && result.Limitations?.Mechanisms.Any(one => one.InFlowGo is FlowGoSupport.No
-                    && one.Name == result.Limitations.MechanismOf[key.Set]) is not true,
+                && result.Limitations?.Mechanisms.Any(mechanism => mechanism.InFlowGo is FlowGoSupport.No
+                    && mechanism.Name == result.Limitations.MechanismOf[key.Set]) is not true,
         };
     }
 }

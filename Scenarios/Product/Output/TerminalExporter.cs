@@ -23,8 +23,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
 
     public void Export(ScenarioOutcome outcome)
     {
-        ComposedAnswer statement = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
-        Print(outcome.Result, outcome.SelectedMetrics is null ? statement : statement with { Tables = [] });
+        ComposedAnswer answer = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
+        Print(outcome.Result, outcome.SelectedMetrics is null ? answer : answer with { Tables = [] });
         if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
         ShowTables(outcome);
         output.Write(outcome.Remark);
@@ -50,9 +50,9 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     {
         var problems = result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed);
         result = result with { Problems = [.. problems] };
-        ComposedAnswer statement = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
-        Print(result, statement);
-        return statement;
+        ComposedAnswer answer = ResultText.Of(result with { Expectations = [], Bounds = [] }, Context);
+        Print(result, answer);
+        return answer;
     }
 
     /// <summary>Prints an answer that a command has composed itself.</summary>
@@ -92,11 +92,11 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
             options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
     }
 
-    private void Print(ScenarioResult result, ComposedAnswer statement)
+    private void Print(ScenarioResult result, ComposedAnswer answer)
     {
         if (results.Count > 0) output.Write("\n");
         results.Add(result);
-        if (IsShort) new AnswerWriter(output, columns).Write(statement.Parts);
-        else ComposedAnswerWriter.WriteTerminal(output, statement, columns);
+        if (IsShort) new AnswerWriter(output, columns).Write(answer.Parts);
+        else ComposedAnswerWriter.WriteTerminal(output, answer, columns);
     }
 }

@@ -8,17 +8,17 @@ namespace FlowSim.Scenarios.Planning;
 /// <remarks>Clusters have the numbers that reports give them: from 0, and consecutively across epochs. An epoch's
 /// clusters are formed of its members, so the entries of <c>members</c> that decide those are resolved first.</remarks>
 /// <param name="groups">The groups that have been drawn so far.</param>
-internal sealed class ClusterSelection(Scenario scenario, KeyedRandom luck, IReadOnlyList<NodeGroup> groups)
+internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IReadOnlyList<NodeGroup> groups)
 {
     /// <summary>The epochs whose members are being resolved.</summary>
     private readonly HashSet<int> resolving = [];
 
     /// <summary>The epoch of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The scenario has no clusters.</exception>
-    public static int EpochOf(WrittenSelector choice, Scenario scenario) =>
+    public static int EpochOf(WrittenSelector selector, Scenario scenario) =>
         scenario.Pipeline is { Spec.Clusters.Count: > 0 and var perEpoch }
-            ? choice.Cluster!.Value / perEpoch
-            : throw choice.At.Error("this scenario has no clusters, as it has no transactions; add a 'pipeline' with "
+            ? selector.Cluster!.Value / perEpoch
+            : throw selector.At.Error("this scenario has no clusters, as it has no transactions; add a 'pipeline' with "
                 + "'clusters', or select by 'role'");
 
     /// <summary>The entries of <c>members</c> up to the last one that keeps nodes out of an epoch. The earlier ones
@@ -30,26 +30,26 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom luck, IRea
     }
 
     /// <summary>The error for a cluster whose members depend on themselves.</summary>
-    public static ScenarioException Circular(WrittenSelector choice) => choice.At.Error(
-        Invariant($"cluster {choice.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
+    public static ScenarioException Circular(WrittenSelector selector) => selector.At.Error(
+        Invariant($"cluster {selector.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
         + "decide those; select these nodes by 'role' or 'nodes', or list their entry last");
 
     /// <summary>The node indexes of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The cluster cannot be formed.</exception>
-    public HashSet<int> MembersOf(WrittenSelector choice)
+    public HashSet<int> MembersOf(WrittenSelector selector)
     {
-        int epoch = EpochOf(choice, scenario), perEpoch = scenario.Pipeline!.Spec.Clusters.Count;
-        if (!resolving.Add(epoch)) throw Circular(choice);
+        int epoch = EpochOf(selector, scenario), perEpoch = scenario.Pipeline!.Spec.Clusters.Count;
+        if (!resolving.Add(epoch)) throw Circular(selector);
         NodeSelection selection =
-            new(scenario.Nodes, scenario.Network.Regions, luck) { Groups = groups, Clusters = this };
+            new(scenario.Nodes, scenario.Network.Regions, random) { Groups = groups, Clusters = this };
         List<NodeSpec> nodes = ResolvedScenario.Members(scenario.Nodes, Deciding(epoch, scenario), selection);
         resolving.Remove(epoch);
 
         Participant[] members = EpochTable.MembersOf(nodes, epoch);
         if (Participants.WithWeight(members, Role.Collection).Length < perEpoch)
-            throw choice.At.Error(Invariant($"epoch {epoch} has too few collection nodes to form cluster ")
-                + Invariant($"{choice.Cluster}; write more nodes, or fewer 'clusters'"));
-        NodeId[][] clusters = EpochTable.Form(members, luck, epoch, perEpoch);
-        return [.. clusters[choice.Cluster!.Value % perEpoch].Select(node => node.Index)];
+            throw selector.At.Error(Invariant($"epoch {epoch} has too few collection nodes to form cluster ")
+                + Invariant($"{selector.Cluster}; write more nodes, or fewer 'clusters'"));
+        NodeId[][] clusters = EpochTable.Form(members, random, epoch, perEpoch);
+        return [.. clusters[selector.Cluster!.Value % perEpoch].Select(node => node.Index)];
     }
 }

@@ -75,12 +75,12 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         // The other users of a removed group would seem wrong.
         if (removed.Exists(HasGroup)) return null;
         if (removed.Count > 0) return new Draft(left, [.. Unchecked, .. rules]);
-        return Array.Find(Skippable, one => one.Rule == error.Rule)
+        return Array.Find(Skippable, entry => entry.Rule == error.Rule)
             is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
     }
 
     private static bool HasGroup(YamlNode entry) => entry is YamlMapping keys
-        && keys.Entries.SelectMany(one => one.Value.Each).Any(SelectorFormat.Group.IsSetIn);
+        && keys.Entries.SelectMany(yamlEntry => yamlEntry.Value.Each).Any(SelectorFormat.Group.IsSetIn);
 
     /// <summary>Replaces or removes an invalid top-level key; null if that does not fix the error.</summary>
     private YamlMapping? Filled(ScenarioException error, SourcePosition at)

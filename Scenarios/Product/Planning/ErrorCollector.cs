@@ -64,14 +64,14 @@ internal sealed class ErrorCollector(SourceFiles files)
         try
         {
             ScenarioFormat.RejectSameNames(
-                "scenario", [.. scenarios.Select(one => one.Find("name")).OfType<YamlScalar>()], name => name);
+                "scenario", [.. scenarios.Select(mapping => mapping.Find("name")).OfType<YamlScalar>()], name => name);
         }
         catch (ScenarioException twice)
         {
             found.Add(twice);
         }
 
-        foreach (YamlMapping scenario in scenarios.DistinctBy(one => one.At))
+        foreach (YamlMapping scenario in scenarios.DistinctBy(mapping => mapping.At))
         {
             if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Max)
                 break;
@@ -111,15 +111,15 @@ internal sealed class ErrorCollector(SourceFiles files)
             if (Readable(new Draft(cell.Scenario, [])) is not { } draft) continue;
             cells.Add(cell);
             errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
-            if (errors.DistinctBy(one => one.Error.At).Count() > Max) break;
+            if (errors.DistinctBy(entry => entry.Error.At).Count() > Max) break;
         }
 
         // Group errors about a whole section by their text, since their position differs between grid cells.
-        foreach (var same in errors.GroupBy(one =>
-            one.Cell.BeginsSection(one.Error) ? (null, TextOf(one.Error)) : (one.Error.At, one.Error.Rule)))
+        foreach (var same in errors.GroupBy(entry =>
+            entry.Cell.BeginsSection(entry.Error) ? (null, TextOf(entry.Error)) : (entry.Error.At, entry.Error.Rule)))
         {
-            ScenarioException error = same.MinBy(one => one.Error.At?.Line).Error;
-            string where = Where([.. same.Select(one => one.Cell).Distinct()], [.. cells]);
+            ScenarioException error = same.MinBy(entry => entry.Error.At?.Line).Error;
+            string where = Where([.. same.Select(entry => entry.Cell).Distinct()], [.. cells]);
             found.Add(where.Length == 0 ? error : error.Reworded($"{error.Message} ({where})"));
         }
     }
@@ -153,22 +153,22 @@ internal sealed class ErrorCollector(SourceFiles files)
         known.Exists(other => other.At == error.At);
 
     /// <summary>Describes which grid cells have an error; empty if all do.</summary>
-    private static string Where(Cell[] some, Cell[] all)
+    private static string Where(Cell[] cells, Cell[] all)
     {
-        if (some.Length == all.Length) return "";
-        string?[] strategies = [.. some.Select(cell => cell.Strategy).Distinct()];
-        string?[] cases = [.. some.Select(cell => cell.Case).Distinct()];
+        if (cells.Length == all.Length) return "";
+        string?[] strategies = [.. cells.Select(cell => cell.Strategy).Distinct()];
+        string?[] cases = [.. cells.Select(cell => cell.Case).Distinct()];
         string ofStrategies = Named("strategy", "strategies", strategies);
         string ofCases = Named("case", "cases", cases);
-        return some.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
-            : some.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
-            : some.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
-            : FormattableString.Invariant($"in strategy '{some[0].Strategy}' with case '{some[0].Case}', and in ")
-                + FormattableString.Invariant($"{some.Length - 1} more of the grid's cells");
+        return cells.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
+            : cells.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
+            : cells.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
+            : FormattableString.Invariant($"in strategy '{cells[0].Strategy}' with case '{cells[0].Case}', and in ")
+                + FormattableString.Invariant($"{cells.Length - 1} more of the grid's cells");
     }
 
-    private static string Named(string one, string several, string?[] names) =>
-        $"{(names.Length == 1 ? one : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
+    private static string Named(string text, string several, string?[] names) =>
+        $"{(names.Length == 1 ? text : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
 
     /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
     private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)
@@ -177,10 +177,10 @@ internal sealed class ErrorCollector(SourceFiles files)
             scenario.Find("grid") is not YamlMapping grid || grid.Find("strategies") is not YamlList strategies
                 ? [new Cell(scenario, null, null)]
                 : from strategy in strategies.Items
-                  from one in grid.Find("cases") is YamlList cases ? cases.Items : (IEnumerable<YamlNode?>)[null]
+                  from node in grid.Find("cases") is YamlList cases ? cases.Items : (IEnumerable<YamlNode?>)[null]
                   let alone = grid.With("scoreboard", null).With("strategies", Yaml.List(strategy))
-                  select new Cell(scenario.With("grid", one is null ? alone : alone.With("cases", Yaml.List(one))),
-                      NameOf(strategy), NameOf(one));
+                  select new Cell(scenario.With("grid", node is null ? alone : alone.With("cases", Yaml.List(node))),
+                      NameOf(strategy), NameOf(node));
 
         /// <summary>
         /// Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of the scenario or its grid.

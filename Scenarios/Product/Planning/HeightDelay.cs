@@ -13,7 +13,7 @@ internal static class HeightDelay
     {
         SimTime planned = PlannedWindow.EndOfHeights(run);
         SimDuration delay = SimDuration.Zero;
-        foreach (Window fault in OfConsensus(run.Spec).Distinct().OrderBy(one => one.From))
+        foreach (Window fault in OfConsensus(run.Spec).Distinct().OrderBy(window => window.From))
         {
             if (fault.From >= planned + delay) break;
             if (fault.Until == SimTime.Never)
@@ -28,16 +28,16 @@ internal static class HeightDelay
 
     /// <summary>The periods of the faults at or between consensus nodes.</summary>
     public static IEnumerable<Window> FaultsOfConsensus(RunSpec spec) =>
-        spec.LinkFaults.Where(one => HasConsensus(spec, one.Senders) && HasConsensus(spec, one.Receivers))
-            .Select(one => one.During)
-            .Concat(spec.NodeFaults.Where(one => HasConsensus(spec, one.Nodes)).Select(one => one.During));
+        spec.LinkFaults.Where(fault => HasConsensus(spec, fault.Senders) && HasConsensus(spec, fault.Receivers))
+            .Select(fault => fault.During)
+            .Concat(spec.NodeFaults.Where(fault => HasConsensus(spec, fault.Nodes)).Select(fault => fault.During));
 
     public static bool HasConsensus(RunSpec spec, NodeSet nodes) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
 
     private static IEnumerable<Window> OfConsensus(RunSpec spec)
     {
-        bool isLasting = spec.Liars.Any(one => HasConsensus(spec, one.Nodes))
+        bool isLasting = spec.Liars.Any(behaviour => HasConsensus(spec, behaviour.Nodes))
             || (spec.Outages is { } outages && HasConsensus(spec, outages.Nodes));
         return isLasting ? [new Window(SimTime.Zero, SimTime.Never)] : FaultsOfConsensus(spec);
     }

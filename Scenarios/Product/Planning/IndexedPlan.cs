@@ -12,10 +12,10 @@ internal sealed class IndexedPlan
 
     /// <summary>Indexes a file's selected runs.</summary>
     /// <exception cref="ScenarioException">The file has an error or too many runs, or nothing is selected.</exception>
-    public IndexedPlan(ScenarioFile file, Selection selection, bool isWatched)
+    public IndexedPlan(ScenarioFile file, Selection selection, bool checksInvariants)
     {
         this.file = file;
-        IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, isWatched);
+        IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, checksInvariants);
         IReadOnlyList<PlannedRun> chosen = selection.Filter(all);
         IReadOnlyList<PlannedRun> others = ScenarioVariants.FindAll(chosen, all);
         Sample = [.. chosen, .. others];
@@ -24,10 +24,10 @@ internal sealed class IndexedPlan
         foreach ((Scenario scenario, ParameterSet set) in OnePerSet(chosen).Select(run => (run.Scenario, run.Set)))
         {
             IReadOnlyList<ulong> seeds = selection.Seed is { } only ? [only]
-                : selection.FirstSeeds is { } most ? [.. scenario.Seeds.Take(most)]
+                : selection.FirstSeeds is { } max ? [.. scenario.Seeds.Take(max)]
                 : scenario.Seeds;
-            blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, isWatched),
-                .. variants[(scenario.Name, set.Name)].Select(run => Plan.BySeed(run.Scenario, run.Set, isWatched))]));
+            blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, checksInvariants),
+                .. variants[(scenario.Name, set.Name)].Select(run => Plan.BySeed(run.Scenario, run.Set, checksInvariants))]));
             starts.Add(Count);
             Count += seeds.Count;
             Total += seeds.Count * blocks[^1].Variants.Length;

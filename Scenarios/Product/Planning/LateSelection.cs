@@ -19,12 +19,12 @@ internal static class LateSelection
         node is { FirstEpoch: 0, TwinOf: null } && late.Roles.Contains(node.Role);
 
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
-    /// <param name="luck">Null to take the first by name.</param>
-    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? luck) => new(nodes.Count,
+    /// <param name="random">Null to take the first by name.</param>
+    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? random) => new(nodes.Count,
         Pools(late, nodes).SelectMany(operators => operators
-            .OrderBy(own => luck?.For("late operators").Draw(Mix64.OfText(own.Key)))
-            .ThenBy(own => own.Key, StringComparer.Ordinal)
-            .Take(Drawn(late, operators.Length)).SelectMany(own => own)));
+            .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
+            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .Take(Drawn(late, operators.Length)).SelectMany(group => group)));
 
     /// <summary>The number of late operators, which is the same for every seed.</summary>
     public static int CountFor(WrittenLate late, IReadOnlyList<NodeSpec> nodes) =>
@@ -47,7 +47,7 @@ internal static class LateSelection
         double? chance = late.Selector switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
-            { Choice: var choice } when !Selectors.Vary(choice, runs[0].EffectiveScenario) => hit.Length > 0 ? 1 : 0,
+            { Choice: var selector } when !Selectors.Vary(selector, runs[0].EffectiveScenario) => hit.Length > 0 ? 1 : 0,
             _ => null,
         };
         return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, hit.Length, runs.Length)
@@ -63,20 +63,20 @@ internal static class LateSelection
         (int Index, NodeSpec Item)[] committee =
             [.. nodes.Index().Where(node => node.Item is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null })];
         ulong total = WeightOf(committee);
-        return from own in committee.GroupBy(node => node.Item.Operator)
-               let absent = WeightOf(own.Where(node => isAbsent(node.Index)))
+        return from ownGroup in committee.GroupBy(node => node.Item.Operator)
+               let absent = WeightOf(ownGroup.Where(node => isAbsent(node.Index)))
                where total - absent < Quorum.ToCertify(total)
                orderby absent descending
-               select (own.Key, (double)absent / total);
+               select (ownGroup.Key, (double)absent / total);
 
-        static ulong WeightOf(IEnumerable<(int Index, NodeSpec Item)> some) =>
-            some.Aggregate(0UL, (sum, node) => sum + node.Item.Weight);
+        static ulong WeightOf(IEnumerable<(int Index, NodeSpec Item)> entries) =>
+            entries.Aggregate(0UL, (sum, node) => sum + node.Item.Weight);
     }
 
     /// <summary>The chance that a draw without replacement has any of some operators of consensus nodes.</summary>
     private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int some)
     {
-        int all = Pools(late, nodes).First(pool => pool.Any(own => own.Any(node => nodes[node].Role is Role.Consensus)))
+        int all = Pools(late, nodes).First(pool => pool.Any(group => group.Any(node => nodes[node].Role is Role.Consensus)))
             .Length;
         int drawn = Drawn(late, all);
         return 1 - Enumerable.Range(0, some)

@@ -18,7 +18,7 @@ internal static class LoneVariant
     {
         YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Read(file, scenario), scenario);
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
-        YamlMapping[] layers = [.. below.Select(one => one.Model), written, .. above.Select(one => one.Model)];
+        YamlMapping[] layers = [.. below.Select(variant => variant.Model), written, .. above.Select(variant => variant.Model)];
         foreach (Field field in ModelFormat.Assumable.Append(OverrideLayer.Upgrade))
         {
             // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.
@@ -28,10 +28,10 @@ internal static class LoneVariant
         }
 
         written = WithParameters(written, layers);
-        foreach (YamlEntry added in below.Concat(above).SelectMany(one => one.Additions)
-            .Where(one => one.Key.Text is SetConfigFormat.Name))
+        foreach (YamlEntry added in below.Concat(above).SelectMany(variant => variant.Additions)
+            .Where(entry => entry.Key.Text is SetConfigFormat.Name))
             written = Extended(written, added);
-        if (scenario.Expansion is not null && above.Any(one => one.OverridesSets))
+        if (scenario.Expansion is not null && above.Any(variant => variant.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Keys)));
         if (scenario.Variant is not null) written = WithLists(written, scenario);
@@ -39,8 +39,8 @@ internal static class LoneVariant
             // The default warm-up depends on the faults of all conditions.
             .With("warmup-views", scenario.WarmupViews)
             .With("expect", Entries(written.Find("expect")).Zip(scenario.Expectations)
-                .Where(one => keepsExpectations && one.Second.AsSetLimit.HoldsIn(scenario.Condition))
-                .Select(one => one.First.With("in", null)))
+                .Where(entry => keepsExpectations && entry.Second.AsSetLimit.HoldsIn(scenario.Condition))
+                .Select(entry => entry.First.With("in", null)))
             .With("limits", Entries(written.Find("limits")).Zip(scenario.Limits)
                 .Where(limit => limit.Second.AsSetLimit.HoldsIn(scenario.Condition))
                 // A limit on the weighted sum says nothing about one of its terms.
@@ -57,7 +57,7 @@ internal static class LoneVariant
     {
         string key = ModelFormat.Parameters.Key;
         YamlMapping[] all = [.. layers.Select(layer => layer.Find(key)).OfType<YamlMapping>()];
-        if (all.All(one => ReferenceEquals(one, written.Find(key)))) return written;
+        if (all.All(mapping => ReferenceEquals(mapping, written.Find(key)))) return written;
         return written.With(key, Overrides.Merged(all.Select(Flags.Expand)).With("flags", Flags.Remaining(all)));
     }
 

@@ -23,40 +23,40 @@ internal sealed class NodeGroups
     private readonly List<WrittenSelector> waiting;
     private readonly NodeSelection selection;
 
-    private NodeGroups(Scenario scenario, KeyedRandom? luck, List<string>? draws)
+    private NodeGroups(Scenario scenario, KeyedRandom? random, List<string>? draws)
     {
-        (this.scenario, isOfOneSeed) = (scenario, luck is not null);
-        selection = new(scenario.Nodes, scenario.Network.Regions, luck)
+        (this.scenario, isOfOneSeed) = (scenario, random is not null);
+        selection = new(scenario.Nodes, scenario.Network.Regions, random)
         {
             Groups = drawn,
-            Clusters = luck is { } seed ? new(scenario, seed, drawn) : null,
+            Clusters = random is { } seed ? new(scenario, seed, drawn) : null,
             Draws = draws,
         };
-        waiting = [.. Named(scenario).GroupBy(one => one.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
+        waiting = [.. Named(scenario).GroupBy(selector => selector.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
     }
 
     public static bool AreIn(Scenario scenario) => Named(scenario).Any();
 
-    /// <param name="luck">Null to rank the candidates by their position.</param>
+    /// <param name="random">Null to rank the candidates by their position.</param>
     /// <param name="draws">Receives a line for each random choice; null to record none.</param>
     /// <exception cref="ScenarioException">A group has no definition, two, or a circular one.</exception>
-    public static IReadOnlyList<NodeGroup> List(Scenario scenario, KeyedRandom? luck, List<string>? draws)
+    public static IReadOnlyList<NodeGroup> List(Scenario scenario, KeyedRandom? random, List<string>? draws)
     {
-        NodeGroups groups = new(scenario, luck, draws);
+        NodeGroups groups = new(scenario, random, draws);
         while (groups.waiting.Count > 0) groups.DrawNext();
         return groups.drawn;
     }
 
     private static IEnumerable<WrittenSelector> Named(Scenario scenario) =>
-        Selectors.In(scenario).Where(one => one.Group is not null);
+        Selectors.In(scenario).Where(selector => selector.Group is not null);
 
     private WrittenSelector DefinitionAmong(WrittenSelector[] uses)
     {
         YamlScalar name = uses[0].Group!;
         if (scenario.Nodes.Any(node => Suggestions.IsSame(node.Name, name.Text)))
             throw name.At.Error($"'{name.Text}' is the name of a node; give the group another");
-        bool isRandom = uses.Any(one => one.HasSize);
-        return uses.Where(one => isRandom ? one.HasSize : one.HasFilter).DistinctBy(one => one.Content).ToArray() switch
+        bool isRandom = uses.Any(selector => selector.HasSize);
+        return uses.Where(selector => isRandom ? selector.HasSize : selector.HasFilter).DistinctBy(selector => selector.Content).ToArray() switch
         {
             [] => throw Undefined(name),
             [var only] => only,
@@ -68,7 +68,7 @@ internal sealed class NodeGroups
 
     private ScenarioException Undefined(YamlScalar name)
     {
-        string[] others = [.. Named(scenario).Select(one => one.Group!.Text).Except([name.Text])];
+        string[] others = [.. Named(scenario).Select(selector => selector.Group!.Text).Except([name.Text])];
         string advice = Suggestions.Closest(name.Text, others) is { } meant ? $"did you mean '{meant}'?"
             : $"write for instance '{{ group: {name.Text}, role: execution, count: 2 }}' once, and again in each set "
                 + "that replaces that list";
@@ -77,7 +77,7 @@ internal sealed class NodeGroups
 
     private void DrawNext()
     {
-        WrittenSelector next = waiting.Find(one => !AwaitsGroup(one)) ?? throw Circular();
+        WrittenSelector next = waiting.Find(selector => !AwaitsGroup(selector)) ?? throw Circular();
         string name = next.Group!.Text;
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
         HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
@@ -87,25 +87,25 @@ internal sealed class NodeGroups
         waiting.Remove(next);
     }
 
-    private bool IsWaiting(YamlScalar name) => waiting.Exists(one => Suggestions.IsSame(one.Group!.Text, name.Text));
+    private bool IsWaiting(YamlScalar name) => waiting.Exists(selector => Suggestions.IsSame(selector.Group!.Text, name.Text));
 
     /// <summary>Whether a selector's candidates depend on a group that is not drawn yet.</summary>
-    private bool AwaitsGroup(WrittenSelector choice) => choice.Except.Any(IsWaiting) || AwaitsMembers(choice);
+    private bool AwaitsGroup(WrittenSelector selector) => selector.Except.Any(IsWaiting) || AwaitsMembers(selector);
 
     /// <summary>Whether such a group decides the members of the epoch in which a selector's cluster is formed.
     /// </summary>
-    private bool AwaitsMembers(WrittenSelector choice) => choice.Cluster is not null
-        && ClusterSelection.Deciding(ClusterSelection.EpochOf(choice, scenario), scenario)
+    private bool AwaitsMembers(WrittenSelector selector) => selector.Cluster is not null
+        && ClusterSelection.Deciding(ClusterSelection.EpochOf(selector, scenario), scenario)
             .Any(entry => entry.Selector.Except.Append(entry.Selector.Group).OfType<YamlScalar>().Any(IsWaiting));
 
     private ScenarioException Circular() => waiting.Find(AwaitsMembers) is { } ofCluster
         ? ClusterSelection.Circular(ofCluster)
         : waiting[0].At.Error("a group excludes itself, directly or through another; remove one name from 'except'");
 
-    private bool IsKnown(WrittenSelector choice) =>
-        (choice.Group is { } name ? !IsWaiting(name) : !choice.HasSize) && !AwaitsGroup(choice);
+    private bool IsKnown(WrittenSelector selector) =>
+        (selector.Group is { } name ? !IsWaiting(name) : !selector.HasSize) && !AwaitsGroup(selector);
 
-    private int[] MembersOf(WrittenSelector choice) => selection.Resolve(choice, "").Members.ToArray();
+    private int[] MembersOf(WrittenSelector selector) => selection.Resolve(selector, "").Members.ToArray();
 
     /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
     private IEnumerable<WrittenSelector> RivalsOf(string group)
@@ -113,20 +113,20 @@ internal sealed class NodeGroups
         IReadOnlyList<WrittenAct> acts = scenario.Upgrade?.Acts ?? [];
         return
         [
-            .. Among(scenario.Faults.OfType<WrittenFault.AtNodes>(), one => one.Who, FaultRules.Collide),
+            .. Among(scenario.Faults.OfType<WrittenFault.AtNodes>(), nodes => nodes.Who, FaultRules.Collide),
             .. scenario.Faults.OfType<WrittenFault.Partition>()
                 .SelectMany(partition => Among(partition.Sides, side => side, (_, _) => true)),
-            .. Among(scenario.Protocol?.Members ?? [], one => one.Selector, (_, _) => true),
-            .. Among(scenario.Upgrade?.Initial ?? [], one => one.Nodes, (_, _) => true),
-            .. Among(scenario.Upgrade?.Rollouts ?? [], one => one.Nodes,
-                (one, other) => one.Plan.From == other.Plan.From || one.Image.Text == other.Image.Text),
-            .. Among(acts, one => one.Nodes, (one, other) => one.At == other.At),
+            .. Among(scenario.Protocol?.Members ?? [], membership => membership.Selector, (_, _) => true),
+            .. Among(scenario.Upgrade?.Initial ?? [], initial => initial.Nodes, (_, _) => true),
+            .. Among(scenario.Upgrade?.Rollouts ?? [], rollout => rollout.Nodes,
+                (rollout, other) => rollout.Plan.From == other.Plan.From || rollout.Image.Text == other.Image.Text),
+            .. Among(acts, act => act.Nodes, (act, other) => act.At == other.At),
             .. acts.Where(act => act.From is not null && act.Nodes.Group?.Text == group)
                 .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], null, null, null, null, null)),
         ];
 
-        IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> of, Func<T, T, bool> clash) =>
-            all.Where(own => of(own)?.Group?.Text == group)
-                .SelectMany(own => all.Where(other => clash(own, other))).Select(of).OfType<WrittenSelector>();
+        IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> selector, Func<T, T, bool> clash) =>
+            all.Where(item => selector(item)?.Group?.Text == group)
+                .SelectMany(item => all.Where(other => clash(item, other))).Select(selector).OfType<WrittenSelector>();
     }
 }

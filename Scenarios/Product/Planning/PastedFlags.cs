@@ -26,13 +26,13 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     {
         List<Pasted> open = [.. All()];
         LeaveOut(open, _ => OldPlanning.IgnoresRoleFlags, "these runs predate FlowSim 0.5.0");
-        LeaveOut(open, one => one.Flag.Section is ["protocol"] && !HasProtocol(one.Layer),
+        LeaveOut(open, flags => flags.Flag.Section is ["protocol"] && !HasProtocol(flags.Layer),
             "the scenario has no 'protocol' section");
         unapplied.AddRange(
-            from one in open
-            where Written(one) is { } key && !one.Flag.AreSame(key, one.Value)
-            select (one, $"{string.Join('.', one.Path)} is written as {FlowText.Format(Written(one)!)}"));
-        open.RemoveAll(one => Written(one) is not null);
+            from flags in open
+            where Written(flags) is { } key && !flags.Flag.AreSame(key, flags.Value)
+            select (flags, $"{string.Join('.', flags.Path)} is written as {FlowText.Format(Written(flags)!)}"));
+        open.RemoveAll(flags => Written(flags) is not null);
         Scenario scenario;
         try
         {
@@ -52,10 +52,10 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
     private IEnumerable<Pasted> All() =>
         from layer in layers.Index()
-        from one in Flags.OfRoles(FlagsIn(layer.Index))
-        select new Pasted(layer.Index, one.Flag, one.Flag.ValueOf(one.Value));
+        from entry in Flags.OfRoles(FlagsIn(layer.Index))
+        select new Pasted(layer.Index, entry.Flag, entry.Flag.ValueOf(entry.Value));
 
-    private YamlNode? Written(Pasted one) => one.Path.Aggregate((YamlNode?)layers[one.Layer],
+    private YamlNode? Written(Pasted flags) => flags.Path.Aggregate((YamlNode?)layers[flags.Layer],
         (node, key) => (node as YamlMapping)?.Find(key)) is { SaysNothing: false } value ? value : null;
 
     /// <summary>Whether epochs are prepared on chain. Writing a key must not turn that on.</summary>
@@ -64,7 +64,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
     private void LeaveOut(List<Pasted> open, Predicate<Pasted> isIdle, string why)
     {
-        unapplied.AddRange(open.FindAll(isIdle).Where(one => one.Layer != OfProfile).Select(one => (one, why)));
+        unapplied.AddRange(open.FindAll(isIdle).Where(flags => flags.Layer != OfProfile).Select(flags => (flags, why)));
         open.RemoveAll(isIdle);
     }
 
@@ -73,26 +73,26 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     {
         Scenario? best = Tried([], out _);
         if (best is { Pipeline: null } && best.Sets.All(set => set.Pipeline is null))
-            LeaveOut(open, one => one.Flag.Section is ["pipeline", ..], "the scenario has no transactions");
+            LeaveOut(open, flags => flags.Flag.Section is ["pipeline", ..], "the scenario has no transactions");
         List<Pasted> applied = [];
         List<(Pasted Flag, string Why)> refused = [];
         do
         {
             refused.Clear();
-            foreach (Pasted one in open)
+            foreach (Pasted flags in open)
             {
-                if (Tried([.. applied, one], out string why) is { } better)
-                    (best, applied) = (better, [.. applied, one]);
-                else refused.Add((one, why));
+                if (Tried([.. applied, flags], out string why) is { } better)
+                    (best, applied) = (better, [.. applied, flags]);
+                else refused.Add((flags, why));
             }
         }
         while (open.RemoveAll(applied.Contains) > 0);
 
-        foreach ((Pasted one, string why) in refused)
+        foreach ((Pasted flags, string why) in refused)
         {
-            Pasted? some = InFittingSets(one, applied);
-            if (some is not null) best = With(applied = [.. applied, some]);
-            unapplied.Add((some ?? one, why));
+            Pasted? knownFlags = InFittingSets(flags, applied);
+            if (knownFlags is not null) best = With(applied = [.. applied, knownFlags]);
+            unapplied.Add((knownFlags ?? flags, why));
         }
 
         return best;
@@ -136,7 +136,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     private Scenario With(List<Pasted> flags)
     {
         YamlMapping[] made = [.. layers];
-        foreach (Pasted one in flags) made[one.Layer] = made[one.Layer].Put(one.Value, one.Path);
+        foreach (Pasted flag in flags) made[flag.Layer] = made[flag.Layer].Put(flag.Value, flag.Path);
         if (made.Length > OfSets)
             made[OfScenario] = made[OfScenario].With("sets", new YamlList(made[OfSets].At, made[OfSets..]));
         WrittenScenario read = flags.Count == 0 ? text : ScenarioFormat.Section.Read(made[OfScenario]);
@@ -151,21 +151,21 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         return flags.Count == 0 ? scenario : scenario with { WithFlagKeys = read.Source };
     }
 
-    private IEnumerable<string> Warnings() => Unapplied(one =>
-        (one.Layer == OfProfile ? $"{one.Value.At.File}, " : "")
-        + FormattableString.Invariant($"line {one.Value.At.Line}: "));
+    private IEnumerable<string> Warnings() => Unapplied(flags =>
+        (flags.Layer == OfProfile ? $"{flags.Value.At.File}, " : "")
+        + FormattableString.Invariant($"line {flags.Value.At.Line}: "));
 
     /// <summary>The warnings for reports, which name sets instead of lines.</summary>
-    private IEnumerable<string> Sentences() => Unapplied(one => InSet(one.Layer))
-        .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(one => InSet(layer) + one)))
-        .Select(one => Analysis.Report.MetricFormatter.Capitalized(one) + (one.EndsWith('?') ? "" : "."));
+    private IEnumerable<string> Sentences() => Unapplied(flags => InSet(flags.Layer))
+        .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(candidate => InSet(layer) + candidate)))
+        .Select(candidate => Analysis.Report.MetricFormatter.Capitalized(candidate) + (candidate.EndsWith('?') ? "" : "."));
 
     private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Format(layers[layer].Find("name")!)}, ";
 
     private IEnumerable<string> Unapplied(Func<Pasted, string> place) =>
-        from one in unapplied
-        let sets = one.Flag.Except is [] ? "" : $" to {Words.List(one.Flag.Except)}"
-        group $"--{one.Flag.Flag.Name}" by (Place: place(one.Flag), Why: $"{sets}: {one.Why}") into same
+        from entry in unapplied
+        let sets = entry.Flag.Except is [] ? "" : $" to {Words.List(entry.Flag.Except)}"
+        group $"--{entry.Flag.Flag.Name}" by (Place: place(entry.Flag), Why: $"{sets}: {entry.Why}") into same
         select $"{same.Key.Place}{string.Join(", ", same)} {(same.Skip(1).Any() ? "are" : "is")} not applied"
             + same.Key.Why;
 

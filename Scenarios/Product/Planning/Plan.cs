@@ -14,13 +14,13 @@ public sealed record PlannedRun
     private readonly Lazy<string> olderAsked;
     private readonly Lazy<string?> writtenAsked;
 
-    internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool isWatched)
+    internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool checksInvariants)
     {
-        (Scenario, Set, Spec, ChecksInvariants) = (scenario, set, spec, isWatched);
+        (Scenario, Set, Spec, ChecksInvariants) = (scenario, set, spec, checksInvariants);
         names = new(() =>
         {
             string asked = RunId.HashInputs(spec, scenario.WarmupViews);
-            return (asked, RunId.Recorded(asked, isWatched));
+            return (asked, RunId.Recorded(asked, checksInvariants));
         });
         olderAsked = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
         writtenAsked = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
@@ -94,11 +94,11 @@ public static class Plan
 
     /// <summary>All runs of a file: by scenario, then set, then seed.</summary>
     /// <exception cref="ScenarioException">A requested metric cannot be measured in any run.</exception>
-    /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
-    public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool isWatched = true)
+    /// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
+    public static IReadOnlyList<PlannedRun> Of(ScenarioFile file, bool checksInvariants = true)
     {
         RunLimits.ValidatePlan(file);
-        return Expand(file, isWatched, scenario => scenario.Seeds);
+        return Expand(file, checksInvariants, scenario => scenario.Seeds);
     }
 
     /// <summary>
@@ -106,13 +106,13 @@ public static class Plan
     /// the first few seeds and the last seed of every scenario and parameter set.
     /// </summary>
     /// <param name="seed">The selected seed; null for all.</param>
-    /// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+    /// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
     /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>
-    internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool isWatched = true)
+    internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool checksInvariants = true)
     {
-        if (RunLimits.Checked(file) <= SampleSize) return Of(file, isWatched);
+        if (RunLimits.Checked(file) <= SampleSize) return Of(file, checksInvariants);
         int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
-        List<PlannedRun> sample = Expand(file, isWatched, SampleSeeds);
+        List<PlannedRun> sample = Expand(file, checksInvariants, SampleSeeds);
         if (seed is not null) return sample;
         return [.. sample.GroupBy(run => run.Scenario).SelectMany(runs => runs.GroupBy(run => run.Set))
             .SelectMany(runs => SpreadWeight([.. runs]))];
@@ -126,11 +126,11 @@ public static class Plan
         runs.Select((run, i) => run with { Weight = (run.Scenario.Seeds.Count + i) / runs.Length });
 
     /// <summary>Returns a function that plans one set's run for a given seed.</summary>
-    internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool isWatched)
+    internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool checksInvariants)
     {
         Scenario effective = scenario.In(set);
         ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
-        return seed => new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), isWatched);
+        return seed => new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), checksInvariants);
     }
 
     /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
@@ -143,15 +143,15 @@ public static class Plan
 
     /// <summary>Each set's run with the scenario's first seed.</summary>
     internal static PlannedRun[] OnePerSet(Scenario scenario) =>
-        [.. scenario.Sets.Select(set => BySeed(scenario, set, isWatched: true)(scenario.Seeds[0]))];
+        [.. scenario.Sets.Select(set => BySeed(scenario, set, checksInvariants: true)(scenario.Seeds[0]))];
 
     private static List<PlannedRun> Expand(
-        ScenarioFile file, bool isWatched, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
+        ScenarioFile file, bool checksInvariants, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
     {
         try
         {
             List<PlannedRun> runs =
-                [.. file.Scenarios.SelectMany(scenario => PlanScenario(scenario, seedsOf(scenario), isWatched))];
+                [.. file.Scenarios.SelectMany(scenario => PlanScenario(scenario, seedsOf(scenario), checksInvariants))];
             foreach (var variants in runs.GroupBy(run => run.Scenario.NameInFile))
                 PlanRules.Validate(new RunsOfVariants([.. variants]));
             return runs;
@@ -163,7 +163,7 @@ public static class Plan
         }
     }
 
-    private static List<PlannedRun> PlanScenario(Scenario scenario, IReadOnlyList<ulong> seeds, bool isWatched)
+    private static List<PlannedRun> PlanScenario(Scenario scenario, IReadOnlyList<ulong> seeds, bool checksInvariants)
     {
         List<PlannedRun> runs = [];
         Scenario? previous = null;
@@ -175,7 +175,7 @@ public static class Plan
             if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
             previous = effective;
             for (int i = 0; i < seeds.Count; i++)
-                runs.Add(new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), isWatched));
+                runs.Add(new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), checksInvariants));
         }
 
         PlanRules.Validate<PlannedRun[]>([.. runs]);
@@ -265,8 +265,8 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
             ? [.. runs.Where(run => run.Scenario.Variant is null)]
             : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
         matching = Keep(KeepTagged(matching), "--set", Set, NameOfSet);
-        if (FirstSeeds is { } most)
-            matching = [.. matching.Where(run => run.Scenario.Seeds.Take(most).Contains(run.Spec.Seed))];
+        if (FirstSeeds is { } max)
+            matching = [.. matching.Where(run => run.Scenario.Seeds.Take(max).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);
         return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }

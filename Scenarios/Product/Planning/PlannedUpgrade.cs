@@ -23,13 +23,13 @@ internal record PlannedUpgrade(
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
     /// <summary>Whether a selector's nodes are known.</summary>
-    public bool IsSettled(WrittenSelector? choice) => IsResolvedForSeed || !Selectors.Vary(choice, Scenario);
+    public bool IsSettled(WrittenSelector? selector) => IsResolvedForSeed || !Selectors.Vary(selector, Scenario);
 
     /// <summary>
     /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
     /// are validated for each seed.
     /// </summary>
-    public bool IsDue(WrittenSelector? choice) => IsResolvedForSeed == Selectors.Vary(choice, Scenario);
+    public bool IsDue(WrittenSelector? selector) => IsResolvedForSeed == Selectors.Vary(selector, Scenario);
 
     /// <summary>
     /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
@@ -126,7 +126,7 @@ internal sealed record PlannedLength(SimTime End, View Last)
 
         // Without cruise control, or after a live change to it, views may be faster than their target. So take the last
         // view from the stop condition instead of the plan.
-        bool isOnTarget = set.Parameters.CruiseControl.Enabled && !set.LiveValues.Any(one => one.IsCruiseControl);
+        bool isOnTarget = set.Parameters.CruiseControl.Enabled && !set.LiveValues.Any(value => value.IsCruiseControl);
         return new PlannedLength(timeline.Stop.Time, isOnTarget ? new View(timeline.PlannedViews) : timeline.Stop.View);
     }
 }

@@ -36,9 +36,9 @@ internal static class PlannedWindow
     public static DivergenceWindow Compute(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
-        if (runs[0].Scenario.StoredWindows is var (own, joint))
-            return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? own : joint;
-        if (runs.Select(run => run.Scenario.ScriptWindow).MaxBy(one => one?.Until) is { } derived) return derived;
+        if (runs[0].Scenario.StoredWindows is var (window, joint))
+            return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? window : joint;
+        if (runs.Select(run => run.Scenario.ScriptWindow).MaxBy(divergenceWindow => divergenceWindow?.Until) is { } derived) return derived;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
@@ -73,7 +73,7 @@ internal static class PlannedWindow
 
     /// <summary>When a healthy chain has reached every height or view that a step awaits; zero without one.</summary>
     public static SimTime EndOfHeights(PlannedRun run) => run.Spec.Upgrade is not { } upgrade ? SimTime.Zero
-        : LateTimeOf(upgrade.Rollouts.Select(one => one.NotBefore?.Value ?? 0).Concat(Activations(run))
+        : LateTimeOf(upgrade.Rollouts.Select(rollout => rollout.NotBefore?.Value ?? 0).Concat(Activations(run))
             .DefaultIfEmpty().Max(), run);
 
     /// <summary>The longest that a scripted recovery is planned to take; zero without one.</summary>
@@ -81,7 +81,7 @@ internal static class PlannedWindow
     {
         if (spec.Upgrade is not { Recoveries: [_, ..] recoveries, Operators: var operators }) return SimDuration.Zero;
         return Slow(operators.SwapDelay) + Slow(operators.Downtime) + Slow(spec.Processing.LoadState) + recoveries.Max(
-            one => one.For + Slow(one.Diagnosis) + one.Steps.Select(step => step.After).DefaultIfEmpty().Max());
+            plan => plan.For + Slow(plan.Diagnosis) + plan.Steps.Select(step => step.After).DefaultIfEmpty().Max());
     }
 
     /// <summary>The period from the first to the last planned image change; null if there is none.</summary>
@@ -90,11 +90,11 @@ internal static class PlannedWindow
     {
         Window[] changes = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Compute(run, run.Spec.Upgrade!))];
-        return changes.Length == 0 ? null : new Window(changes.Min(one => one.From), changes.Max(one => one.Until));
+        return changes.Length == 0 ? null : new Window(changes.Min(window => window.From), changes.Max(window => window.Until));
 
         static IEnumerable<Window> Compute(PlannedRun run, UpgradeSpec upgrade) =>
         [
-            .. upgrade.Rollouts.Select(one => new Window(one.From, one.From + LengthOf(one, run.Spec))),
+            .. upgrade.Rollouts.Select(rollout => new Window(rollout.From, rollout.From + LengthOf(rollout, run.Spec))),
             .. upgrade.Acts.Where(act => act is OperatorAct.Swap or OperatorAct.Stage).Select(act => act.At)
                 .Concat(upgrade.Strategy.Spork is { } spork ? [spork.At] : [])
                 .Concat(Activations(run).Where(_ => upgrade.Releases.Count > 0)
@@ -215,7 +215,7 @@ internal static class PlannedWindow
     private static IEnumerable<ulong> Activations(PlannedRun run) =>
     [
         .. (run.EffectiveScenario.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),
-        .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(one => one.Height.Value),
+        .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(fromHeight => fromHeight.Height.Value),
     ];
 
     /// <summary>When the nodes that join an epoch bootstrap.</summary>

@@ -38,8 +38,8 @@ internal sealed class ResolvedSwitches(
             if (layers.Length == 0) continue;
             YamlMapping merged = layers.Aggregate((lower, upper) => lower.With(upper) with { At = upper.At });
             PipelineSpec usual = shared with { Sealing = shared.SealingOf(first), EmergencySealers = null };
-            PipelineSpec own = OwnSwitchesFormat.Over(usual, merged, nodes[first].Role);
-            if (own != usual) yield return new NodeSwitches(new NodeSet(nodes.Count, alike), image?.Image.Name, own);
+            PipelineSpec pipeline = OwnSwitchesFormat.Over(usual, merged, nodes[first].Role);
+            if (pipeline != usual) yield return new NodeSwitches(new NodeSet(nodes.Count, alike), image?.Image.Name, pipeline);
         }
     }
 }

@@ -97,15 +97,15 @@ internal sealed class ResolvedUpgrade(
 
     private Bug Resolved(Bug bug, WrittenBug written)
     {
-        if (written.Conditions?.Selector is not { } choice) return bug;
-        Pick pick = selection.Ranked(choice, $"choice of nodes: bug {written.Name.Text}",
+        if (written.Conditions?.Selector is not { } selector) return bug;
+        Pick pick = selection.Ranked(selector, $"choice of nodes: bug {written.Name.Text}",
             node => node.Role is not (Role.Consensus or Role.Collection),
             " that executes; choose execution, verification or access nodes");
         if (pick.Ranked.All(node => nodes[node].Role is Role.Verification) && bug.Conditions!.When is ProcessAge.Warm)
-            throw choice.At.Error("verifiers keep no cache, so a warm bug never strikes them; select other nodes, or "
+            throw selector.At.Error("verifiers keep no cache, so a warm bug never strikes them; select other nodes, or "
                 + "change 'when'");
         if (pick.Ranked.All(node => nodes[node].Role is Role.Access) && !RunsScripts)
-            throw choice.At.Error("access nodes execute nothing here, so the bug would never strike; select other "
+            throw selector.At.Error("access nodes execute nothing here, so the bug would never strike; select other "
                 + "nodes, or let them execute scripts under 'pipeline'");
         return bug with { Conditions = bug.Conditions! with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) } };
     }
@@ -114,7 +114,7 @@ internal sealed class ResolvedUpgrade(
     internal Specs.PipelineSpec? Pipeline { get; init; }
 
     private bool RunsScripts => Pipeline is { Workload.ScriptsPerMillion: > 0 }
-        && Pipeline.Anywhere(own => own.Access.Scripts != Access.ScriptExecution.ExecutionNodesOnly);
+        && Pipeline.Anywhere(pipeline => pipeline.Access.Scripts != Access.ScriptExecution.ExecutionNodesOnly);
 
     private Rollout[] Rollouts()
     {
@@ -123,7 +123,7 @@ internal sealed class ResolvedUpgrade(
         {
             Image = IndexOf(entry.Image),
             WrongImage = entry.Wrong is null ? 0 : IndexOf(entry.Wrong),
-            Procedure = entry.Plan.Procedure is { } own ? OwnProcedureFormat.With(own, text.ProcedureSettings) : null,
+            Procedure = entry.Plan.Procedure is { } procedure ? OwnProcedureFormat.With(procedure, text.ProcedureSettings) : null,
         })];
         var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
             .Assign(entry => text.Rollouts[entry].Nodes!.At.Error("too few of these nodes are available: overlapping "
@@ -139,8 +139,8 @@ internal sealed class ResolvedUpgrade(
         var chosen = new RandomPicks(picks, (a, b) => OperatorRules.Collide(acts[a], acts[b]))
         {
             Avoids = (a, b) => acts[a] is OperatorAct.Restore && acts[b] is OperatorAct.Restore,
-            IsUnfit = (entry, some) =>
-                OperatorRules.Absence(scenario, nodes, text.Acts[entry].Nodes, acts[entry], some) is not null,
+            IsUnfit = (entry, numbers) =>
+                OperatorRules.Absence(scenario, nodes, text.Acts[entry].Nodes, acts[entry], numbers) is not null,
         }.Assign(entry => text.Acts[entry].Nodes.At.Error("too few of these nodes are available: other actions use the "
             + "rest at the same time; select fewer nodes, or another time"));
         return [.. acts.Select((act, entry) => act with { Nodes = SetOf(chosen[entry]) })];
@@ -193,23 +193,23 @@ internal sealed class ResolvedUpgrade(
         ? selection.Resolve(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
         : null;
 
-    private NodeSet Choose(WrittenSelector? choice, string what)
+    private NodeSet Choose(WrittenSelector? selector, string what)
     {
-        Pick pick = PickOf(choice, what);
+        Pick pick = PickOf(selector, what);
         return SetOf(pick.Ranked.Take(pick.Count));
     }
 
     /// <summary>Ranks a selector's candidates and says how many to take: all, if no seed is given.</summary>
-    private Pick PickOf(WrittenSelector? choice, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
+    private Pick PickOf(WrittenSelector? selector, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
     {
-        if (choice is null)
+        if (selector is null)
             return new Pick([.. Enumerable.Range(0, nodes.Count).Where(node => isAble?.Invoke(nodes[node]) ?? true)],
                 nodes.Count);
-        hasDrawn |= choice is { HasSize: true, Group: null };
+        hasDrawn |= selector is { HasSize: true, Group: null };
         int occurrence = occurrences[what] = occurrences.GetValueOrDefault(what) + 1;
         string purpose = FormattableString.Invariant($"choice of nodes: {what} {occurrence}")
             + (attempt == 0 ? "" : FormattableString.Invariant($", attempt {attempt}"));
-        Pick pick = selection.Ranked(choice, purpose, isAble, ofWhat);
+        Pick pick = selection.Ranked(selector, purpose, isAble, ofWhat);
         return isOfOneSeed ? pick : pick with { Count = pick.Ranked.Count };
     }
 

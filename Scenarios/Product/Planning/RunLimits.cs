@@ -80,10 +80,10 @@ internal static class RunLimits
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     public static void ValidateRanking(IEnumerable<PlannedRun> runs, long? memory = null)
     {
-        foreach (IGrouping<Scenario, PlannedRun> own in runs.GroupBy(run => run.Scenario))
+        foreach (IGrouping<Scenario, PlannedRun> group in runs.GroupBy(run => run.Scenario))
         {
-            if (own.Key is not { Map: null, Grid: null } scenario) continue;
-            long sets = own.DistinctBy(run => run.Set.Name).Count();
+            if (group.Key is not { Map: null, Grid: null } scenario) continue;
+            long sets = group.DistinctBy(run => run.Set.Name).Count();
             int ranked = scenario.Criteria.Deciding.Decides.Count;
             long rankings = (scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count)
                 + (scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0);
@@ -98,9 +98,9 @@ internal static class RunLimits
     /// </summary>
     public static void ValidateArms(long arms, bool hasOrderings, SourcePosition study)
     {
-        int most = hasOrderings ? GridFormat.MaxStrategies : MaxArms;
-        if (arms > most)
-            throw study.Error(Invariant($"sets, strategies and sweep give {arms:N0} arms, and at most {most:N0} are ")
+        int max = hasOrderings ? GridFormat.MaxStrategies : MaxArms;
+        if (arms > max)
+            throw study.Error(Invariant($"sets, strategies and sweep give {arms:N0} arms, and at most {max:N0} are ")
                 + $"allowed{(hasOrderings ? " with 'orderings'" : "")}; write fewer");
     }
 

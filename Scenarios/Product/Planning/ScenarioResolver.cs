@@ -28,8 +28,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
     {
         WrittenScenario unexpanded = written = written with { State = written.State?.Read(files) };
-        SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var place }
-            ? new SnapshotLayer(saved, profile, place, written.Model)
+        SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var position }
+            ? new SnapshotLayer(saved, profile, position, written.Model)
             : null;
         profile = snapshot?.Profile ?? profile;
         if (OrderingExpansion.IsRequested(written)) written = OrderingExpansion.Expand(written) with { Seeds = written.Seeds };
@@ -49,7 +49,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         CommitteeSize[] committees = written.Map is null ? CommitteeFormat.List(written.Sets, resolver.Nodes) : [];
         CommitteeFormat.Check(written with { Sets = resolver.Written }, committees, resolver.Nodes);
         SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
-        var troubles = InjectedFaults.Of(written, profile, set: null, layers.Variants);
+        var faults = InjectedFaults.Of(written, profile, set: null, layers.Variants);
         ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
         IReadOnlyList<ParameterSet> sets = resolver.All(grid);
         WrittenProtocol? protocol = written.Grid is null ? layers.Protocol() : null;
@@ -93,10 +93,10 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Conditions = [.. written.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(written.Conditions),
             Challenge = [.. written.Challenge.Select(name => name.Text)],
-            InjectedFaults = troubles,
-            Faults = troubles.Faults,
-            Outages = troubles.Outages,
-            Liars = troubles.Liars,
+            InjectedFaults = faults,
+            Faults = faults.Faults,
+            Outages = faults.Outages,
+            Liars = faults.Liars,
             OwnCell = new(() => resolver.OwnCell(sets)),
             Upgrade = CompressionFormat.Raised(upgrade, written.Compression),
             Sets = [.. sets.Select(set => written.Compression is null ? set

@@ -18,7 +18,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
     [
-        .. profile.Assumed.Where(one => !scenario.Assumed.Any(own => HasName(own.Name, one.Name.Text))),
+        .. profile.Assumed.Where(assumption => !scenario.Assumed.Any(ownAssumption => HasName(ownAssumption.Name, assumption.Name.Text))),
         .. scenario.Assumed,
     ];
 
@@ -27,7 +27,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
 
     /// <summary>The name of the variant with these alternatives.</summary>
     public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
-        string.Join(',', otherwise.Select(one => new VariantPart(one.Assumption, one.Instead).Text));
+        string.Join(',', otherwise.Select(entry => new VariantPart(entry.Assumption, entry.Instead).Text));
 
     /// <summary>A scenario's name in a variant; a null variant is the base case.</summary>
     public static string NameIn(string scenario, string? world) => new ScenarioName(scenario, world).Text;
@@ -47,20 +47,20 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     public (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(string? world)
     {
         ModelVariant[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
-        ModelVariant[] above = [.. all.Where(one => !IsBelow(one)).OrderBy(one => one.OverridesSets)];
-        YamlMapping[] own = [.. above.Select(one => one.Model), scenario.Model];
-        bool isPlaced = own.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
-        IEnumerable<ModelVariant> below = all.Where(IsBelow).Select(one => isPlaced ? WithoutRolePlacement(one) : one);
-        return ([.. below.Select(one => WithoutNodeSwitchesSetIn(own, one))], above);
+        ModelVariant[] above = [.. all.Where(variant => !IsBelow(variant)).OrderBy(variant => variant.OverridesSets)];
+        YamlMapping[] mappings = [.. above.Select(variant => variant.Model), scenario.Model];
+        bool isPlaced = mappings.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
+        IEnumerable<ModelVariant> below = all.Where(IsBelow).Select(variant => isPlaced ? WithoutRolePlacement(variant) : variant);
+        return ([.. below.Select(variant => WithoutNodeSwitchesSetIn(mappings, variant))], above);
     }
 
     /// <summary>A scenario's switch covers every node, so it also overrides what a profile assumes of some.</summary>
-    private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] own, ModelVariant variant)
+    private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] mappings, ModelVariant variant)
     {
         (string section, string key) = (ModelFormat.Pipeline.Key, OwnSwitchesFormat.Key.Key);
         if (variant.Model.Find(section) is not YamlMapping pipeline
             || pipeline.Find(key) is not YamlList groups) return variant;
-        string[] written = [.. own.SelectMany(keys => SwitchesIn(keys.Find(section)))];
+        string[] written = [.. mappings.SelectMany(keys => SwitchesIn(keys.Find(section)))];
         YamlNode[] open = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
         YamlMapping rest = pipeline.With(key, open.Length > 0 ? groups with { Items = open } : null);
         return variant with { Model = variant.Model.With(section, rest) };
@@ -88,33 +88,33 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
-    internal IEnumerable<string> Written => scenario.Conditions.Select(one => one.Name).Concat(scenario.Challenge)
-        .Select(name => name.Text).Concat(scenario.Assumed.SelectMany(one =>
-            one.Instead.Select(other => NameOf((one.Name.Text, other.Name.Text)))));
+    internal IEnumerable<string> Written => scenario.Conditions.Select(variant => variant.Name).Concat(scenario.Challenge)
+        .Select(name => name.Text).Concat(scenario.Assumed.SelectMany(assumption =>
+            assumption.Instead.Select(other => NameOf((assumption.Name.Text, other.Name.Text)))));
 
     private bool IsBelow(ModelVariant variant) =>
-        !variant.OverridesSets && profile.Assumed.Any(one => one.Instead.Contains(variant));
+        !variant.OverridesSets && profile.Assumed.Any(assumption => assumption.Instead.Contains(variant));
 
     private ModelVariant Variant(VariantPart part, string? variantName)
     {
         SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
         if (part is not (var name, { } value))
-            return Named(part.Name, scenario.Conditions, one => one.Name, "there is no condition", at);
+            return Named(part.Name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;
-        if (Files is not null && !Assumed.Any(one => HasName(one.Name, name)))
+        if (Files is not null && !Assumed.Any(candidate => HasName(candidate.Name, name)))
         {
             known = [.. Assumed, .. inputs ??= StudyInputs.Select(scenario, profile, Files)];
             InputPath? input = InputList.FindByName(name);
-            if (inputs.Where(one => HasName(one.Name, input?.Field.Range?.Name))
-                .SelectMany(one => one.Instead.Concat(one.Unlisted))
-                .FirstOrDefault(one => HasName(one.Name, value)) is { } level) return level;
-            bool isListed = input?.Count is not null && inputs.Any(one => HasName(one.Name, name));
+            if (inputs.Where(candidate => HasName(candidate.Name, input?.Field.Range?.Name))
+                .SelectMany(candidate => candidate.Instead.Concat(candidate.Unlisted))
+                .FirstOrDefault(variant => HasName(variant.Name, value)) is { } level) return level;
+            bool isListed = input?.Count is not null && inputs.Any(candidate => HasName(candidate.Name, name));
             if (input is not null && !isListed && (!input.BelongsToStudy || scenario.Study is not null))
                 return WithValue(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
         }
 
-        Assumption assumption = Named(name, known, one => one.Name, NotAssumed, at);
-        return Named(value, assumption.Instead, one => one.Name, NotAssumed, at);
+        Assumption assumption = Named(name, known, candidate => candidate.Name, NotAssumed, at);
+        return Named(value, assumption.Instead, variant => variant.Name, NotAssumed, at);
     }
 
     /// <summary>The variant <c>INPUT=VALUE</c>.</summary>
@@ -140,7 +140,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     {
         if (all.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
         string problem = $"{lack} '{wanted}'; " + (all.Count > 0
-            ? Suggestions.Allowed(wanted, [.. all.Select(one => nameOf(one).Text)])
+            ? Suggestions.Allowed(wanted, [.. all.Select(item => nameOf(item).Text)])
             : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
         throw at?.Error(problem) ?? new ScenarioException(problem);
     }

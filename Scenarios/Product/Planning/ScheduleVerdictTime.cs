@@ -37,7 +37,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     private IEnumerable<Parameters> Settings =>
         spec.ImageParameters.Append(spec.Parameters).SelectMany(spec.WithLiveExtremes);
 
-    private double TimeoutSeconds => Settings.Max(one => one.Pacemaker.MinTimeout.TotalSeconds);
+    private double TimeoutSeconds => Settings.Max(parameters => parameters.Pacemaker.MinTimeout.TotalSeconds);
 
     private IEnumerable<SimTime> LiveChanges =>
         spec.LiveChanges.Where(change => change.ChangesCruiseControl).Select(change => change.Until);
@@ -45,7 +45,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     /// <summary>Whether a run has a bound on its schedule, and an image or a live change sets its parameters.</summary>
     public static bool IsNeeded(PlannedRun run) => run.HasSchedule
         && (run.Spec.ImageParameters.Count > 0 || run.Spec.LiveChanges.Any(change => change.ChangesCruiseControl))
-        && run.Scenario.BoundedMetrics.Any(one => one == HealthObserver.Symptoms || ScheduleDrift.Has(one.Name));
+        && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms || ScheduleDrift.Has(metric.Name));
 
     /// <param name="stepsEnd">When the script's last step is over.</param>
     public SimTime Estimate(SimTime stepsEnd)
@@ -54,9 +54,9 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         SimTime changed = LiveChanges.Append(restarted ?? SimTime.Zero).Max(), caughtUp = SimTime.Zero;
         double fastest = FastestViewSeconds();
         bool mayDrift = fastest >= TargetSeconds
-            || Settings.Any(one => one.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
+            || Settings.Any(parameters => parameters.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
         SimDuration quiet = Seconds((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
-        foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(one => one.During.From))
+        foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(entry => entry.During.From))
         {
             // The verdict is in by then, and a later fault does not withdraw it.
             if (during.From >= SimTime.Max(changed, caughtUp) + quiet) break;
@@ -102,8 +102,8 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     /// <summary>The mean view time while cruise control makes up time, under the slowest of the settings.</summary>
     private double FastestViewSeconds()
     {
-        double least = Settings.Max(one => one.CruiseControl.MinViewDuration.TotalSeconds);
-        double online = Math.Max(UndelayedShare * TargetSeconds, least + OverrunShare * TargetSeconds);
+        double min = Settings.Max(parameters => parameters.CruiseControl.MinViewDuration.TotalSeconds);
+        double online = Math.Max(UndelayedShare * TargetSeconds, min + OverrunShare * TargetSeconds);
         double offline = OfflineShare();
         return (1 - offline) * online + offline * TimeoutsPerOfflineLeader * TimeoutSeconds;
     }

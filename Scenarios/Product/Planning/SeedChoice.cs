@@ -36,7 +36,7 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
     public static YamlMapping WrittenOut(int count, YamlMapping scenario)
     {
         IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
-        bool isRange = seeds.Index().All(one => one.Item == (UInt128)seeds[0] + (ulong)one.Index);
+        bool isRange = seeds.Index().All(entry => entry.Item == (UInt128)seeds[0] + (ulong)entry.Index);
         return scenario.With("seeds", isRange
             ? Yaml.Word(FormattableString.Invariant($"{seeds[0]}..{seeds[^1]}"))
             : Yaml.List([.. seeds.Select(seed => Yaml.Word(seed.ToString(CultureInfo.InvariantCulture)))]));

@@ -54,10 +54,10 @@ internal sealed class SetResolver
     {
         try
         {
-            ParameterSet own = Resolve(SetFormat.Section.Read(SetFormat.Default(text.At)));
+            ParameterSet parameterSet = Resolve(SetFormat.Section.Read(SetFormat.Default(text.At)));
             return sets.FirstOrDefault(set => set is { Swept.Count: > 0, Written.Series: null }
                 && set.Swept.Select(level => InputList.FindByName(level.Key.Text)!).All(input =>
-                    input.TextIn(set) is { } value && value == input.TextIn(own)))?.Name;
+                    input.TextIn(set) is { } value && value == input.TextIn(parameterSet)))?.Name;
         }
         catch (ScenarioException)
         {
@@ -82,7 +82,7 @@ internal sealed class SetResolver
     private void RejectEditsOfGrid()
     {
         foreach ((EntryKey key, YamlNode value) in
-            layers.Variants.Select(one => one.Model).Append(Written[0].Environment).SelectMany(ListEdits.In))
+            layers.Variants.Select(variant => variant.Model).Append(Written[0].Environment).SelectMany(ListEdits.In))
         {
             if (key.Root == OverrideLayer.Upgrade || key.Root == ModelFormat.Protocol)
                 throw value.At.Error($"each cell of a grid has its own '{key.Root.Key}'; write the value there");
@@ -93,7 +93,7 @@ internal sealed class SetResolver
 
     private YamlScalar[] TwinRegions(WrittenSet set) => [.. text.Liars
         .Concat(InjectedFaults.Of(text, profile, set, layers.Variants).Liars)
-        .Select(one => one.TwinRegion).OfType<YamlScalar>()];
+        .Select(byzantine => byzantine.TwinRegion).OfType<YamlScalar>()];
 
     private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
     {
@@ -109,11 +109,11 @@ internal sealed class SetResolver
         WrittenSet set = lists.Entries is [] ? written : written.Overridden(lists);
         EpochPlan epoch = layers.Read(EpochFormat.Section, ModelFormat.Epoch, set.Epoch) with
         {
-            State = set.State is { } own ? StateFormat.Shape.Read(own) : text.State,
+            State = set.State is { } node ? StateFormat.Shape.Read(node) : text.State,
         };
         Parameters parameters = layers.Parameters(set.Parameters, epoch.TargetView);
         WrittenLiveChange[] live =
-            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants), (lower, one) => one.Over(lower))];
+            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants), (lower, variant) => variant.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
         PlanRules.Validate((text, made));

@@ -26,9 +26,9 @@ internal static class SetValues
             sets = [.. sets.Where(set => set.Levels.Count == 0 || set.Levels.SequenceEqual(first))];
         }
 
-        YamlMapping[] own = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
-        YamlMapping[] merged = [.. own.Select(keys => Overrides.Merged(inherited, keys))];
-        string[] written = [.. own.SelectMany(keys => Leaves(keys, "")).Distinct()];
+        YamlMapping[] ownMappings = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
+        YamlMapping[] merged = [.. ownMappings.Select(keys => Overrides.Merged(inherited, keys))];
+        string[] written = [.. ownMappings.SelectMany(keys => Leaves(keys, "")).Distinct()];
         (string Path, string[] Values)[] differing =
         [
             .. from path in written
@@ -42,7 +42,7 @@ internal static class SetValues
             differing.ToDictionary(key => key.Path, key => key.Values[set.Index]));
 
         string Derived(WrittenSet set, string path) => path is "epoch.target-view-time"
-            && planned.FirstOrDefault(one => one.Name == set.Name) is { } resolved
+            && planned.FirstOrDefault(parameterSet => parameterSet.Name == set.Name) is { } resolved
                 ? GoDuration.FormatFlag(resolved.Epoch.TargetView)
                 : "default";
     }

@@ -15,9 +15,9 @@ internal static class SimulatedLevels
     {
         (string Set, FactorLevel Level)[] all = [.. Written(scenario)];
         ILookup<string, ParameterSet> sets = scenario.Sets.ToLookup(set => set.Name);
-        HashSet<string> periods = [.. all.Select(one => one.Level).Distinct().GroupBy(level => level.Factor)
+        HashSet<string> periods = [.. all.Select(entry => entry.Level).Distinct().GroupBy(level => level.Factor)
             .Where(HasDistinctLengths).Select(factor => factor.Key)];
-        return [.. all.Select(one => (one.Set, one.Level with { Simulated = Simulated(one.Set, one.Level) }))];
+        return [.. all.Select(entry => (entry.Set, entry.Level with { Simulated = Simulated(entry.Set, entry.Level) }))];
 
         FactorLevel? Simulated(string set, FactorLevel level) =>
             periods.Contains(level.Factor) ? AsLength(level) : AsNodes(scenario, sets[set].FirstOrDefault(), level);
@@ -49,7 +49,7 @@ internal static class SimulatedLevels
     {
         if (axis.ValueAt(level) is [var (key, value)])
             return AsNodes(scenario, cell, SweepFactors.LevelOf(new YamlEntry(key, value)))?.Nodes;
-        if (level.Liar is { } liar) return NodeSelection.ShareOf(liar.Who, scenario.In(cell), isByzantine: true);
+        if (level.Liar is { } byzantine) return NodeSelection.ShareOf(byzantine.Who, scenario.In(cell), isByzantine: true);
         return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
     }
 
@@ -92,10 +92,10 @@ internal static class SimulatedLevels
     {
         if (!BelongsToKey(level, "share") || set is null) return null;
         EntryKey? key = InputList.FindByName(level.Factor)!.Entry;
-        WrittenSelector? choice = key is null ? set.InjectedFaults?.Outages?.Nodes : ChoiceOf(key, scenario, set);
-        if (choice is null) return null;
+        WrittenSelector? selector = key is null ? set.InjectedFaults?.Outages?.Nodes : ChoiceOf(key, scenario, set);
+        if (selector is null) return null;
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
-        if (NodeSelection.ShareOf(choice, scenario.In(set), isByzantine) is not { } nodes) return null;
+        if (NodeSelection.ShareOf(selector, scenario.In(set), isByzantine) is not { } nodes) return null;
         return level with { Text = nodes.Percent, Value = nodes.Value, Nodes = nodes };
     }
 
@@ -104,9 +104,9 @@ internal static class SimulatedLevels
     {
         SourcePosition? at = set.Written?.Environment.Find(key.Path)?.At;
         WrittenSelector[] swept =
-            [.. Selectors.In(scenario.In(set)).Where(one => one.At == at).DistinctBy(one => one.Content)];
-        if (!key.IsSize || swept is not [var choice]) return null;
+            [.. Selectors.In(scenario.In(set)).Where(candidate => candidate.At == at).DistinctBy(candidate => candidate.Content)];
+        if (!key.IsSize || swept is not [var selector]) return null;
         // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
-        return key.IsFault || (choice.Role is not null && key.Root != ModelFormat.Protocol) ? choice : null;
+        return key.IsFault || (selector.Role is not null && key.Root != ModelFormat.Protocol) ? selector : null;
     }
 }

@@ -13,7 +13,7 @@ internal sealed class SnapshotLayer
     private readonly ProtocolSnapshot snapshot;
     private readonly Profile original;
     private readonly SourcePosition at;
-    private readonly YamlMapping own;
+    private readonly YamlMapping mapping;
     private readonly List<string> read = [];
     private readonly List<string> assumed = [];
     private readonly List<string> conflicts = [];
@@ -27,7 +27,7 @@ internal sealed class SnapshotLayer
         ProtocolSnapshot snapshot, Profile profile, SourcePosition at, YamlMapping? scenario = null, bool takesMembers = true)
     {
         (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
-        own = scenario ?? new YamlMapping(at, []);
+        mapping = scenario ?? new YamlMapping(at, []);
         TakeLengths();
         if (takesMembers) TakeMembers();
         assumed.Add("latencies, processing times and node flags");
@@ -98,7 +98,7 @@ internal sealed class SnapshotLayer
         Override(ModelFormat.Protocol, Yaml.Mapping(
             ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
             ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
-        ulong?[] used = LengthsOf(Profile.Model, own);
+        ulong?[] used = LengthsOf(Profile.Model, mapping);
         for (int i = 0; i < lengths.Length; i++)
         {
             (string name, string unit, ulong? value) = lengths[i];
@@ -141,7 +141,7 @@ internal sealed class SnapshotLayer
             return;
         }
 
-        bool hasOwn = own.Find(ModelFormat.Nodes.Key) is not null;
+        bool hasOwn = mapping.Find(ModelFormat.Nodes.Key) is not null;
         if (!hasOwn && snapshot.Clusters is { } clusters && original.Model.Find(ModelFormat.Pipeline.Key) is not null)
         {
             Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
@@ -150,18 +150,18 @@ internal sealed class SnapshotLayer
 
         Dictionary<Role, int> counts =
             NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
-        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, own)?.Spec;
-        foreach ((Role role, int least, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
+        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, mapping)?.Spec;
+        foreach ((Role role, int min, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
         {
-            if (counts[role] >= least) continue;
+            if (counts[role] >= min) continue;
             if (!hasOwn)
-                assumed.Add($"{Words.Count(least, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
-            counts[role] = least;
+                assumed.Add($"{Words.Count(min, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
+            counts[role] = min;
         }
 
         Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
         Override(ModelFormat.Nodes, Nodes);
-        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, own), members);
+        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, mapping), members);
         else if (usual is not null && ByRole(usual) != members)
             conflicts.Add($"members {members} vs {ByRole(usual)}");
         if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
@@ -183,7 +183,7 @@ internal sealed class SnapshotLayer
     }
 
     private static string ByRole(WrittenNodes nodes) =>
-        ByRole(role => nodes.Counts.Where(one => one.Role == role).Sum(one => one.Count));
+        ByRole(role => nodes.Counts.Where(count => count.Role == role).Sum(entry => entry.Count));
 
     private ulong?[] LengthsOf(params YamlMapping[] layers)
     {

@@ -15,13 +15,13 @@ internal static class WrittenSize
 
     /// <summary>Rejects a file with too many sets, arms or runs.</summary>
     /// <param name="file">The whole file.</param>
-    /// <param name="leastSeeds">See <see cref="ScenarioFile.MinSeeds"/>.</param>
+    /// <param name="minSeeds">See <see cref="ScenarioFile.MinSeeds"/>.</param>
     /// <param name="others">See <see cref="ScenarioFile.Others"/>.</param>
     /// <param name="reported">What a command that plans every run will report; null for other commands.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     /// <param name="seedCount">See <see cref="ScenarioFile.SeedCount"/>.</param>
     /// <exception cref="ScenarioException">The file exceeds a limit.</exception>
-    public static void Validate(YamlNode file, int leastSeeds, IReadOnlyList<string> others, Selection? reported = null,
+    public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> others, Selection? reported = null,
         long? memory = null, int? seedCount = null)
     {
         ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts).Where(other => other.World is not null)
@@ -30,7 +30,7 @@ internal static class WrittenSize
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
         foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
         {
-            long seeds = Math.Max(leastSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
+            long seeds = Math.Max(minSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
             long own = Times(SetsOf(scenario), CountVariants(scenario,
                 variants[Scalars.CanonicalSetName(TextOf(scenario.Find("name")))]));
             runs += (decimal)own * Math.Min(seeds, Enough);
@@ -44,14 +44,14 @@ internal static class WrittenSize
 
     /// <summary>The base case, the conditions and the variants. A variant is combined with each condition that has a
     /// chance.</summary>
-    private static long CountVariants(YamlMapping scenario, IEnumerable<string?> asked)
+    private static long CountVariants(YamlMapping scenario, IEnumerable<string?> requested)
     {
         IReadOnlyList<YamlNode> conditions = Under(scenario, "conditions");
-        string[] named = [.. conditions.Select(one => Scalars.CanonicalName(TextOf(Find(one, "name"))))
-            .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(asked.OfType<string>())
+        string[] named = [.. conditions.Select(node => Scalars.CanonicalName(TextOf(Find(node, "name"))))
+            .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(requested.OfType<string>())
             .Distinct()];
         long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
-        long combined = variants * conditions.Count(one => Find(one, "chance") is { SaysNothing: false });
+        long combined = variants * conditions.Count(node => Find(node, "chance") is { SaysNothing: false });
         // A combination may also be named itself.
         return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));
     }
@@ -85,12 +85,12 @@ internal static class WrittenSize
     private static long ValuesIn(YamlNode list) =>
         list is YamlScalar { Text: var words } ? words.Split(',').Length : list.Each.Count;
 
-    /// <param name="own">The set's overrides of the study.</param>
-    private static long StrategiesIn(YamlNode? own, YamlMapping study) =>
-        (Find(own, "strategies") ?? study.Find("strategies")) switch
+    /// <param name="node">The set's overrides of the study.</param>
+    private static long StrategiesIn(YamlNode? node, YamlMapping study) =>
+        (Find(node, "strategies") ?? study.Find("strategies")) switch
         {
-            null when HasRules(own) || HasRules(study) => ReleaseRules.DefaultStrategies.Count,
-            null when HasSwitches(own) || HasSwitches(study) => 1,
+            null when HasRules(node) || HasRules(study) => ReleaseRules.DefaultStrategies.Count,
+            null when HasSwitches(node) || HasSwitches(study) => 1,
             null => StudyFormat.DefaultStrategies.Count,
             var list => ValuesIn(list),
         };

@@ -15,15 +15,15 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
 
     private readonly string text = file.Text;
     private int at;
-    private SourcePosition place = new(file.Name, 1, 1);
+    private SourcePosition position = new(file.Name, 1, 1);
 
     public IEnumerable<(SourcePosition, List<YamlScalar>)> Read()
     {
         for (CsvParser parser = OpenRest(); parser.Read();)
         {
-            (SourcePosition start, int end) = (place, at + parser.RawRecord.Length);
+            (SourcePosition start, int end) = (position, at + parser.RawRecord.Length);
             List<YamlScalar> row = [];
-            while (row.Count < parser.Count && (row.Count == 0 || place.Column > 1))
+            while (row.Count < parser.Count && (row.Count == 0 || position.Column > 1))
                 row.Add(ReadCell(parser[row.Count], row is [{ IsQuoted: false, Text: ['#', ..] }, ..]));
             // A quote in a comment took the parser beyond the end of the line.
             if (at < end) parser = OpenRest();
@@ -46,7 +46,7 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
         int end = EndOf(at, separator);
         for (int inner = value.AsSpan().CountAny(separator, '\n'); inner > 0; inner--) end = EndOf(end + 1, separator);
         string written = text[at..end].TrimStart(Padding);
-        SourcePosition start = place with { Column = place.Column + end - at - written.Length };
+        SourcePosition start = position with { Column = position.Column + end - at - written.Length };
         if (written is not ['"', ..]) return Unquoted(start, written, end);
         bool isBroken = written.Contains('\n');
         if (isInComment && isBroken) return Unquoted(start, written[..written.IndexOf('\n')], EndOf(at, '\n'));
@@ -88,8 +88,8 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
     {
         ReadOnlySpan<char> passed = text.AsSpan(at..Math.Min(end + 1, text.Length));
         int last = passed.LastIndexOf('\n');
-        place = new SourcePosition(file.Name, place.Line + passed.Count('\n'),
-            last < 0 ? place.Column + passed.Length : passed.Length - last);
+        position = new SourcePosition(file.Name, position.Line + passed.Count('\n'),
+            last < 0 ? position.Column + passed.Length : passed.Length - last);
         at += passed.Length;
     }
 }

@@ -17,15 +17,15 @@ internal sealed class JsonRows(TableRows rows)
         if (records.Length > 0) AddTable(records, beside);
         foreach (YamlMapping record in records)
         {
-            YamlEntry[] own = [.. beside, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
+            YamlEntry[] entries = [.. beside, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
             foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
-                Add(inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? own : []);
+                Add(inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? entries : []);
         }
 
         if (node is not YamlMapping all) return;
         YamlEntry[] objects = [.. all.Entries.Where(entry => entry.Value is YamlMapping)];
         if (objects.Length > 0 && objects.Length == all.Entries.Count && objects.All(entry =>
-            ((YamlMapping)entry.Value).Entries.All(one => one.Value is YamlScalar)))
+            ((YamlMapping)entry.Value).Entries.All(yamlEntry => yamlEntry.Value is YamlScalar)))
         {
             rows.Add([.. Grid.Select(word => new YamlScalar(all.At, word, false))]);
             foreach (YamlEntry from in objects)

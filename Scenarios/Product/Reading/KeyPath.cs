@@ -16,7 +16,7 @@ internal static class KeyPath
         Field? field = null;
         foreach (string key in path.Split('.'))
         {
-            field = FieldsIn(field?.Shape ?? section).FirstOrDefault(one => one.Key == key);
+            field = FieldsIn(field?.Shape ?? section).FirstOrDefault(candidate => candidate.Key == key);
             if (field is null) break;
         }
 

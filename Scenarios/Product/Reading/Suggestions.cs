@@ -52,8 +52,8 @@ internal static class Suggestions
     {
         if (written.Length > LongestName) return null;
         string[] words = WordsOf(written);
-        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name)))).Where(one => one.Shared >= 0.5)
-            .GroupBy(one => one.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
+        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name)))).Where(entry => entry.Shared >= 0.5)
+            .GroupBy(entry => entry.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
     }
 
     /// <summary>Returns " (did you mean 'x'?)", or nothing when no word is close.</summary>
@@ -64,15 +64,15 @@ internal static class Suggestions
     internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
-        int least = MaxSlips(written.Length) + 1;
+        int min = MaxSlips(written.Length) + 1;
         foreach (string word in words)
         {
             // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
-            if (Math.Abs(word.Length - written.Length) >= least) continue;
+            if (Math.Abs(word.Length - written.Length) >= min) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
-            if (distance >= least || distance > MaxSlips(Unshared(written, word))) continue;
+            if (distance >= min || distance > MaxSlips(Unshared(written, word))) continue;
             best = word;
-            least = distance;
+            min = distance;
         }
 
         return best ?? ByWords(written, words);

@@ -2,7 +2,7 @@ namespace FlowSim.Scenarios.Reading;
 
 /// <summary>Collects the rows of a <see cref="TableText"/>, and refuses one that is too wide as soon as it is read.
 /// </summary>
-internal sealed class TableRows(int mostColumns)
+internal sealed class TableRows(int maxColumns)
 {
     public List<IReadOnlyList<YamlScalar>> All { get; } = [];
 
@@ -24,8 +24,8 @@ internal sealed class TableRows(int mostColumns)
     /// <exception cref="ScenarioException">The row has too many cells.</exception>
     public void RejectWide(List<YamlScalar> row)
     {
-        if (row.Count <= mostColumns) return;
-        throw row[mostColumns].At.Error(FormattableString.Invariant(
-            $"the table has more than {mostColumns:N0} columns, which is the limit; remove some, or split the table"));
+        if (row.Count <= maxColumns) return;
+        throw row[maxColumns].At.Error(FormattableString.Invariant(
+            $"the table has more than {maxColumns:N0} columns, which is the limit; remove some, or split the table"));
     }
 }

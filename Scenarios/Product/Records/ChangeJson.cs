@@ -21,8 +21,8 @@ internal static class ChangeJson
 
     private static JsonArray? Row(RunPeriod? period) => period is null ? null : new(period.From, period.Until);
 
-    private static JsonArray Row(PhaseValues one) =>
-        new((int)one.Measure, Row(one.Before), Row(one.During), Row(one.Peak), Row(one.After));
+    private static JsonArray Row(PhaseValues values) =>
+        new((int)values.Measure, Row(values.Before), Row(values.During), Row(values.Peak), Row(values.After));
 
     private static JsonArray? Row(CensoredValue? mean) => mean is { } known ? new(known.Value, (int)known.Censoring) : null;
 

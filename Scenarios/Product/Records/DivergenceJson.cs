@@ -34,10 +34,10 @@ internal static class DivergenceJson
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
         [Fallback] = log.FallbackAt?.Nanoseconds,
         [WrongSeal] = log.WrongSealAt?.Nanoseconds,
-        [Phases] = new JsonArray([.. log.Phases.Select(one =>
-            new JsonArray(one.Epoch, (int)one.Phase, one.At.Nanoseconds))]),
-        [Waves] = new JsonArray([.. log.Waves.Select(one =>
-            new JsonArray(one.Rollout, one.Wave, one.From.Nanoseconds, one.Until?.Nanoseconds))]),
+        [Phases] = new JsonArray([.. log.Phases.Select(start =>
+            new JsonArray(start.Epoch, (int)start.Phase, start.At.Nanoseconds))]),
+        [Waves] = new JsonArray([.. log.Waves.Select(period =>
+            new JsonArray(period.Rollout, period.Wave, period.From.Nanoseconds, period.Until?.Nanoseconds))]),
         [Heights] = log.Heights is { } heights
             ? new JsonArray(heights.Executed, heights.Sealed, heights.FirstIncorrectSeal, heights.UnplannedChange)
             : null,
@@ -76,16 +76,16 @@ internal static class DivergenceJson
     }
 
     /// <summary>Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>.</summary>
-    private static JsonObject WithOptional(DivergenceLog of, JsonObject log)
+    private static JsonObject WithOptional(DivergenceLog divergenceLog, JsonObject log)
     {
-        if (of.Cases.Any(one => one.Group is not null)) log[States] = new JsonArray([.. of.Cases.Select(State)]);
-        if (of.NextStarts.Count > 0)
-            log[NextStarts] = new JsonArray([.. of.NextStarts.Select(one => new JsonArray(Row(one), State(one)))]);
-        if (of.Performance is { } bins)
+        if (divergenceLog.Cases.Any(nodeCase => nodeCase.Group is not null)) log[States] = new JsonArray([.. divergenceLog.Cases.Select(State)]);
+        if (divergenceLog.NextStarts.Count > 0)
+            log[NextStarts] = new JsonArray([.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(Row(nodeCase), State(nodeCase)))]);
+        if (divergenceLog.Performance is { } bins)
             log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
                 [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
-        if (of.Performance?.Any(bin => bin.Transactions != default) is true)
-            log[Transactions] = new JsonArray([.. of.Performance.SelectMany(bin => Numbers(bin.Transactions))]);
+        if (divergenceLog.Performance?.Any(bin => bin.Transactions != default) is true)
+            log[Transactions] = new JsonArray([.. divergenceLog.Performance.SelectMany(bin => Numbers(bin.Transactions))]);
         return log;
     }
 
@@ -99,20 +99,20 @@ internal static class DivergenceJson
         return new TransactionBin(numbers[5 * bin].GetInt32(), SumAt(5 * bin + 1), SumAt(5 * bin + 3));
     }
 
-    private static JsonArray Row(DivergenceCase one)
+    private static JsonArray Row(DivergenceCase nodeCase)
     {
-        NodeDivergence? divergence = one.Divergence;
+        NodeDivergence? divergence = nodeCase.Divergence;
         JsonNode?[] row =
         [
-            one.Node, (int)one.Role, (int)one.Kind, one.Image, one.BeganAt.Nanoseconds, one.WasDiverged ? 1 : 0,
-            one.ObservedAt?.Nanoseconds, one.EndedAt?.Nanoseconds, one.Exposure?.From.Nanoseconds,
-            one.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
+            nodeCase.Node, (int)nodeCase.Role, (int)nodeCase.Kind, nodeCase.Image, nodeCase.BeganAt.Nanoseconds, nodeCase.WasDiverged ? 1 : 0,
+            nodeCase.ObservedAt?.Nanoseconds, nodeCase.EndedAt?.Nanoseconds, nodeCase.Exposure?.From.Nanoseconds,
+            nodeCase.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
             divergence?.DetectedAt?.Nanoseconds, (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
             .. divergence?.Trigger is { } bug
                 ? [(int)bug.When, bug.Blocks, bug.Memory, bug.IsByChance ? 1 : 0, bug.IsNodeSpecific ? 1 : 0]
                 : (JsonNode[])[],
         ];
-        return new JsonArray(one is { Exposure: null, Divergence: null } ? row[..Plain] : row);
+        return new JsonArray(nodeCase is { Exposure: null, Divergence: null } ? row[..Plain] : row);
     }
 
     private static DivergenceCase Case(JsonElement[] row) => new(string.Intern(row[0].GetString()!),
@@ -136,19 +136,19 @@ internal static class DivergenceJson
             : null,
     };
 
-    private static JsonArray State(DivergenceCase one)
+    private static JsonArray State(DivergenceCase nodeCase)
     {
         JsonNode?[] row =
         [
-            one.StateHeight, Cell(one.Group?.IsImageNew), Cell(one.Group?.IsStateOld), one.Idle?.From.Nanoseconds,
-            one.Idle?.Until?.Nanoseconds, Cell(one.IsStuck),
+            nodeCase.StateHeight, Cell(nodeCase.Group?.IsImageNew), Cell(nodeCase.Group?.IsStateOld), nodeCase.Idle?.From.Nanoseconds,
+            nodeCase.Idle?.Until?.Nanoseconds, Cell(nodeCase.IsStuck),
         ];
-        return new JsonArray(one.Idle is null ? row[..NeverIdle] : row);
+        return new JsonArray(nodeCase.Idle is null ? row[..NeverIdle] : row);
 
         static int? Cell(bool? flag) => flag is { } known ? known ? 1 : 0 : null;
     }
 
-    private static DivergenceCase WithState(DivergenceCase one, JsonElement row) => one with
+    private static DivergenceCase WithState(DivergenceCase nodeCase, JsonElement row) => nodeCase with
     {
         StateHeight = Height(row[0]),
         Group = Flag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, Flag(row[2])) : null,

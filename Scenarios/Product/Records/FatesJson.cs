@@ -18,8 +18,8 @@ internal static class FatesJson
 
     private static JsonArray Row(Loss loss) => new(loss.Reason.ToString(), loss.Count);
 
-    private static JsonArray Row(EndlessLatency one) =>
-        new((int)one.Kind, (int?)one.Period, one.Waits.Total, one.Waits.Refused, one.Waits.Lost);
+    private static JsonArray Row(EndlessLatency latency) =>
+        new((int)latency.Kind, (int?)latency.Period, latency.Waits.Total, latency.Waits.Refused, latency.Waits.Lost);
 
     private static Loss ReadLoss(JsonElement row) =>
         new(Enum.Parse<LossReason>(row[0].GetString()!), row[1].GetInt64());

@@ -27,12 +27,12 @@ internal static class HealthJson
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
             (Stalls, Rows(health.Stalls, Row)),
             (ShortStalls, Rows(health.ShortStalls, Row)),
-            (Waits, Rows(health.Waits, one => new JsonArray(one.Stage.ToString(), one.Kind.ToString(),
-                one.Effect.ToString(), one.From.Nanoseconds, one.Until.Nanoseconds))),
+            (Waits, Rows(health.Waits, wait => new JsonArray(wait.Stage.ToString(), wait.Kind.ToString(),
+                wait.Effect.ToString(), wait.From.Nanoseconds, wait.Until.Nanoseconds))),
             (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Censoring.ToString()) : null),
             (Unsealed, health.UnsealedShare),
             (Late, health.LateShare),
-            (Crashes, Rows(health.Crashes, one => new JsonArray(one.Node, one.Cause.ToString(), one.Count))),
+            (Crashes, Rows(health.Crashes, crashes => new JsonArray(crashes.Node, crashes.Cause.ToString(), crashes.Count))),
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
             (KeylessNames, Rows(health.Keyless?.Each ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
             (Nodes, health.Nodes is { } nodes ? new JsonArray([.. nodes.Select(Row)]) : null),
@@ -46,20 +46,20 @@ internal static class HealthJson
             (WorstScripts, Row(health.WorstScripts)),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
-            (Held, Rows(health.HeldRollouts, one => new JsonArray(one.Image, one.Restarted, one.Planned, one.IsOver))),
+            (Held, Rows(health.HeldRollouts, rollout => new JsonArray(rollout.Image, rollout.Restarted, rollout.Planned, rollout.IsOver))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
             (ErrorSeconds, health.ScheduleErrorSeconds),
             (Clocks, health.HasWrongClocks ? true : null),
-            (Awaited, Rows(health.Awaited, one =>
-                new JsonArray(one.Node, one.Since.Nanoseconds, one.Cause.ToString(), one.Start.Nanoseconds))),
+            (Awaited, Rows(health.Awaited, awaitedNode =>
+                new JsonArray(awaitedNode.Node, awaitedNode.Since.Nanoseconds, awaitedNode.Cause.ToString(), awaitedNode.Start.Nanoseconds))),
             (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
-            (Repairs, Rows(health.Repairs, one => new JsonArray(one.From.Nanoseconds, one.Until?.Nanoseconds))),
+            (Repairs, Rows(health.Repairs, outage => new JsonArray(outage.From.Nanoseconds, outage.Until?.Nanoseconds))),
             (RealTime, health.RealTimeBlocks is not { } blocks ? null
                 : new JsonArray(blocks.From.Nanoseconds, blocks.Activation.Nanoseconds, blocks.Until.Nanoseconds)),
         ];
-        return new JsonObject(members.Where(one => one.Value is not null)
-            .Select(one => KeyValuePair.Create(one.Name, one.Value)));
+        return new JsonObject(members.Where(member => member.Value is not null)
+            .Select(member => KeyValuePair.Create(member.Name, member.Value)));
     }
 
     /// <summary>Decodes a run's health; null for a record without one.</summary>
@@ -90,7 +90,7 @@ internal static class HealthJson
             Nodes = Member(Nodes) is null ? null : List(Nodes, FateOf),
             Overloads = List(Overloads, LoadJson.OverloadOf),
             Load = Member(Load) is { } load ? LoadJson.CourseOf(load) : null,
-            Drops = List(Drops, one => one.GetInt64()) is [var all, var transactions, var guaranteed]
+            Drops = List(Drops, json => json.GetInt64()) is [var all, var transactions, var guaranteed]
                 ? new PoolDrops(all, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,

@@ -6,9 +6,9 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's overloads and of its course under load steps, as positional arrays.</summary>
 internal static class LoadJson
 {
-    public static JsonArray ToJson(Overload one) => new(one.Stage.ToString(), one.Cause.ToString(), Row(one.During),
-        one.Offered, one.Capacity, one.Unit.ToString(), one.BacklogSeconds, one.PerChunk.Tick, one.PerChunk.Data,
-        one.PerChunk.Work);
+    public static JsonArray ToJson(Overload overload) => new(overload.Stage.ToString(), overload.Cause.ToString(), Row(overload.During),
+        overload.Offered, overload.Capacity, overload.Unit.ToString(), overload.BacklogSeconds, overload.PerChunk.Tick, overload.PerChunk.Data,
+        overload.PerChunk.Work);
 
     public static JsonArray ToJson(LoadTimeline load) => new(load.PeakRate, load.Transactions, load.Seconds,
         new JsonArray([.. load.Lags.Select(lag => (JsonNode)lag)]), new JsonArray([.. load.Steps.Select(Row)]),

@@ -25,10 +25,10 @@ internal static class PeriodJson
         LastWindow = [.. row[8].EnumerateArray().Select(ValueOf)],
     };
 
-    private static JsonArray Row(Disturbance one) =>
-        new((int)one.Kind, one.From.Nanoseconds, one.Until.Nanoseconds, one.AffectsConsensus);
+    private static JsonArray Row(Disturbance disturbance) =>
+        new((int)disturbance.Kind, disturbance.From.Nanoseconds, disturbance.Until.Nanoseconds, disturbance.AffectsConsensus);
 
-    private static JsonArray Row(MetricValue one) => new(one.Name, one.Value, (int)one.Censoring);
+    private static JsonArray Row(MetricValue value) => new(value.Name, value.Value, (int)value.Censoring);
 
     private static Disturbance DisturbanceOf(JsonElement row) => new((DisturbanceKind)row[0].GetByte(),
         new SimTime(row[1].GetInt64()), new SimTime(row[2].GetInt64()), row[3].GetBoolean());

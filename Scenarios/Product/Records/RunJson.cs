@@ -203,12 +203,12 @@ internal sealed record ViewsJson(
             Settings = views.Settings.Count == 0 ? null : views.Settings,
         };
 
-        List<double>? Reals(Func<ViewRow, double> of) =>
-            views.Rows.All(row => double.IsNaN(of(row))) ? null : Column(of);
+        List<double>? Reals(Func<ViewRow, double> selector) =>
+            views.Rows.All(row => double.IsNaN(selector(row))) ? null : Column(selector);
 
-        List<int?>? Count(Func<ViewRow, int?> of) => views.Rows.All(row => of(row) is null) ? null : Column(of);
+        List<int?>? Count(Func<ViewRow, int?> selector) => views.Rows.All(row => selector(row) is null) ? null : Column(selector);
 
-        List<T> Column<T>(Func<ViewRow, T> of) => [.. views.Rows.Select(of)];
+        List<T> Column<T>(Func<ViewRow, T> selector) => [.. views.Rows.Select(selector)];
     }
 
     public ViewSeries Series()

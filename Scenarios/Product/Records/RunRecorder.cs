@@ -19,17 +19,17 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
 {
     /// <summary>Simulates and measures the run.</summary>
     /// <param name="key">The run's label; not stored in the record.</param>
-    /// <param name="isWatched">Whether invariants are checked.</param>
+    /// <param name="checksInvariants">Whether invariants are checked.</param>
     /// <param name="probes">Additional probes.</param>
-    /// <param name="seams">Injection points, such as the event queue.</param>
+    /// <param name="hooks">Injection points, such as the event queue.</param>
     public RunRecord Simulate(
-        RunKey key, bool isWatched, IReadOnlyList<IProbe> probes, TestHooks seams, CancellationToken cancel)
+        RunKey key, bool checksInvariants, IReadOnlyList<IProbe> probes, TestHooks hooks, CancellationToken cancel)
     {
         var observer = new RunObserver(key, spec, warmupViews) { Cancel = cancel };
-        IReadOnlyList<IProbe> oracles = isWatched ? OracleCatalogue.All(spec) : [];
+        IReadOnlyList<IProbe> oracles = checksInvariants ? OracleCatalogue.All(spec) : [];
         try
         {
-            return CreateRecord(id, Simulation.Run(spec, [observer, .. oracles, .. probes], seams, cancel), observer);
+            return CreateRecord(id, Simulation.Run(spec, [observer, .. oracles, .. probes], hooks, cancel), observer);
         }
         catch (InvariantViolation violation) when (IsResult(violation, observer))
         {

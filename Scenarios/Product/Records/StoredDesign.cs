@@ -18,9 +18,9 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     public static StoredDesign Of(ScenarioFile file, Scenario scenario)
     {
         PlannedRun[] runs = scenario.DivergenceWindow is null ? Plan.OnePerSet(scenario) : [];
-        IEnumerable<Scenario> joint = file.Scenarios.Where(one => scenario.Variant is null
-            && one.NameInFile == scenario.Name
-            && scenario.Conditions.Concat(scenario.Challenge).Contains(one.Variant));
+        IEnumerable<Scenario> joint = file.Scenarios.Where(candidate => scenario.Variant is null
+            && candidate.NameInFile == scenario.Name
+            && scenario.Conditions.Concat(scenario.Challenge).Contains(candidate.Variant));
         return new StoredDesign(
             scenario.Strata is { BySeed: var screened } ? [.. scenario.Seeds.Where(screened.ContainsKey)]
                 : scenario.HasAddedSeeds ? [.. scenario.Seeds.Except(file.MoreSeeds)] : null,
@@ -41,7 +41,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         Seeds = Seeds ?? scenario.Seeds,
         HasBareSeed = Seeds is null && scenario.HasBareSeed,
         DivergenceWindow = Window?.Read(),
-        StoredWindows = Derived is [var own, var joint] ? (own.Read(), joint.Read()) : null,
+        StoredWindows = Derived is [var period, var joint] ? (period.Read(), joint.Read()) : null,
         StudyActivation = Activation is { } at ? new SimTime(at) : null,
         Compression = Compression is var (factor, shortens, exceeds)
             ? new TimeCompression(factor)
@@ -99,10 +99,10 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         public static Sample Of(SeedStrata strata) => new(strata.Cause.Event, strata.Cause.Role, strata.Probability,
             strata.Screening?.Strategy, [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()],
             [
-                .. strata.All.Where(one => one.Stratum is not null).Select(one => new Part(
-                    one.Stratum!.Value, one.LostNodes, strata.Screening?.Find(one.LostNodes!).Schedules ?? 0,
+                .. strata.All.Where(entry => entry.Stratum is not null).Select(entry => new Part(
+                    entry.Stratum!.Value, entry.LostNodes, strata.Screening?.Find(entry.LostNodes!).Schedules ?? 0,
                     [.. strata.BySeed.Keys.Order().Where(seed =>
-                        strata.Find(seed) == one.Stratum && strata.LostNodes.GetValueOrDefault(seed) == one.LostNodes)])),
+                        strata.Find(seed) == entry.Stratum && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes)])),
             ]);
 
         /// <summary>Whether both have the same seeds with the same weights.</summary>
@@ -114,13 +114,13 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
         {
             (ulong Seed, Part Part)[] seeds = [.. Parts.SelectMany(part => part.Seeds, (part, seed) => (seed, part))];
             SeedStrata strata = new(new WrittenRareCause(scenario.NodesAt, Event, Role, null), Probability,
-                seeds.ToDictionary(one => one.Seed, one => one.Part.Stratum));
+                seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.Stratum));
             int all = Parts.Sum(part => part.Schedules);
             return !strata.Cause.IsOrderings ? strata : strata with
             {
                 Screening = new OrderingScreening(Strategy, all,
                     [.. Parts.Select(part => ScreenedStratum.Of(part.LostNodes!, part.Schedules, all))], WithoutGain),
-                LostNodes = seeds.ToDictionary(one => one.Seed, one => one.Part.LostNodes!),
+                LostNodes = seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.LostNodes!),
                 Ordinary = Ordinary.ToHashSet(),
             };
         }

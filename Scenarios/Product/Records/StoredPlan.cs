@@ -25,13 +25,13 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     public static StoredPlan[] Create(ScenarioFile file, IEnumerable<PlannedRun> runs, bool isSearch = false) =>
     [
         .. runs.GroupBy(run => run.Scenario.NameInFile)
-            .Select(own => Of(file, own.Key, own.Select(run => (run.Id, run.Key)), isSearch)),
+            .Select(group => Of(file, group.Key, group.Select(run => (run.Id, run.Key)), isSearch)),
     ];
 
     public static StoredPlan Of(
         ScenarioFile file, string name, IEnumerable<(string Id, RunKey Key)> runs, bool isSearch)
     {
-        Scenario[] variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
+        Scenario[] variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
         SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
         foreach (string mention in file.Files.Pack().Included.Keys)
             included.Add(mention, file.Files.Excerpt(mention, name));
@@ -45,7 +45,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
             .. OwnRules.In(variants).Select(rule => rule.Code),
         ];
         return new StoredPlan(Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs))), name, files,
-            variants.ToDictionary(one => one.Name, one => StoredDesign.Of(file, one)),
+            variants.ToDictionary(scenario => scenario.Name, scenario => StoredDesign.Of(file, scenario)),
             runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
                     + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
                 .ToHashSet(), isSearch, StoredReading.Release);
@@ -107,8 +107,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// <summary>Whether a file that has the scenario has it as it was planned, apart from what is not read.</summary>
     public bool Matches(ScenarioFile file) => TextOf(file.Files.Root, Name)
             == TextOf(SourceFiles.Unpack(Files).Root, Name)
-        && file.Files.Pack().Included.All(one => !Files.Included.TryGetValue(one.Key, out byte[]? stored)
-            || stored.SequenceEqual(one.Value) || stored.SequenceEqual(file.Files.Excerpt(one.Key, Name)));
+        && file.Files.Pack().Included.All(pair => !Files.Included.TryGetValue(pair.Key, out byte[]? stored)
+            || stored.SequenceEqual(pair.Value) || stored.SequenceEqual(file.Files.Excerpt(pair.Key, Name)));
 
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()
@@ -116,7 +116,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], only: Name);
         return file with
         {
-            Scenarios = [.. file.Scenarios.Select(one => Designs.GetValueOrDefault(one.Name)?.Over(one) ?? one)],
+            Scenarios = [.. file.Scenarios.Select(scenario => Designs.GetValueOrDefault(scenario.Name)?.Over(scenario) ?? scenario)],
         };
     }
 

@@ -60,10 +60,10 @@ internal static class UpgradeJson
         };
     }
 
-    public static JsonObject? ToJson(UpgradeTimeline? course) => course is null ? null : new JsonObject(
-        course.Layers.Select(layer => KeyValuePair.Create(layer.Name,
+    public static JsonObject? ToJson(UpgradeTimeline? timeline) => timeline is null ? null : new JsonObject(
+        timeline.Layers.Select(layer => KeyValuePair.Create(layer.Name,
             (JsonNode?)new JsonArray(Times(layer.Standstills), Times(layer.Outages)))).Prepend(
-        KeyValuePair.Create(Changes, (JsonNode?)new JsonArray([.. course.Changes.Select(change => new JsonArray(
+        KeyValuePair.Create(Changes, (JsonNode?)new JsonArray([.. timeline.Changes.Select(change => new JsonArray(
             change.Image, change.Height, change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds,
             change.PassedAt?.Nanoseconds))]))));
 

@@ -36,12 +36,12 @@ internal sealed record FinishedRun(
 /// <param name="store">The run cache.</param>
 /// <param name="workers">Number of concurrent runs; the first worker is this process.</param>
 /// <param name="isFresh">Whether to simulate cached runs again.</param>
-/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
 /// <param name="engine">
 /// The event queue implementation on which each run is repeated as a cross-check. The default, the timing wheel, means
 /// no repetition.
 /// </param>
-internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool isWatched,
+internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool checksInvariants,
     QueueKind engine = QueueKind.Wheel)
 {
     /// <summary>
@@ -74,8 +74,8 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         PlannedRun[] toSimulate =
             [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
-        using WorkerPool pool = new(RunWork.Order(file, isWatched) with { IsLong = IsLong(toSimulate, workers) },
-            new RunWork(runs, isWatched, within), Math.Clamp(toSimulate.Length, 1, workers));
+        using WorkerPool pool = new(RunWork.Order(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) },
+            new RunWork(runs, checksInvariants, within), Math.Clamp(toSimulate.Length, 1, workers));
         pool.Share(distinct.Length, (slot, i, stop) =>
         {
             FinishedRun done = Finish(distinct[i].First(), slot, stop);
@@ -181,10 +181,10 @@ internal static class QueueDifference
 /// Workers plan from the bytes that the parent process read, so editing the file meanwhile has no effect. Records stay
 /// serialized, to avoid the cost of parsing and rewriting them.
 /// </remarks>
-/// <param name="isWatched">Whether the invariant oracles are enabled.</param>
+/// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
 /// <param name="within">Optionally receives the completed fraction of the current run.</param>
 internal sealed partial class RunWork(
-    IEnumerable<PlannedRun> runs, bool isWatched, Action<double>? within = null) : IWork
+    IEnumerable<PlannedRun> runs, bool checksInvariants, Action<double>? within = null) : IWork
 {
     /// <summary>Identifies this type of work in a <see cref="WorkOrder"/>.</summary>
     public const string Kind = "runs";
@@ -195,9 +195,9 @@ internal sealed partial class RunWork(
     private ScenarioFile? File { get; init; }
 
     /// <summary>Packs the scenario file into a work order from which workers plan its runs.</summary>
-    public static WorkOrder Order(ScenarioFile file, bool isWatched) =>
+    public static WorkOrder Order(ScenarioFile file, bool checksInvariants) =>
         WorkOrder.Of(Kind, JsonSerializer.Serialize(
-            new Source(file.Files.Pack(), file.Others, isWatched),
+            new Source(file.Files.Pack(), file.Others, checksInvariants),
             RunsJson.Default.Source));
 
     /// <summary>Reconstructs the work from a work order.</summary>
@@ -220,27 +220,27 @@ internal sealed partial class RunWork(
             ? Planned(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
-        RunRecord record = RecorderOf(run).Simulate(run.Key, isWatched,
+        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants,
             within is null ? [] : [new RunShare(run, within)], TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
     /// <summary>Simulates and measures one run.</summary>
     /// <param name="others">Additional trace probes.</param>
-    /// <param name="seams">Injection points, such as the event queue.</param>
+    /// <param name="hooks">Injection points, such as the event queue.</param>
     /// <exception cref="InvariantViolation">An internal error, or more faulty nodes than the protocol tolerates.
     /// </exception>
     public static RunRecord Simulate(
-        PlannedRun run, IReadOnlyList<IProbe> others, TestHooks seams, CancellationToken cancel) =>
-        RecorderOf(run).Simulate(run.Key, isWatched: false, others, seams, cancel);
+        PlannedRun run, IReadOnlyList<IProbe> others, TestHooks hooks, CancellationToken cancel) =>
+        RecorderOf(run).Simulate(run.Key, checksInvariants: false, others, hooks, cancel);
 
     private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
 
     private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
     {
-        Scenario scenario = file.Scenarios.First(one => one.Name == key.Scenario);
-        ParameterSet set = scenario.Sets.First(one => one.Name == key.Set);
-        PlannedRun run = Plan.BySeed(scenario, set, isWatched)(key.Seed);
+        Scenario scenario = file.Scenarios.First(candidate => candidate.Name == key.Scenario);
+        ParameterSet set = scenario.Sets.First(parameterSet => parameterSet.Name == key.Set);
+        PlannedRun run = Plan.BySeed(scenario, set, checksInvariants)(key.Seed);
         // A control has the key of its run.
         if (run.Id != id) run = Controls.Derive(run);
         return run.Id == id
@@ -255,8 +255,8 @@ internal sealed partial class RunWork(
 }
 
 /// <summary>Reports progress at every 1 % of a run's planned simulated time.</summary>
-/// <param name="told">Receives the completed fraction; the last 1 % may take longer than planned.</param>
-internal sealed class RunShare(PlannedRun run, Action<double> told) : IProbe
+/// <param name="report">Receives the completed fraction; the last 1 % may take longer than planned.</param>
+internal sealed class RunShare(PlannedRun run, Action<double> report) : IProbe
 {
     private const int Steps = 100;
 
@@ -270,6 +270,6 @@ internal sealed class RunShare(PlannedRun run, Action<double> told) : IProbe
         if (entry.At < next) return;
         long reached = (entry.At - SimTime.Zero).Nanoseconds / step;
         next = SimTime.Zero + new SimDuration((reached + 1) * step);
-        if (reached is > 0 and < Steps) told((double)reached / Steps);
+        if (reached is > 0 and < Steps) report((double)reached / Steps);
     }
 }

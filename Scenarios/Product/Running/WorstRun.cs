@@ -18,13 +18,13 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
     /// <summary>The worst of the selected runs that are cached. If none is, all are simulated first.</summary>
     public static WorstRun Of(RunOptions options, TextWriter error, CancellationToken cancel)
     {
-        Selection asked = options.Selection;
-        var file = ScenarioFile.Load(options.File, asked);
-        if (Selected(Plan.Sample(file, asked.Seed)) is [var only]) return new(only);
-        RunLimits.ValidateReport(file, asked);
+        Selection requested = options.Selection;
+        var file = ScenarioFile.Load(options.File, requested);
+        if (Selected(Plan.Sample(file, requested.Seed)) is [var only]) return new(only);
+        RunLimits.ValidateReport(file, requested);
         IReadOnlyList<PlannedRun> runs = Selected(Plan.Of(file));
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        if (!runs.Any(IsCached) && Selected(Plan.Of(file, isWatched: false)) is var unwatched
+        if (!runs.Any(IsCached) && Selected(Plan.Of(file, checksInvariants: false)) is var unwatched
             && unwatched.Any(IsCached)) runs = unwatched;
         if (runs.Any(IsCached))
         {
@@ -38,11 +38,11 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         error.Write(Invariant($"simulating {runs.Count} runs to find the worst; after 'run', they would be cached\n"));
         MemoryRuns memory = new(options.Workers);
         Dictionary<RunKey, RunRecord?> records = [];
-        foreach (PlannedRun[] some in runs.Chunk(16 * options.Workers))
+        foreach (PlannedRun[] selectedRuns in runs.Chunk(16 * options.Workers))
         {
-            memory.Simulate(file, some, _ => { }, cancel);
-            if (Array.Find(some, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return new(broken);
-            foreach (PlannedRun run in some) records[run.Key] = memory.Find(run)?.Compact();
+            memory.Simulate(file, selectedRuns, _ => { }, cancel);
+            if (Array.Find(selectedRuns, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return new(broken);
+            foreach (PlannedRun run in selectedRuns) records[run.Key] = memory.Find(run)?.Compact();
         }
 
         return Among(runs, run => records[run.Key]) with { Choice = Invariant($" (the worst of {runs.Count} runs)") };
@@ -50,9 +50,9 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 
         // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
-        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => asked is { Set: not null, Seed: not null }
-            ? asked.Filter(plan)
-            : [.. asked.Filter(plan), .. ScenarioVariants.FindAll(asked.Filter(plan), plan)];
+        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => requested is { Set: not null, Seed: not null }
+            ? requested.Filter(plan)
+            : [.. requested.Filter(plan), .. ScenarioVariants.FindAll(requested.Filter(plan), plan)];
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>

@@ -67,7 +67,7 @@ public sealed class AddedInputTests
             }
 
             JsonNode control = state!["panel"]!["controls"]!.AsArray()
-                .Single(one => (string?)one!["label"] is "Wait for sign-off")!;
+                .Single(json => (string?)json!["label"] is "Wait for sign-off")!;
             Assert.That(((string?)control["value"], control["stops"]!.AsArray().Count), Is.EqualTo(("3s", 3)));
         }
         finally

@@ -16,7 +16,7 @@ internal static class SourceMap
         [.. ProductAssemblies.All.SelectMany(Read)];
 
     private static readonly Dictionary<(Module, int), string> Files =
-        Methods.ToDictionary(one => (one.Method.Module, one.Method.MetadataToken), one => one.File);
+        Methods.ToDictionary(entry => (entry.Method.Module, entry.Method.MetadataToken), method => method.File);
 
     public static string[] Sources { get; } =
         [.. Repository.Files(".cs").Where(path => !path.StartsWith("tests/", StringComparison.Ordinal))];

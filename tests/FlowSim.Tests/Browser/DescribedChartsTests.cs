@@ -72,8 +72,8 @@ public sealed class DescribedChartsTests
                      where Regex.IsMatch(chart.Text, $@"\b{set.Name}\b")
                      select (chart.Where, set.Name, IsShown: chart.Text.Contains(set.Text)))
             .ToArray();
-        Assert.That(named.Select(one => one.Name), Does.Contain("ant").And.Contain("bee"));
-        Assert.That(named.Where(one => !one.IsShown), Is.Empty);
+        Assert.That(named.Select(entry => entry.Name), Does.Contain("ant").And.Contain("bee"));
+        Assert.That(named.Where(entry => !entry.IsShown), Is.Empty);
 
         async Task Walk()
         {

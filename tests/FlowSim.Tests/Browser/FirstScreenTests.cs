@@ -63,9 +63,9 @@ public sealed class FirstScreenTests
         Assert.That(await report.Texts("#next dt"), Is.EqualTo(parts.Next.Select(line => line.Label)));
         Assert.That(await report.Texts($"#results {BlockParts}"), Is.Empty, "the study names no metric");
         Assert.That(await report.Texts("#problems :is([scope=row], tbody td)"), Is.Not.Empty.And.EqualTo(problems.Rows
-            .SelectMany((row, i) => problems.Columns.Select(one => one.Cells[i].Text).Prepend(row.Label))));
+            .SelectMany((row, i) => problems.Columns.Select(column => column.Cells[i].Text).Prepend(row.Label))));
         Assert.That(await report.Texts("#problems thead tr:last-child > * + *"),
-            Is.EqualTo(problems.Columns.Select(one => one.Heading)));
+            Is.EqualTo(problems.Columns.Select(column => column.Heading)));
         Assert.That(await report.Texts("#problems h2 small, #problems > p"),
             Is.EqualTo((string[])[problems.Caption, .. problems.Sentences, .. problems.Notes]));
 
@@ -146,7 +146,7 @@ public sealed class FirstScreenTests
     public async Task A_search_shows_the_recommended_values_beside_todays()
     {
         JsonElement tune = SmallStudies.Of("tune").Result().GetProperty("tune");
-        JsonElement change = tune.All("proposals").Single(one => one.Text("set")
+        JsonElement change = tune.All("proposals").Single(json => json.Text("set")
             == tune.GetProperty("overall").Text("set")).All("changes")[0];
         await using OpenReport report = await Open("tune");
         await report.ChooseTab("Parameters");
@@ -164,9 +164,9 @@ public sealed class FirstScreenTests
         foreach ((string metric, double share) in
             new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
         {
-            Assert.That(chart.All("curves").Select(one => one.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
-                Is.EqualTo(tiny.Result().All("estimates").Where(one => Says(one, "metric", metric))
-                    .Select(one => ValueOf(one.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
+            Assert.That(chart.All("curves").Select(json => json.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
+                Is.EqualTo(tiny.Result().All("estimates").Where(json => Says(json, "metric", metric))
+                    .Select(json => ValueOf(json.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
         }
     }
 
@@ -174,7 +174,7 @@ public sealed class FirstScreenTests
     public void The_chart_of_a_limit_has_the_values_that_the_limit_is_judged_by()
     {
         Tiny tiny = SmallStudies.Of("sweep");
-        JsonElement[] limits = [.. tiny.Result().All("limits").Where(one => one.Part("estimate") is not null)];
+        JsonElement[] limits = [.. tiny.Result().All("limits").Where(json => json.Part("estimate") is not null)];
         JsonElement[] rows = Charts(tiny)[1].All("facets")[0].All("rows");
         Assert.That(limits, Is.Not.Empty);
         foreach (JsonElement limit in limits)
@@ -194,7 +194,7 @@ public sealed class FirstScreenTests
     {
         Tiny tiny = SmallStudies.Of("rare");
         JsonElement risk = tiny.Result().GetProperty("rareCause").All("risks")
-            .Single(one => Says(one, "stratum", "with-cause") && Says(one, "outcome", "divergence"));
+            .Single(json => Says(json, "stratum", "with-cause") && Says(json, "outcome", "divergence"));
         JsonElement facet = Charts(tiny)[0].All("facets")[0];
         Assert.That(facet.Text("axis"), Is.EqualTo("risk per 100,000 upgrades"));
         Assert.That(facet.All("rows")[0].All("marks")[0].GetProperty("high").GetDouble(),

@@ -177,7 +177,7 @@ public sealed class LayoutTests
             wrong.AddRange(OfFigures.GetValueOrDefault(key, ["its titles in this test"])
                 .Where(title => !text.Contains(title))
                 .Concat(Regex.Matches(text, @"\b(calm|NaN)\b").Select(word => word.Value))
-                .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions)).Select(one => $"{name}: {one}"));
+                .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions)).Select(candidate => $"{name}: {candidate}"));
         }
 
         Assert.That(wrong, Is.Empty);
@@ -195,9 +195,9 @@ public sealed class LayoutTests
             {
                 await report.ChooseTab(title);
                 string[] titles = await report.Value<string[]>(AxisTitles);
-                wrong.AddRange(titles.Where(one => !Regex.IsMatch(one, WithUnit) && !WithoutUnit.IsMatch(one))
+                wrong.AddRange(titles.Where(text => !Regex.IsMatch(text, WithUnit) && !WithoutUnit.IsMatch(text))
                     .Concat(await report.Value<string[]>(Hidden))
-                    .Concat(await report.Value<string[]>(Collisions)).Select(one => $"{title}, {width} px: {one}"));
+                    .Concat(await report.Value<string[]>(Collisions)).Select(text => $"{title}, {width} px: {text}"));
             }
         }
 

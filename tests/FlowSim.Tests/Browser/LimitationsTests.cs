@@ -19,12 +19,12 @@ public sealed class LimitationsTests
     [Test]
     public void Every_unsafe_ordering_counts_against_a_limitation_that_the_mechanism_has()
     {
-        Assert.That(column.All("limitations").Select(one => one.GetProperty("isMet").GetBoolean()),
+        Assert.That(column.All("limitations").Select(json => json.GetProperty("isMet").GetBoolean()),
             Is.EqualTo(new bool[4]));
         ILookup<bool, JsonElement> limitations = column.All("orderings")
-            .ToLookup(one => one.Text("outcome") is "diverges", one => one.GetProperty("limitation"));
-        Assert.That(limitations[true].Select(one => one.GetInt32()).Distinct(), Is.EquivalentTo((int[])[1, 3, 4]));
-        Assert.That(limitations[false].Select(one => one.ValueKind), Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
+            .ToLookup(json => json.Text("outcome") is "diverges", json => json.GetProperty("limitation"));
+        Assert.That(limitations[true].Select(json => json.GetInt32()).Distinct(), Is.EquivalentTo((int[])[1, 3, 4]));
+        Assert.That(limitations[false].Select(json => json.ValueKind), Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
         Assert.That(column.Text("inFlowGo"), Is.EqualTo("no"));
         Assert.That(column.GetProperty("executionPausedSeconds").GetDouble(),
             Is.InRange(OrderingGrid.SwapDelaySeconds, OrderingGrid.SwapDelaySeconds + 5));
@@ -36,9 +36,9 @@ public sealed class LimitationsTests
         string[] rows = File.ReadAllLines(Path.Combine(Study.Derived, "orderings.csv"))[1..];
         Assert.That(rows, Has.Length.EqualTo(Ordering.All.Count));
         OrderingArm arm = new(StrategySetup.Hcu) { SwapsVerifiers = true, ForgetsBeacons = true };
-        foreach ((Ordering one, string row) in Ordering.All.Zip(rows)
+        foreach ((Ordering ordering, string row) in Ordering.All.Zip(rows)
             .Where(pair => pair.First.Event == OrderingEvent.Join))
-            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, one))},").And.Contain(one.Name));
+            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, ordering))},").And.Contain(ordering.Name));
     }
 
     [Test]

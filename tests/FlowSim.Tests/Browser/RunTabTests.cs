@@ -119,7 +119,7 @@ public sealed class RunTabTests
         }
 
         foreach (string state in (string[])[.. await report.Value<string[]>("flagNames"), "image new", "leader"])
-            Assert.That(moments.SelectMany(one => one.Lines), Has.Some.Contain(state), "the moments cover each state");
+            Assert.That(moments.SelectMany(moment => moment.Lines), Has.Some.Contain(state), "the moments cover each state");
     }
 
     [Test]
@@ -240,8 +240,8 @@ public sealed class RunTabTests
         (RecordedTimeline course, Random random) = (new() { EndedAt = SimTime.FromSeconds(seconds) }, new(1));
         for (long view = 0; view < seconds * 1.25; view++)
         {
-            foreach (StepSeries one in course.Series)
-                one.Add(StepSeries.Time(800 * view + random.Next(800)), one == course.Leaders ? random.Next(94) : view);
+            foreach (StepSeries series in course.Series)
+                series.Add(StepSeries.Time(800 * view + random.Next(800)), series == course.Leaders ? random.Next(94) : view);
             // A node changes its state in each of the first views.
             if (view < 7_500)
                 course.Events.Add(new TimelineEvent(StepSeries.Time(800 * view + random.Next(800)),
@@ -276,7 +276,7 @@ public sealed class RunTabTests
         using MemoryStream svg = new();
         new RunPlot(played).WriteSvg(svg);
         svg.Position = 0;
-        Assert.That(System.Xml.Linq.XElement.Load(svg).Descendants().Select(one => one.Name.LocalName),
+        Assert.That(System.Xml.Linq.XElement.Load(svg).Descendants().Select(element => element.Name.LocalName),
             Is.Not.Empty.And.None.EqualTo("img"));
     }
 

@@ -28,9 +28,9 @@ internal sealed class TracedStates : IProbe
     /// <summary>A line for each node, and then for each stage of the chain.</summary>
     public string[] At(SimTime at)
     {
-        Node[] nodes = [.. spec.Nodes.Select(one => new Node(one))];
+        Node[] nodes = [.. spec.Nodes.Select(node => new Node(node))];
         (Block final, View view, ulong proposed) = (directory.Root, directory.FirstView, 0);
-        foreach (TraceEvent entry in trace.TakeWhile(one => one.At <= at))
+        foreach (TraceEvent entry in trace.TakeWhile(candidate => candidate.At <= at))
         {
             nodes[entry.Node.Index].On(entry.Notice, correct);
             if (entry.Notice is Notice.Finalized { Block: var block } && block.Height > final.Height) final = block;
@@ -52,10 +52,10 @@ internal sealed class TracedStates : IProbe
 
     private string Line(Node node, int index, int epoch, SimTime at)
     {
-        NodeSpec own = spec.Nodes[index];
+        NodeSpec ownNode = spec.Nodes[index];
         bool isPaused = spec.NodeFaults.Any(fault =>
             fault.Effect.IsFrozen && fault.Nodes.Contains(index) && fault.During.Contains(at));
-        (bool isEarly, bool isLate) = (epoch < own.FirstEpoch, epoch > own.LastEpoch);
+        (bool isEarly, bool isLate) = (epoch < ownNode.FirstEpoch, epoch > ownNode.LastEpoch);
         (bool Holds, string Text)[] parts =
         [
             (true, node.IsUp ? $"image {spec.Upgrade!.Images[node.Image].Name}" : "offline"),
@@ -63,7 +63,7 @@ internal sealed class TracedStates : IProbe
             (node.IsDiverged, "diverged"), (isEarly, "not yet a member"), (isLate, "no longer a member"),
             (node.IsUp && isPaused, "paused"),
         ];
-        return $"{own.Name}: {string.Join(", ", parts.Where(one => one.Holds).Select(one => one.Text))}";
+        return $"{ownNode.Name}: {string.Join(", ", parts.Where(part => part.Holds).Select(part => part.Text))}";
     }
 
     private sealed class Node(NodeSpec spec)

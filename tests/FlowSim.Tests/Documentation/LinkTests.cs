@@ -66,7 +66,7 @@ public sealed partial class LinkTests
     {
         string text = Repository.Text(page);
         if (anchor.Length == 0) return text;
-        Match? heading = Heading().Matches(text).FirstOrDefault(one => Anchor(one.Groups[1].Value) == anchor);
+        Match? heading = Heading().Matches(text).FirstOrDefault(match => Anchor(match.Groups[1].Value) == anchor);
         if (heading is null) return null;
         Match next = heading.NextMatch();
         return text[(heading.Index + heading.Length)..(next.Success ? next.Index : text.Length)];

@@ -49,7 +49,7 @@ public sealed class ReferenceTests
     public void Shared_columns_keep_their_place_and_another_meaning_is_not_shared()
     {
         FlowSim.Scenarios.Reference.Page page = new("Title", "Text.");
-        SharedRows shared = new(page, "All", fewestUses: 2);
+        SharedRows shared = new(page, "All", minUses: 2);
         shared.Section("column", "Text.");
         shared.Table("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
         shared.Table("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);

@@ -53,13 +53,13 @@ internal static partial class Transcript
     /// </summary>
     private static int? Closest(string line, string[] output, int from, int expected) =>
         Enumerable.Range(from, output.Length - from).Select(at => (at, similarity: Similarity(line, output[at])))
-            .Where(one => one.similarity >= LeastSimilarity).OrderByDescending(one => one.similarity)
-            .ThenBy(one => Math.Abs(one.at - expected)).Select(one => (int?)one.at).FirstOrDefault();
+            .Where(entry => entry.similarity >= LeastSimilarity).OrderByDescending(entry => entry.similarity)
+            .ThenBy(entry => Math.Abs(entry.at - expected)).Select(entry => (int?)entry.at).FirstOrDefault();
 
     /// <summary>The Jaccard index of the lines' words. Numbers do not count, because they are what changes.</summary>
-    private static double Similarity(string one, string other)
+    private static double Similarity(string text, string other)
     {
-        HashSet<string> words = Words(one), others = Words(other);
+        HashSet<string> words = Words(text), others = Words(other);
         int common = words.Count(others.Contains);
         return common == 0 ? 0 : (double)common / (words.Count + others.Count - common);
     }

@@ -23,7 +23,7 @@ public sealed class VersionTests
                     .Select(match => (page, match.Groups[1].Value))),
         ];
         Assert.That(named, Is.Not.Empty);
-        Assert.That(named.Where(one => one.Version != Build.Version), Is.Empty,
+        Assert.That(named.Where(entry => entry.Version != Build.Version), Is.Empty,
             "generate them again, as CONTRIBUTING.md says");
     }
 

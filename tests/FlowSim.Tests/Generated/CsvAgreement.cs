@@ -30,45 +30,45 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
         .. Interval(json, $"{path}.share", "rate", "low95", "high95"),
     ];
 
-    private IEnumerable<string> Estimate(JsonElement one)
+    private IEnumerable<string> Estimate(JsonElement json)
     {
-        Cell[] key = [("metric", one.At("metric")), ("set", one.At("set")), ("condition", one.At("condition"))];
-        IEnumerable<string> found = Recomputed(one);
+        Cell[] key = [("metric", json.At("metric")), ("set", json.At("set")), ("condition", json.At("condition"))];
+        IEnumerable<string> found = Recomputed(json);
         if (result.Items("arms").Length > 0)
         {
             found = found.Concat(files["arms.csv"].Differences(key,
             [
-                .. Interval(one, "estimate", "value", "low", "high"), ("runs", one.Number("estimate.runs") ?? 0),
-                .. Interval(one, "versusBaseline.difference", "difference", "difference-low", "difference-high"),
-                ("verdict", one.At("versusBaseline.verdict")), ("unit", one.At("unit")),
+                .. Interval(json, "estimate", "value", "low", "high"), ("runs", json.Number("estimate.runs") ?? 0),
+                .. Interval(json, "versusBaseline.difference", "difference", "difference-low", "difference-high"),
+                ("verdict", json.At("versusBaseline.verdict")), ("unit", json.At("unit")),
             ]));
         }
 
-        if (result.Items("conditions").Length > 1 && one.At("estimate") is not null
-            && result.Texts("primaryMetrics").Contains(one.Text("metric")))
+        if (result.Items("conditions").Length > 1 && json.At("estimate") is not null
+            && result.Texts("primaryMetrics").Contains(json.Text("metric")))
         {
-            found = found.Concat(files["conditions.csv"].Differences(key, ("typical", one.At("estimate.value")),
-                ("n", one.At("estimate.runs")), ("cost", one.At("versusBaseCase.value"))));
+            found = found.Concat(files["conditions.csv"].Differences(key, ("typical", json.At("estimate.value")),
+                ("n", json.At("estimate.runs")), ("cost", json.At("versusBaseCase.value"))));
         }
 
         return found;
     }
 
     /// <summary>An estimate of the base case follows from runs.csv, if no run's value is censored.</summary>
-    private IEnumerable<string> Recomputed(JsonElement one)
+    private IEnumerable<string> Recomputed(JsonElement json)
     {
-        if (one.Text("condition") is not "calm" || one.Number("estimate.value") is not { } value) yield break;
-        string metric = one.Text("metric")!;
-        double?[] cells = [.. files["runs.csv"].Where(("set", one.At("set")))
+        if (json.Text("condition") is not "calm" || json.Number("estimate.value") is not { } value) yield break;
+        string metric = json.Text("metric")!;
+        double?[] cells = [.. files["runs.csv"].Where(("set", json.At("set")))
             .Select(run => run.GetValueOrDefault(metric, "")).Where(cell => cell.Length > 0).Select(CsvTable.Number)];
         // The metrics of a study's window have no column.
         if (cells.Length == 0 || cells.Contains(null)) yield break;
         double[] runs = [.. cells.OfType<double>().Order()];
-        double expected = one.At("estimate.statistic")?.GetString() is "median"
+        double expected = json.At("estimate.statistic")?.GetString() is "median"
             ? (runs[(runs.Length - 1) / 2] + runs[runs.Length / 2]) / 2
             : runs.Average();
-        if (!CsvTable.IsClose(value, expected) || runs.Length != one.Number("estimate.runs"))
-            yield return FormattableString.Invariant($"runs.csv gives {expected} from {runs.Length} runs for {one}");
+        if (!CsvTable.IsClose(value, expected) || runs.Length != json.Number("estimate.runs"))
+            yield return FormattableString.Invariant($"runs.csv gives {expected} from {runs.Length} runs for {json}");
     }
 
     /// <summary>The file of all values has those of runs.csv.</summary>
@@ -83,9 +83,9 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
     {
         CsvTable rates = files["divergence-rates.csv"], groups = files["divergence-groups.csv"];
         Cell label = ("label", arm.At("name"));
-        List<string> found = [.. RatesOfRuns.SelectMany(one => rates.Differences([label, ("measure", one.Measure)],
+        List<string> found = [.. RatesOfRuns.SelectMany(ratesOfRun => rates.Differences([label, ("measure", ratesOfRun.Measure)],
         [
-            .. Rate(arm, one.Field), ("window-from", result.At("divergenceRates.fromSeconds")),
+            .. Rate(arm, ratesOfRun.Field), ("window-from", result.At("divergenceRates.fromSeconds")),
             ("window-until", result.At("divergenceRates.untilSeconds")),
         ]))];
         foreach (JsonElement role in arm.All("roles"))
@@ -110,8 +110,8 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
 
         return [.. found, .. Recounted(rates, label), .. Recounted(groups, label, "image-group", "state-group")];
 
-        static Cell[] Cases(JsonElement of) =>
-            [.. Rate(of, "diverged"), ("stuck", of.At("stuck")), ("by-construction", of.At("byConstruction"))];
+        static Cell[] Cases(JsonElement json) =>
+            [.. Rate(json, "diverged"), ("stuck", json.At("stuck")), ("by-construction", json.At("byConstruction"))];
 
         static string? Age(JsonElement? flag, string yes, string no) =>
             flag is { } known ? known.GetBoolean() ? yes : no : null;
@@ -133,9 +133,9 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
                     ("total", cases.Where([.. key, ("counted", 1)]).Length),
                 ],
                 "nodes" => [("events", cases.Where([.. key, ("diverged", 1)])
-                    .DistinctBy(one => (one["seed"], one["node"])).Count())],
+                    .DistinctBy(lookup => (lookup["seed"], lookup["node"])).Count())],
                 "runs-diverged" => [("events", cases.Where([.. key, ("diverged", 1)])
-                    .DistinctBy(one => one["seed"]).Count())],
+                    .DistinctBy(lookup => lookup["seed"]).Count())],
                 _ => [],
             };
             foreach (string difference in rates.Differences([.. key, ("measure", rate["measure"])], counts))
@@ -160,13 +160,13 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
             ("weight", risk.At("weight")), .. Interval(risk, "risk", "risk", "low95", "high95"),
         ]);
 
-    private IEnumerable<string> Mechanism(JsonElement mechanism) => mechanism.All("orderings").SelectMany(one =>
+    private IEnumerable<string> Mechanism(JsonElement mechanism) => mechanism.All("orderings").SelectMany(json =>
         files["orderings.csv"].Differences(
             [
                 ("mechanism", mechanism.At("name")),
-                .. ((string[])["role", "event", "time", "state"]).Select(key => (key, one.At($"ordering.{key}"))),
-                ("image", one.At("ordering.isImageNew")!.Value.GetBoolean() ? "new" : "old"),
+                .. ((string[])["role", "event", "time", "state"]).Select(key => (key, json.At($"ordering.{key}"))),
+                ("image", json.At("ordering.isImageNew")!.Value.GetBoolean() ? "new" : "old"),
             ],
-            ("outcome", one.At("outcome")), ("limitation", one.At("limitation")), ("set", one.At("run.set")),
-            ("seed", one.At("run.seed")), ("node", one.At("run.node"))));
+            ("outcome", json.At("outcome")), ("limitation", json.At("limitation")), ("set", json.At("run.set")),
+            ("seed", json.At("run.seed")), ("node", json.At("run.node"))));
 }

@@ -30,8 +30,8 @@ internal sealed class CsvTable
         double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : null;
 
     /// <summary>Some files round to ten digits.</summary>
-    public static bool IsClose(double one, double other) =>
-        Math.Abs(one - other) <= 1e-9 * Math.Max(Math.Abs(one), Math.Abs(other)) + 1e-15;
+    public static bool IsClose(double value, double other) =>
+        Math.Abs(value - other) <= 1e-9 * Math.Max(Math.Abs(value), Math.Abs(other)) + 1e-15;
 
     /// <summary>The rows that have these cells.</summary>
     public Dictionary<string, string>[] Where(params (string Column, object? Value)[] cells) =>

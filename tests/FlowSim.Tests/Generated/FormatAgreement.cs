@@ -67,7 +67,7 @@ internal sealed partial class FormatAgreement
     {
         // No generated fault exceeds what the protocol's safety tolerates.
         foreach (JsonElement problem in result.All("problems")
-            .Where(one => one.Text("kind") is "internal-error" or "run-lost" or "protocol-violation" or "fork"))
+            .Where(json => json.Text("kind") is "internal-error" or "run-lost" or "protocol-violation" or "fork"))
             yield return $"problem: {problem}";
         if (result.Number("runs") != result.Number("plannedRuns")) yield return "a planned run has no result";
         foreach ((string name, string text) in FilesOf(".md", ".csv", ".json").Select(file => (file.Key, file.Value))
@@ -87,8 +87,8 @@ internal sealed partial class FormatAgreement
             yield return "an exit code does not follow from the problems";
         if ((document.Text("status"), result.Text("status")) != (status, status))
             yield return "a status does not follow from the problems";
-        if (result.All("expectations").Any(one => one.Number("missed") > 0)
-            != problems.Any(one => one.Text("kind") is "expectation-missed"))
+        if (result.All("expectations").Any(json => json.Number("missed") > 0)
+            != problems.Any(problem => problem.Text("kind") is "expectation-missed"))
             yield return "the missed expectations are not the listed problems";
         if (hasFailed && html.Findings().Length == 0) yield return "the HTML report shows no failure";
     }
@@ -106,20 +106,20 @@ internal sealed partial class FormatAgreement
     /// <summary>What holds for every estimate and rate in result.json.</summary>
     private IEnumerable<string> Numbers()
     {
-        foreach (JsonElement one in result.Descendants())
+        foreach (JsonElement json in result.Descendants())
         {
-            if (one.Number("value") is { } value && (IsBelow(value, one.Number("low"))
-                || IsBelow(one.Number("high"), value)))
-                yield return $"an estimate is outside its interval: {one}";
-            if (one.At("byConstruction") is not null && one.Number("diverged.events") != 0)
-                yield return $"a zero by construction has events: {one}";
-            if (one.Number("events") is not { } events || one.Number("total") is not { } total) continue;
-            if (events < 0 || events > total || one.Number("share.low") < 0 || one.Number("share.high") > 1
-                || (one.Number("share.value") is { } share ? !CsvTable.IsClose(share, events / total) : total > 0))
-                yield return $"a rate does not follow from its counts: {one}";
+            if (json.Number("value") is { } value && (IsBelow(value, json.Number("low"))
+                || IsBelow(json.Number("high"), value)))
+                yield return $"an estimate is outside its interval: {json}";
+            if (json.At("byConstruction") is not null && json.Number("diverged.events") != 0)
+                yield return $"a zero by construction has events: {json}";
+            if (json.Number("events") is not { } events || json.Number("total") is not { } total) continue;
+            if (events < 0 || events > total || json.Number("share.low") < 0 || json.Number("share.high") > 1
+                || (json.Number("share.value") is { } share ? !CsvTable.IsClose(share, events / total) : total > 0))
+                yield return $"a rate does not follow from its counts: {json}";
         }
 
-        static bool IsBelow(double? one, double? other) => one < other && !CsvTable.IsClose(one.Value, other.Value);
+        static bool IsBelow(double? value, double? other) => value < other && !CsvTable.IsClose(value.Value, other.Value);
     }
 
     private IEnumerable<string> Texts() =>
@@ -166,7 +166,7 @@ internal sealed partial class FormatAgreement
             ("runs: any divergence", arm.At("runsWithDivergence")), ("runs: halted", arm.At("runsHalted")),
             .. arm.All("roles").Select(role => ($"{role.Text("role")} nodes: distinct nodes", role.At("diverged"))),
         ];
-        foreach ((string label, JsonElement? rate) in rates.Where(one => one.Rate?.Number("total") > 0))
+        foreach ((string label, JsonElement? rate) in rates.Where(entry => entry.Rate?.Number("total") > 0))
         {
             string? cell = table.SingleOrDefault(row => TextSearch.Same(row[0], label))?[column];
             if (cell?.TrimStart('≥', ' ').Split(' ')[0] != Ratio(rate))
@@ -175,7 +175,7 @@ internal sealed partial class FormatAgreement
                 yield return $"Markdown and JSON disagree whether '{cell}' is a bound for {name}, {label}";
         }
 
-        if (html.Items("divergences.arms")[index].All("cases").DistinctBy(one => one.Number("seed")).Count()
+        if (html.Items("divergences.arms")[index].All("cases").DistinctBy(json => json.Number("seed")).Count()
             != arm.Number("runsWithDivergence.events"))
             yield return $"the HTML report lists other runs with a divergence for {name}";
         JsonElement execution = arm.All("roles").Single(role => role.Text("role") is "execution");
@@ -192,23 +192,23 @@ internal sealed partial class FormatAgreement
 
     /// <summary>Whether every format must show an estimate: one of the first primary metric in the base case, unless
     /// the tables are about the cases of an upgrade.</summary>
-    private bool IsShown(JsonElement one) => one.Text("condition") is "calm" && one.At("estimate") is not null
-        && result.Items("primaryMetrics") is [var first, ..] && first.ValueEquals(one.Text("metric"))
+    private bool IsShown(JsonElement json) => json.Text("condition") is "calm" && json.At("estimate") is not null
+        && result.Items("primaryMetrics") is [var first, ..] && first.ValueEquals(json.Text("metric"))
         && (result.Text("kind") is not "divergence" || result.Items("arms").Length > 1);
 
     /// <summary>Each format has the value with up to four decimals, and marks it if it is only a bound.</summary>
-    private IEnumerable<string> Estimate(JsonElement one)
+    private IEnumerable<string> Estimate(JsonElement json)
     {
-        int scale = one.Text("unit") is "share" ? 100 : 1;
-        double value = one.Number("estimate.value")!.Value * scale;
+        int scale = json.Text("unit") is "share" ? 100 : 1;
+        double value = json.Number("estimate.value")!.Value * scale;
         // The largest value of a metric decides how many decimals its table has.
         bool isWhole = double.IsInteger(value) || result.Items("estimates").Any(other =>
-            other.GetProperty("metric").ValueEquals(one.Text("metric"))
+            other.GetProperty("metric").ValueEquals(json.Text("metric"))
             && other.Number("estimate.value") * scale >= 10);
         IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(isWhole ? 0 : 1)
             .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
         string number = $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";
-        string pattern = one.At("estimate.censoring")?.GetString() switch
+        string pattern = json.At("estimate.censoring")?.GetString() switch
         {
             "at-least" => $@"(≥ ?|at least )(\d+/\d+ = )?{number}",
             "at-most" => $"(≤ ?|at most ){number}",
@@ -217,13 +217,13 @@ internal sealed partial class FormatAgreement
         };
         return ((IEnumerable<(string Name, string Text)>)[terminal, markdown, report])
             .Where(format => !Regex.IsMatch(format.Text, pattern))
-            .Select(format => $"{format.Name} lacks {pattern}, the {one.Text("metric")} of {one.Text("set")}");
+            .Select(format => $"{format.Name} lacks {pattern}, the {json.Text("metric")} of {json.Text("set")}");
     }
 
     private IEnumerable<string> Csv()
     {
         var tables = FilesOf(".csv").ToDictionary(file => file.Key, file => new CsvTable(file.Key, file.Value));
-        string[] ragged = [.. tables.Where(one => !one.Value.IsRectangular).Select(one => $"{one.Key} is ragged")];
+        string[] ragged = [.. tables.Where(table => !table.Value.IsRectangular).Select(table => $"{table.Key} is ragged")];
         return ragged.Length > 0 ? ragged : new CsvAgreement(result, tables).Violations();
     }
 }

@@ -30,30 +30,30 @@ internal static class DocumentedApi
     /// <remarks>An abstract record reaches its cases, since users match on them.</remarks>
     public static HashSet<Type> Reached(IEnumerable<Type> roots, IReadOnlyCollection<Type> types)
     {
-        HashSet<Type> own = [.. types], seen = [];
+        HashSet<Type> ownTypes = [.. types], seen = [];
         Stack<Type> open = new(roots);
         while (open.TryPop(out Type? type))
         {
             if (!seen.Add(type)) continue;
-            foreach (Type next in Next(type, own).OfType<Type>()) open.Push(next);
+            foreach (Type next in Next(type, ownTypes).OfType<Type>()) open.Push(next);
         }
 
-        seen.IntersectWith(own);
+        seen.IntersectWith(ownTypes);
         return seen;
     }
 
-    private static IEnumerable<Type?> Next(Type type, HashSet<Type> own)
+    private static IEnumerable<Type?> Next(Type type, HashSet<Type> ownTypes)
     {
         if (type.HasElementType) return [type.GetElementType()];
         if (type.IsGenericParameter) return type.GetGenericParameterConstraints();
         if (type.IsConstructedGenericType) return [type.GetGenericTypeDefinition(), .. type.GenericTypeArguments];
-        if (!own.Contains(type)) return [];
+        if (!ownTypes.Contains(type)) return [];
         bool hasCases = type.IsAbstract && type.GetMethod("<Clone>$", Declared) is not null;
         return
         [
             type.BaseType, type.DeclaringType, .. type.GetInterfaces(), .. type.GetGenericArguments(),
             .. type.GetMembers(Declared).SelectMany(Signature),
-            .. hasCases ? own.Where(other => other.BaseType == type) : [],
+            .. hasCases ? ownTypes.Where(other => other.BaseType == type) : [],
         ];
     }
 

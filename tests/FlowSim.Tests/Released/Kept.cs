@@ -58,12 +58,12 @@ internal static class Kept
         {
             _ when free.Contains(path.TrimStart('.')) => [],
             (JsonArray, JsonArray) when path.EndsWith(".claims", StringComparison.Ordinal) => [],
-            (JsonObject was, JsonObject of) => was.SelectMany(member => of.ContainsKey(member.Key)
-                ? Changes(member.Value, of[member.Key], $"{path}.{member.Key}")
+            (JsonObject was, JsonObject json) => was.SelectMany(member => json.ContainsKey(member.Key)
+                ? Changes(member.Value, json[member.Key], $"{path}.{member.Key}")
                 : [$"{path}.{member.Key} is missing"]),
-            (JsonArray was, JsonArray of) when KeysOf(was) is [_, ..] keys => KeyedChanges(was, of, keys, path),
-            (JsonArray was, JsonArray of) when of.Count >= was.Count =>
-                was.SelectMany((element, i) => Changes(element, of[i], $"{path}[{i}]")),
+            (JsonArray was, JsonArray array) when KeysOf(was) is [_, ..] keys => KeyedChanges(was, array, keys, path),
+            (JsonArray was, JsonArray array) when array.Count >= was.Count =>
+                was.SelectMany((element, i) => Changes(element, array[i], $"{path}[{i}]")),
             _ when JsonNode.DeepEquals(then, now) => [],
             _ => [$"{path}: {now?.ToJsonString()} instead of {then?.ToJsonString()}"],
         };
@@ -71,9 +71,9 @@ internal static class Kept
         static string[] KeysOf(JsonArray list) =>
             [.. Keys.Where(key => list.All(element => (element as JsonObject)?[key] is JsonValue))];
 
-        IEnumerable<string> KeyedChanges(JsonArray was, JsonArray of, string[] keys, string path)
+        IEnumerable<string> KeyedChanges(JsonArray was, JsonArray array, string[] keys, string path)
         {
-            Dictionary<string, JsonNode?> after = ByKey(of, KeyOf);
+            Dictionary<string, JsonNode?> after = ByKey(array, KeyOf);
             return ByKey(was, KeyOf).SelectMany((element, i) => after.TryGetValue(element.Key, out JsonNode? now)
                 ? Changes(element.Value, now, $"{path}[{i}]")
                 : [$"{path}[{i}], {element.Key}, is missing"]);

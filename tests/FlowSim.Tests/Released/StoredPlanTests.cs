@@ -50,7 +50,7 @@ public sealed class StoredPlanTests
         ScenarioFile file = StoredReading.ReadAs(build, () => ScenarioFile.Load(path));
         IReadOnlyList<PlannedRun> planned = StoredReading.ReadAs(build, () => Plan.Of(file));
         (string Id, RunKey Key)[] runs =
-            [.. planned.Select(run => (RunId.Recorded(build, run.InputHash, isWatched: true), run.Key))];
+            [.. planned.Select(run => (RunId.Recorded(build, run.InputHash, checksInvariants: true), run.Key))];
         foreach ((string id, _) in runs)
             RecordStore.In(then.PathOf("own"), Assert.Fail).Publish(id, File.ReadAllBytes(all.PathOf(id)));
         var plan = StoredReading.ReadAs(build, () => StoredPlan.Of(file, name, runs, isSearch: false));

@@ -74,8 +74,8 @@ public sealed class StoredStudyTests
         Assert.That(Column(now, "views.csv", "not-stored"), Is.Not.Empty.And.All.EqualTo("controller-terms"));
         Assert.That(File.ReadAllText(Path.Combine(now, "divergence.md")), Does.Contain("Not stored: stuck nodes"));
         Assert.That(Column(now, "divergence-cases.csv", "stuck", "not-stored"), Is.All.EqualTo(",case-states"));
-        Assert.That(Scenario(now)["estimates"]!.AsArray().Where(one => (string?)one!["metric"] is "stuck-nodes")
-            .Select(one => one!["estimate"]), Is.All.Null, "a node that was not recorded as stuck may have been");
+        Assert.That(Scenario(now)["estimates"]!.AsArray().Where(json => (string?)json!["metric"] is "stuck-nodes")
+            .Select(json => json!["estimate"]), Is.All.Null, "a node that was not recorded as stuck may have been");
     }
 
     [Test]
@@ -177,7 +177,7 @@ public sealed class StoredStudyTests
             .Where(problem => !problem.StartsWith("expectation", StringComparison.Ordinal))).And.Not.Empty);
 
         static IEnumerable<string> Problems(string folder) => Scenario(folder)["problems"]!.AsArray()
-            .Select(one => $"{one!["kind"]} {one["set"]} {one["runs"]} {one["firstSeconds"]}");
+            .Select(json => $"{json!["kind"]} {json["set"]} {json["runs"]} {json["firstSeconds"]}");
     }
 
     [Test]
@@ -255,7 +255,7 @@ public sealed class StoredStudyTests
         File.Delete(store.PathOf(run.Id));
         store.Publish(new Violation(run.Id, run.Key, "invariant violated: agreement", "0", "flowsim run"));
         JsonNode result = Scenario(OfThisBuild(tiny));
-        Assert.That(result["problems"]!.AsArray().Select(one => $"{one!["kind"]} {one["set"]}"),
+        Assert.That(result["problems"]!.AsArray().Select(json => $"{json!["kind"]} {json["set"]}"),
             Is.EqualTo(["protocol-violation slow", "expectation-missed slow"]));
         Assert.That(result["notStored"]!.AsArray().Select(gap => gap!.ToString()), Is.EqualTo(["violation-cause"]));
     }

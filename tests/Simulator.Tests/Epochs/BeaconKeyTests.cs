@@ -58,7 +58,7 @@ internal sealed class BeaconKeyTests
     }
 
     private static BeaconKeys In(DkgProgress? progress) =>
-        progress is { } some ? Before.With(new BeaconKey(2, some, New, true)) : Before;
+        progress is { } dkgProgress ? Before.With(new BeaconKey(2, dkgProgress, New, true)) : Before;
 
     private static ServiceEvent.EpochCommit Commit(ulong key) =>
         SomeEpochs.Commit(SomeEpochs.Setup(2, SomeEpochs.Final + 1)) with { GroupKey = key };

@@ -15,19 +15,19 @@ public sealed class GossipDeliveryTests
     public void A_proposal_reaches_each_node_once_and_takes_latency_plus_hop_cost_per_hop()
     {
         DeliveryEvent[] proposals = Sent(World, MessageKind.Proposal);
-        Assert.That(proposals.GroupBy(one => one.Message.Key).Select(copies => copies.Count()),
+        Assert.That(proposals.GroupBy(delivery => delivery.Message.Key).Select(copies => copies.Count()),
             Has.All.EqualTo(Nodes - 1));
-        Assert.That(proposals.All(one => one.Arrival - one.At == Hop.Times(one.Path!.Hops)));
-        Assert.That(proposals.Select(one => one.Path!.Hops).Distinct(), Is.EquivalentTo((int[])[1, 2, 3]));
+        Assert.That(proposals.All(delivery => delivery.Arrival - delivery.At == Hop.Times(delivery.Path!.Hops)));
+        Assert.That(proposals.Select(delivery => delivery.Path!.Hops).Distinct(), Is.EquivalentTo((int[])[1, 2, 3]));
     }
 
     [Test]
     public void Messages_use_pubsub_or_unicast_as_in_flow_go()
     {
         RunSpec spec = Golden.PipelineWorlds.WrongAndDown().WithGossip();
-        ILookup<bool, MessageKind> kinds = Passages(spec).Where(one => one.Stage == DeliveryStage.Sent)
-            .Select(one => (IsPublished: one.Path is not null, one.Message.Kind)).Distinct()
-            .ToLookup(one => one.IsPublished, one => one.Kind);
+        ILookup<bool, MessageKind> kinds = Passages(spec).Where(delivery => delivery.Stage == DeliveryStage.Sent)
+            .Select(delivery => (IsPublished: delivery.Path is not null, delivery.Message.Kind)).Distinct()
+            .ToLookup(entry => entry.IsPublished, entry => entry.Kind);
         MessageKind[] published =
         [
             MessageKind.Proposal, MessageKind.Timeout, MessageKind.SyncRequest, MessageKind.ClusterProposal,
@@ -46,7 +46,7 @@ public sealed class GossipDeliveryTests
     public void Offline_nodes_do_not_relay()
     {
         RunSpec spec = World with { NodeFaults = [new NodeFault.Crash(Trouble, Set(0, 8))] };
-        Assert.That(During(Sent(spec, MessageKind.Proposal)).SelectMany(one => one.Path!.Relays),
+        Assert.That(During(Sent(spec, MessageKind.Proposal)).SelectMany(delivery => delivery.Path!.Relays),
             Is.Not.Empty.And.All.GreaterThanOrEqualTo(8));
     }
 
@@ -54,16 +54,16 @@ public sealed class GossipDeliveryTests
     public void Paused_nodes_relay_nothing_before_they_resume()
     {
         RunSpec spec = World with { NodeFaults = [new NodeFault.Pause(Trouble, Set(0, 8))] };
-        Assert.That(During(Sent(spec, MessageKind.Proposal)).Where(one => one.Arrival < Trouble.Until)
-            .SelectMany(one => one.Path!.Relays), Is.Not.Empty.And.All.GreaterThanOrEqualTo(8));
+        Assert.That(During(Sent(spec, MessageKind.Proposal)).Where(delivery => delivery.Arrival < Trouble.Until)
+            .SelectMany(delivery => delivery.Path!.Relays), Is.Not.Empty.And.All.GreaterThanOrEqualTo(8));
     }
 
     [Test]
     public void A_cut_link_is_bypassed()
     {
         RunSpec spec = World with { LinkFaults = [new LinkFault.Cut(Trouble, Set(0, 15), Set(29, 1))] };
-        DeliveryEvent[] bypassing = [.. During(Sent(spec, MessageKind.Proposal)).Where(one => one is { From: < 15, To: 29 })];
-        Assert.That(bypassing.Select(one => one.Path!.Relays[^1]), Is.Not.Empty.And.All.GreaterThanOrEqualTo(15));
+        DeliveryEvent[] bypassing = [.. During(Sent(spec, MessageKind.Proposal)).Where(delivery => delivery is { From: < 15, To: 29 })];
+        Assert.That(bypassing.Select(delivery => delivery.Path!.Relays[^1]), Is.Not.Empty.And.All.GreaterThanOrEqualTo(15));
     }
 
     [Test]
@@ -75,10 +75,10 @@ public sealed class GossipDeliveryTests
                 [new LinkFault.Cut(Trouble, Set(0, 3), Set(3, 27)), new LinkFault.Cut(Trouble, Set(3, 27), Set(0, 3))],
         };
         DeliveryEvent[] crossing =
-            [.. During(Sent(spec, MessageKind.Proposal, MessageKind.Timeout)).Where(one => one.From < 3 != one.To < 3)];
+            [.. During(Sent(spec, MessageKind.Proposal, MessageKind.Timeout)).Where(delivery => delivery.From < 3 != delivery.To < 3)];
         Assert.That(crossing, Is.Not.Empty);
-        Assert.That(crossing.All(one => one.Path!.IsAnnounced && one.Arrival > Trouble.Until));
-        Assert.That(crossing.Min(one => one.At.TotalSeconds), Is.GreaterThan(26.8), "three heartbeats of history");
+        Assert.That(crossing.All(delivery => delivery.Path!.IsAnnounced && delivery.Arrival > Trouble.Until));
+        Assert.That(crossing.Min(delivery => delivery.At.TotalSeconds), Is.GreaterThan(26.8), "three heartbeats of history");
     }
 
     [Test]
@@ -88,9 +88,9 @@ public sealed class GossipDeliveryTests
         for (ulong seed = 1; seed <= 5; seed++)
         {
             RunSpec spec = World with { Seed = seed, NodeFaults = [new NodeFault.Crash(Trouble, Set(0, 3))] };
-            DeliveryEvent[] late = [.. Sent(spec, MessageKind.Proposal).Where(one => one.Path!.IsAnnounced)];
-            Assert.That(late.All(one => one.At >= Trouble.Until && one.At.TotalSeconds < 31));
-            Assert.That(late.All(one => one.Arrival - one.At > SimDuration.FromMilliseconds(60)), "three trips");
+            DeliveryEvent[] late = [.. Sent(spec, MessageKind.Proposal).Where(delivery => delivery.Path!.IsAnnounced)];
+            Assert.That(late.All(delivery => delivery.At >= Trouble.Until && delivery.At.TotalSeconds < 31));
+            Assert.That(late.All(delivery => delivery.Arrival - delivery.At > SimDuration.FromMilliseconds(60)), "three trips");
             announced += late.Length;
         }
 
@@ -106,27 +106,27 @@ public sealed class GossipDeliveryTests
         Assert.That(Delayed(spec), Is.LessThan(0.005));
 
         static double Delayed(RunSpec spec) => During(Sent(spec, MessageKind.Proposal))
-            .Average(one => one.Arrival - one.At >= SimDuration.FromMilliseconds(200) ? 1.0 : 0);
+            .Average(delivery => delivery.Arrival - delivery.At >= SimDuration.FromMilliseconds(200) ? 1.0 : 0);
     }
 
     [Test]
     public void Messages_of_a_selective_sender_are_relayed_by_the_nodes_that_it_favours()
     {
         RunSpec spec = World with { Liars = [new ByzantineBehaviour.SelectiveSender(Set(0, 9), Set(20, 1))] };
-        DeliveryEvent[] proposals = [.. Sent(spec, MessageKind.Proposal).Where(one => one.From < 9)];
-        Assert.That(proposals.GroupBy(one => one.Message.Key).Select(copies => copies.Count()),
+        DeliveryEvent[] proposals = [.. Sent(spec, MessageKind.Proposal).Where(delivery => delivery.From < 9)];
+        Assert.That(proposals.GroupBy(delivery => delivery.Message.Key).Select(copies => copies.Count()),
             Is.Not.Empty.And.All.EqualTo(Nodes - 1));
-        Assert.That(proposals.Select(one => one.Path!.Relays.Append(one.To).First()), Has.All.EqualTo(20));
+        Assert.That(proposals.Select(delivery => delivery.Path!.Relays.Append(delivery.To).First()), Has.All.EqualTo(20));
     }
 
     [Test]
     public void Direct_delivery_serves_the_committee_before_followers()
     {
         DeliveryEvent[] proposals = Sent(Brief(followers: 60), MessageKind.Proposal);
-        foreach (IGrouping<ulong, DeliveryEvent> copies in proposals.GroupBy(one => one.Message.Key))
+        foreach (IGrouping<ulong, DeliveryEvent> copies in proposals.GroupBy(delivery => delivery.Message.Key))
         {
-            Assert.That(copies.Where(one => one.To < 94).Max(one => one.At.Nanoseconds),
-                Is.LessThan(copies.Where(one => one.To >= 94).Min(one => one.At.Nanoseconds)));
+            Assert.That(copies.Where(delivery => delivery.To < 94).Max(delivery => delivery.At.Nanoseconds),
+                Is.LessThan(copies.Where(delivery => delivery.To >= 94).Min(delivery => delivery.At.Nanoseconds)));
         }
 
         Assert.That(proposals, Is.Not.Empty);
@@ -140,7 +140,7 @@ public sealed class GossipDeliveryTests
         static long[] Arrivals(int followers) =>
         [
             .. Sent(Brief(followers).WithGossip(), MessageKind.Proposal)
-                .Where(one => one.To < 94).Take(93).Select(one => one.Arrival.Nanoseconds),
+                .Where(delivery => delivery.To < 94).Take(93).Select(delivery => delivery.Arrival.Nanoseconds),
         ];
     }
 
@@ -160,10 +160,10 @@ public sealed class GossipDeliveryTests
 
     private static NodeSet Set(int first, int count) => new(Nodes, Enumerable.Range(first, count));
 
-    private static IEnumerable<DeliveryEvent> During(DeliveryEvent[] passages) => passages.Where(one => Trouble.Contains(one.At));
+    private static IEnumerable<DeliveryEvent> During(DeliveryEvent[] deliveries) => deliveries.Where(delivery => Trouble.Contains(delivery.At));
 
     private static DeliveryEvent[] Sent(RunSpec spec, params MessageKind[] kinds) =>
-        [.. Passages(spec).Where(one => one.Stage == DeliveryStage.Sent && kinds.Contains(one.Message.Kind))];
+        [.. Passages(spec).Where(delivery => delivery.Stage == DeliveryStage.Sent && kinds.Contains(delivery.Message.Kind))];
 
     private static List<DeliveryEvent> Passages(RunSpec spec)
     {
@@ -180,6 +180,6 @@ public sealed class GossipDeliveryTests
         {
         }
 
-        public void On(in DeliveryEvent passage) => Passages.Add(passage);
+        public void On(in DeliveryEvent delivery) => Passages.Add(delivery);
     }
 }

@@ -20,8 +20,8 @@ public sealed class GossipStormTests
             RunSpec spec = world.Spec().WithGossip();
             spec = spec with { LinkFaults = [.. spec.LinkFaults, .. Links(spec, world.CalmFrom(), chance)] };
             Check(spec, world);
-            var calm = new Stabilization(new CheckedNodes(spec));
-            if (calm.IsLivenessOwed && calm.OwedFrom + calm.LongestView < spec.Stop.Time) judged++;
+            var stabilization = new Stabilization(new CheckedNodes(spec));
+            if (stabilization.IsLivenessOwed && stabilization.OwedFrom + stabilization.LongestView < spec.Stop.Time) judged++;
         }
 
         TestContext.Out.WriteLine($"liveness was judged in {judged} of {Count} scenarios");

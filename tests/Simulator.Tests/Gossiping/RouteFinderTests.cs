@@ -23,23 +23,23 @@ public sealed class RouteFinderTests
         [Values(6, 62)] int degree, [Values(0, 1_000_000)] long wire, [Values] bool isSelective)
     {
         var gossip = new GossipSpec { Degree = degree, LowDegree = degree - 1, HighDegree = degree + 6 };
-        NodeSet some = new(Nodes, [20, 50, 99]);
-        LinkFault later = new LinkFault.Cut(new Window(SimTime.FromSeconds(1_000), SimTime.Never), some, some);
-        Route[] fast = RoutesOf(gossip, [], wire, isSelective ? some : null);
+        NodeSet nodes = new(Nodes, [20, 50, 99]);
+        LinkFault later = new LinkFault.Cut(new Window(SimTime.FromSeconds(1_000), SimTime.Never), nodes, nodes);
+        Route[] fast = RoutesOf(gossip, [], wire, isSelective ? nodes : null);
         Assert.That(fast.All(route => route.Exists));
-        Assert.That(fast, Is.EqualTo(RoutesOf(gossip, [later], wire, isSelective ? some : null)));
+        Assert.That(fast, Is.EqualTo(RoutesOf(gossip, [later], wire, isSelective ? nodes : null)));
     }
 
     private static Route[] RoutesOf(GossipSpec gossip, LinkFault[] faults, long wire, NodeSet? firstHop)
     {
         NodeSpec[] nodes = [.. Some.Nodes(Nodes).Select((node, index) => node with { Region = index % 3 })];
         ulong[] keys = NodeSpec.Keys(nodes);
-        var luck = new KeyedRandom(1);
-        var weather = new ActiveLinkFaults(faults, keys, luck);
-        var peers = new PeerStates(gossip, keys, luck, weather, []);
+        var random = new KeyedRandom(1);
+        var linkFaults = new ActiveLinkFaults(faults, keys, random);
+        var peers = new PeerStates(gossip, keys, random, linkFaults, []);
         for (int node = 0; node < Nodes; node++) peers.SetOnline(node, true);
-        var mesh = new TopicMesh([.. Enumerable.Range(10, Nodes - 10)], peers, gossip, luck.For("mesh"), SimTime.Zero);
-        var finder = new RouteFinder(gossip, new Links(ThreeRegions, nodes, keys, luck), weather, peers, luck);
+        var mesh = new TopicMesh([.. Enumerable.Range(10, Nodes - 10)], peers, gossip, random.For("mesh"), SimTime.Zero);
+        var finder = new RouteFinder(gossip, new Links(ThreeRegions, nodes, keys, random), linkFaults, peers, random);
         return [.. Enumerable.Range(0, 12)
             .SelectMany(origin => finder.Push(new RouteQuery(mesh, origin, wire, null, 0, firstHop)).All.ToArray())];
     }

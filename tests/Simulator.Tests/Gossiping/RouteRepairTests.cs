@@ -49,15 +49,15 @@ public sealed class RouteRepairTests
     [Test]
     public void Routes_are_searched_again_if_the_order_of_a_search_is_not_known()
     {
-        NodeSet some = new(Nodes, [20, 50]);
+        NodeSet nodes = new(Nodes, [20, 50]);
         var plain = new Topic(new GossipSpec(), 3, [], []);
         var withFreeHops = new Topic(new GossipSpec { HopCost = SimDuration.Zero }, 3, [], []);
         var withCut = new Topic(new GossipSpec(), 3,
-            [new LinkFault.Cut(new Window(SimTime.Zero, SimTime.Never), some, some)], []);
+            [new LinkFault.Cut(new Window(SimTime.Zero, SimTime.Never), nodes, nodes)], []);
 
         Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(1)), Is.False);
         Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { Wire = 1 << 16 }), Is.False);
-        Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { FirstHop = some }), Is.False);
+        Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { FirstHop = nodes }), Is.False);
         Assert.That(withFreeHops.Repair.CanRepair(withFreeHops.Search(0), withFreeHops.Query(0)), Is.False);
         Assert.That(withCut.Repair.CanRepair(withCut.Search(0), withCut.Query(0)), Is.False);
     }
@@ -72,14 +72,14 @@ public sealed class RouteRepairTests
         {
             NodeSpec[] nodes = [.. Some.Nodes(Nodes).Select((node, index) => node with { Region = index % regions })];
             ulong[] keys = NodeSpec.Keys(nodes);
-            var luck = new KeyedRandom(1);
-            var weather = new ActiveLinkFaults(linkFaults, keys, luck);
-            peers = new PeerStates(gossip, keys, luck, weather, nodeFaults);
+            var random = new KeyedRandom(1);
+            var activeFaults = new ActiveLinkFaults(linkFaults, keys, random);
+            peers = new PeerStates(gossip, keys, random, activeFaults, nodeFaults);
             for (int node = 0; node < Nodes; node++) peers.SetOnline(node, true);
-            mesh = new TopicMesh([.. Enumerable.Range(0, Nodes)], peers, gossip, luck.For("mesh"), SimTime.Zero);
-            var links = new Links(RouteFinderTests.ThreeRegions, nodes, keys, luck);
-            finder = new RouteFinder(gossip, links, weather, peers, luck);
-            Repair = new RouteRepair(gossip, weather, peers);
+            mesh = new TopicMesh([.. Enumerable.Range(0, Nodes)], peers, gossip, random.For("mesh"), SimTime.Zero);
+            var links = new Links(RouteFinderTests.ThreeRegions, nodes, keys, random);
+            finder = new RouteFinder(gossip, links, activeFaults, peers, random);
+            Repair = new RouteRepair(gossip, activeFaults, peers);
         }
 
         public RouteRepair Repair { get; }

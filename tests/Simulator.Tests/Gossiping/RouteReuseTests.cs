@@ -34,10 +34,10 @@ public sealed class RouteReuseTests
     {
         IReadOnlyList<NodeSpec> nodes = Some.Nodes(Nodes);
         ulong[] keys = NodeSpec.Keys(nodes);
-        var luck = new KeyedRandom(1);
-        var links = new Links(RouteFinderTests.ThreeRegions, nodes, keys, luck);
+        var random = new KeyedRandom(1);
+        var links = new Links(RouteFinderTests.ThreeRegions, nodes, keys, random);
         var gossip = new Gossip(GossipSpec.FlowGo, nodes, [], new NodeSet?[Nodes], new Audiences(nodes, []), links,
-            new ActiveLinkFaults([], keys, luck), keys, luck, (_, _) => { }, takesShortcuts: true);
+            new ActiveLinkFaults([], keys, random), keys, random, (_, _) => { }, takesShortcuts: true);
         for (int node = 0; node < Nodes; node++) gossip.SetOnline(SimTime.Zero, node, isOnline: true);
         return (gossip, links);
     }

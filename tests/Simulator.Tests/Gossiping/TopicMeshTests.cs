@@ -73,9 +73,9 @@ public sealed class TopicMeshTests
     private static (TopicMesh, PeerStates) Formed(int nodes)
     {
         ulong[] keys = NodeSpec.Keys(Some.Nodes(nodes));
-        var luck = new KeyedRandom(1);
-        var peers = new PeerStates(Spec, keys, luck, new ActiveLinkFaults([], keys, luck), []);
+        var random = new KeyedRandom(1);
+        var peers = new PeerStates(Spec, keys, random, new ActiveLinkFaults([], keys, random), []);
         for (int node = 0; node < nodes; node++) peers.SetOnline(node, true);
-        return (new TopicMesh([.. Enumerable.Range(0, nodes)], peers, Spec, luck.For("mesh"), SimTime.Zero), peers);
+        return (new TopicMesh([.. Enumerable.Range(0, nodes)], peers, Spec, random.For("mesh"), SimTime.Zero), peers);
     }
 }

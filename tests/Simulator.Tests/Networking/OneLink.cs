@@ -17,9 +17,9 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
     public List<double> Times(params LinkFault[] faults)
     {
         List<double> times = [];
-        Transport transport = Connected(faults, (in passage) =>
+        Transport transport = Connected(faults, (in delivery) =>
         {
-            if (passage.Stage is DeliveryStage.Sent) times.Add((passage.Arrival - passage.At).Nanoseconds / 1e6);
+            if (delivery.Stage is DeliveryStage.Sent) times.Add((delivery.Arrival - delivery.At).Nanoseconds / 1e6);
         });
         QuorumCertificate root = QuorumCertificate.Trusted(new View(0), new BlockId(0));
         for (ulong view = 1; view <= (ulong)Messages; view++)
@@ -35,15 +35,15 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
     {
         IReadOnlyList<NodeSpec> nodes = Some.Nodes(2);
         ulong[] keys = NodeSpec.Keys(nodes);
-        KeyedRandom luck = new(1);
+        KeyedRandom random = new(1);
         NetworkSpec network = Some.Network(SimDuration.FromMilliseconds(RoundTripMs / 2));
-        Links links = new(network with { Sizes = network.Sizes with { Proposal = Bytes } }, nodes, keys, luck);
-        ActiveLinkFaults weather = new(faults, keys, luck);
+        Links links = new(network with { Sizes = network.Sizes with { Proposal = Bytes } }, nodes, keys, random);
+        ActiveLinkFaults linkFaults = new(faults, keys, random);
         Audiences audiences = new(nodes, []);
         Gossip gossip = new(new GossipSpec { HopCost = SimDuration.Zero }, nodes, [], [null, null], audiences, links,
-            weather, keys, luck, (_, _) => { }, takesShortcuts: true);
+            linkFaults, keys, random, (_, _) => { }, takesShortcuts: true);
         foreach (int node in Both.Members) gossip.SetOnline(SimTime.Zero, node, isOnline: true);
-        return new Transport(new EventScheduler(new TimingWheel()), links, new OutboundQueues(2), weather, audiences,
-            new BroadcastOrder(keys, luck), (_, _) => false, null, listener, HasGossip ? gossip : null);
+        return new Transport(new EventScheduler(new TimingWheel()), links, new OutboundQueues(2), linkFaults, audiences,
+            new BroadcastOrder(keys, random), (_, _) => false, null, listener, HasGossip ? gossip : null);
     }
 }

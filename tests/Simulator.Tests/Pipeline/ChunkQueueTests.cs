@@ -14,7 +14,7 @@ public sealed class ChunkQueueTests
         {
             ResultId id = new(Mix64.Then(step, 1) % 4);
             int chunk = (int)(Mix64.Then(step, 2) % 3);
-            ChunkJob? job = active.Find(one => one.Result.Id == id && one.Chunk == chunk);
+            ChunkJob? job = active.Find(chunkJob => chunkJob.Result.Id == id && chunkJob.Chunk == chunk);
             Assert.That(queue.Find(id, chunk), Is.SameAs(job));
             switch (Mix64.Then(step, 3) % 5)
             {
@@ -32,7 +32,7 @@ public sealed class ChunkQueueTests
 
             while (queue.Next() is { } next) active.Add(next);
             Assert.That(queue.Active.ToArray(), Is.EqualTo(active));
-            Assert.That(queue.IsFetching, Is.EqualTo(active.Exists(one => !one.HasData)));
+            Assert.That(queue.IsFetching, Is.EqualTo(active.Exists(chunkJob => !chunkJob.HasData)));
         }
     }
 }

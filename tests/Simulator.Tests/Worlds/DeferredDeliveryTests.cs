@@ -55,16 +55,16 @@ public sealed class DeferredDeliveryTests
     {
         int[] all = [.. Enumerable.Range(0, spec.Nodes.Count)];
         Role[] roles = [Role.Consensus, Role.Verification, Role.Access];
-        var some = new NodeSet(all.Length, roles.Select(role => all.First(node => spec.Nodes[node].Role == role)));
+        var nodes = new NodeSet(all.Length, roles.Select(role => all.First(node => spec.Nodes[node].Role == role)));
         return fault switch
         {
-            Fault.Crash => spec with { NodeFaults = [new NodeFault.Crash(During, some)] },
+            Fault.Crash => spec with { NodeFaults = [new NodeFault.Crash(During, nodes)] },
             Fault.CrashForGood =>
-                spec with { NodeFaults = [new NodeFault.Crash(During with { Until = SimTime.Never }, some)] },
-            Fault.Pause => spec with { NodeFaults = [new NodeFault.Pause(During, some)] },
-            Fault.Skew => spec with { NodeFaults = [new NodeFault.Skew(During, some, SimDuration.FromSeconds(2))] },
+                spec with { NodeFaults = [new NodeFault.Crash(During with { Until = SimTime.Never }, nodes)] },
+            Fault.Pause => spec with { NodeFaults = [new NodeFault.Pause(During, nodes)] },
+            Fault.Skew => spec with { NodeFaults = [new NodeFault.Skew(During, nodes, SimDuration.FromSeconds(2))] },
             Fault.Loss =>
-                spec with { LinkFaults = [new LinkFault.Loss(During, new NodeSet(all.Length, all), some, 300_000)] },
+                spec with { LinkFaults = [new LinkFault.Loss(During, new NodeSet(all.Length, all), nodes, 300_000)] },
             _ => spec,
         };
     }

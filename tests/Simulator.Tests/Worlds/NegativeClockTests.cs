@@ -9,7 +9,7 @@ public sealed class NegativeClockTests
     public void Transactions_are_sealed_although_one_node_has_a_negative_time([Values] Role role)
     {
         RunSpec spec = PipelineWorlds.FiveRolesInBursts();
-        int node = Enumerable.Range(0, spec.Nodes.Count).First(one => spec.Nodes[one].Role == role);
+        int node = Enumerable.Range(0, spec.Nodes.Count).First(number => spec.Nodes[number].Role == role);
         spec = spec with
         {
             NodeFaults =

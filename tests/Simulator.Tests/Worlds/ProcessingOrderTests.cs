@@ -55,13 +55,13 @@ public sealed class ProcessingOrderTests
     public void A_restarted_leader_has_the_block_that_it_built_and_neither_publishes_it_nor_votes_for_it()
     {
         RunSpec spec = Some.World(views: 60);
-        (SimTime built, int leader, Notice.Built own) = NodeProgress.Of(spec).Of<Notice.Built>().ElementAt(20);
+        (SimTime built, int leader, Notice.Built ownBuilt) = NodeProgress.Of(spec).Of<Notice.Built>().ElementAt(20);
         var down = new Window(built + SimDuration.FromMilliseconds(1), built + SimDuration.FromSeconds(5));
 
         NodeProgress run =
             NodeProgress.Of(spec with { NodeFaults = [new NodeFault.Crash(down, new NodeSet(7, [leader]))] });
 
-        View view = own.Block.View;
+        View view = ownBuilt.Block.View;
         Assert.That(run.Of<Notice.Finalized>().Where(entry => entry.Node == leader && entry.At == down.Until)
                 .Select(entry => entry.Notice.Block.View.Value), Is.EqualTo(new[] { view.Value - 2 }),
             "the block's QC finalizes its grandparent");

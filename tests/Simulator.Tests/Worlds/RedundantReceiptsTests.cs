@@ -71,18 +71,18 @@ public sealed class RedundantReceiptsTests
     /// <summary>The only node of an audience. Times are in seconds.</summary>
     private sealed class Receiver
     {
-        private readonly EventScheduler agenda = new(new TimingWheel());
+        private readonly EventScheduler scheduler = new(new TimingWheel());
         private readonly RedundantReceipts receipts;
         private readonly ReceiptUse use;
 
         public Receiver(ReceiptUse use)
         {
             this.use = use;
-            receipts = new RedundantReceipts(agenda, nodes: 1);
+            receipts = new RedundantReceipts(scheduler, nodes: 1);
             Restart();
         }
 
-        public void Restart() => receipts.Reset(OrderAt(agenda.Now), use, resumes: SimTime.Zero);
+        public void Restart() => receipts.Reset(OrderAt(scheduler.Now), use, resumes: SimTime.Zero);
 
         public bool Skips(int arrival, ulong block = 1)
         {
@@ -93,8 +93,8 @@ public sealed class RedundantReceiptsTests
 
         public void AdvanceTo(int time)
         {
-            agenda.Push(SimTime.FromSeconds(time), EventClass.Order, 0, 0, null);
-            agenda.TryPop(SimTime.FromSeconds(time), out _);
+            scheduler.Push(SimTime.FromSeconds(time), EventClass.Order, 0, 0, null);
+            scheduler.TryPop(SimTime.FromSeconds(time), out _);
         }
 
         public long SkippedBefore(int time) => receipts.CountBefore(OrderAt(SimTime.FromSeconds(time)));
@@ -102,7 +102,7 @@ public sealed class RedundantReceiptsTests
         public List<Event> TakeQueued()
         {
             List<Event> queued = [];
-            while (agenda.TryPop(SimTime.Never, out Event due)) queued.Add(due);
+            while (scheduler.TryPop(SimTime.Never, out Event due)) queued.Add(due);
             return queued;
         }
 

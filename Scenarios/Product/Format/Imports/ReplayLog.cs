@@ -25,16 +25,16 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
     /// <remarks>The bound enters run IDs, so it is the rule of three, which needs only integers.</remarks>
     public static ChangedChunks Of(IEnumerable<(int Changed, int Total)> blocks)
     {
-        (int Changed, int Total)[] some = [.. blocks.Where(block => block.Total > 0)];
-        (long changed, long total) = (some.Sum(block => (long)block.Changed), some.Sum(block => (long)block.Total));
-        if (changed == 0) return new(0, total, 0, some.Length < 3 ? All : ((3 * All) + some.Length - 1) / some.Length);
-        (int Changed, int Total)[] batches = [.. some.Chunk((some.Length + Batches - 1) / Batches)
+        (int Changed, int Total)[] entries = [.. blocks.Where(block => block.Total > 0)];
+        (long changed, long total) = (entries.Sum(block => (long)block.Changed), entries.Sum(block => (long)block.Total));
+        if (changed == 0) return new(0, total, 0, entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length);
+        (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + Batches - 1) / Batches)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
-        Estimate rate = ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(some) ? batches : some)!;
+        Estimate rate = ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(entries) ? batches : entries)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
 
         double Scatter((int Changed, int Total)[] units) =>
-            units.Select(one => one.Changed - ((double)one.Total * changed / total)).Sum(off => off * off);
+            units.Select(unit => unit.Changed - ((double)unit.Total * changed / total)).Sum(off => off * off);
     }
 
     public string Text(string kind) => Invariant($"{Changed:N0} of {Total:N0} {kind} chunks ") + (Total == 0
@@ -66,7 +66,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
 
     /// <summary>The counts as a line that <see cref="ReplayLogReader"/> reads like the log.</summary>
     public byte[] Digest => Encoding.UTF8.GetBytes(Mark + string.Join(' ', ((ChangedChunks[])[System, User])
-        .Select(one => Invariant($"{one.Changed} {one.Total} {one.Low} {one.High}"))) + "\n");
+        .Select(chunks => Invariant($"{chunks.Changed} {chunks.Total} {chunks.Low} {chunks.High}"))) + "\n");
 
     /// <summary>The log that a scenario names. Each is read from disk once.</summary>
     public static ReplayLog Of(YamlScalar mention, SourceFiles files)
@@ -87,7 +87,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
     {
         if (node is YamlList list)
         {
-            YamlNode[] items = [.. list.Items.Select(one => one is YamlMapping ? Applied(one, under, files) : one)];
+            YamlNode[] items = [.. list.Items.Select(yaml => yaml is YamlMapping ? Applied(yaml, under, files) : yaml)];
             return items.SequenceEqual(list.Items) ? node : list with { Items = items };
         }
 
@@ -100,7 +100,7 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         {
             ReplayLog log = Of(new SectionReader(keys).Placed(Key), files);
             YamlNode Or(string key, string value) =>
-                keys.Find(key) is { SaysNothing: false } own ? own : Yaml.At(mention.At, value)!;
+                keys.Find(key) is { SaysNothing: false } yaml ? yaml : Yaml.At(mention.At, value)!;
             (string share, string system) = (StudyFormat.Changed.Key, ImageFormat.SystemChunk.Key);
             return keys.With(share, Or(share, Scalars.Percent.TextOf(log.Share)))
                 .With(system, Or(system, log.ChangesSystemChunk ? "true" : "false"));

@@ -40,7 +40,7 @@ internal sealed class ReplayLogReader
         using StreamReader text = new(log, leaveOpen: true);
         reader.ReadLines(text);
         if ((reader.crashes.Refusal ?? reader.refusal) is { } refused) throw refused;
-        Block[] all = [.. reader.blocks.OrderBy(one => one.Key).Select(one => one.Value)];
+        Block[] all = [.. reader.blocks.OrderBy(block => block.Key).Select(block => block.Value)];
         if (reader.digested is { } known && all.Length == 0) return known;
         if (reader.digested is not null || !reader.HasVerifiedBlock)
             throw new ScenarioException($"{name}: no block was verified to its end in this file; save the standard "

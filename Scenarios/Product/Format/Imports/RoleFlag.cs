@@ -75,7 +75,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     /// <summary>The roles that define the flag. Other nodes refuse to start with it.</summary>
     public Role[] Roles => Name.Split('-') switch
     {
-        ["sync" or "dynamic", ..] => [.. NodesFormat.Roles.Select(one => one.Role)],
+        ["sync" or "dynamic", ..] => [.. NodesFormat.Roles.Select(entry => entry.Role)],
         ["chunk", "alpha"] => [Role.Consensus, Role.Verification],
         ["chunk" or "backoff", ..] or ["request", "targets"] => [Role.Verification],
         ["hotstuff" or "tx" or "ingest" or "builder", ..] => [Role.Collection],
@@ -94,7 +94,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         return value is null || Scalars.Short(value) == Field.Default ? null : With(value);
 
         string? In<T>(IEnumerable<Setting<T>> settings, T? spec) =>
-            spec is null ? null : settings.FirstOrDefault(one => one.Field == Field)?.TextIn(spec);
+            spec is null ? null : settings.FirstOrDefault(setting => setting.Field == Field)?.TextIn(spec);
     }
 
     /// <summary>The flag as a scenario's profile sets it; null if it does not.</summary>
@@ -122,7 +122,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     public YamlScalar ValueOf(YamlScalar pasted) => pasted with { Text = Meaning(pasted.Text) };
 
     /// <summary>Whether two values of the key differ at most in spelling.</summary>
-    public bool AreSame(YamlNode one, YamlNode other) => Plain(one).Equals(Plain(other));
+    public bool AreSame(YamlNode node, YamlNode other) => Plain(node).Equals(Plain(other));
 
     /// <summary>Why the key cannot take a value of the flag; null if it can.</summary>
     public string? Refusal(YamlScalar pasted)
@@ -149,7 +149,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     private static RoleFlag OfProtocol(string name, string? key = null) =>
         new(name, ["protocol"], Among(ProtocolFormat.Single, key ?? name));
 
-    private static Field Among(IEnumerable<Field> fields, string key) => fields.First(one => one.Key == key);
+    private static Field Among(IEnumerable<Field> fields, string key) => fields.First(field => field.Key == key);
 
     private object Plain(YamlNode value) => Field.Shape switch
     {

@@ -45,8 +45,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
 
     /// <summary>The columns of a row's first two names; null if it has fewer.</summary>
     private static (int, int)? NameColumns(IReadOnlyList<YamlScalar> row) =>
-        Enumerable.Range(0, row.Count).Where(column => IsName(row[column])).Take(2).ToArray() is [var one, var other]
-            ? (one, other)
+        Enumerable.Range(0, row.Count).Where(column => IsName(row[column])).Take(2).ToArray() is [var number, var other]
+            ? (number, other)
             : null;
 
     /// <summary>Whether a row is the header 0,1,2 of a data frame without column names, after any index.</summary>

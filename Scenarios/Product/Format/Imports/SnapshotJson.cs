@@ -60,14 +60,14 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     /// <summary>
     /// Reads an integer, also in the forms <c>1.8e+09</c> and <c>"1800000000"</c> that JSON tools produce.
     /// </summary>
-    public ulong Whole(ulong least, ulong most)
+    public ulong Whole(ulong min, ulong max)
     {
         string text = Value.ValueKind == JsonValueKind.String ? Text()
             : Value.ValueKind == JsonValueKind.Number ? Value.GetRawText() : "";
         return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
-            && decimal.IsInteger(number) && number >= least && number <= most
+            && decimal.IsInteger(number) && number >= min && number <= max
             ? (ulong)number
-            : throw Invalid(FormattableString.Invariant($"an integer from {least} to {most}"));
+            : throw Invalid(FormattableString.Invariant($"an integer from {min} to {max}"));
     }
 
     /// <summary>Copies this JSON value with another path for error messages.</summary>

@@ -66,5 +66,5 @@ internal static class AmbiguousNumbers
     /// <summary>The mappings at the end of a path of keys, through any lists on the way.</summary>
     private static IEnumerable<YamlMapping> Under(YamlMapping root, params string[] path) =>
         path.Aggregate((IEnumerable<YamlMapping>)[root],
-            (level, key) => level.SelectMany(one => one.Find(key)?.Each ?? []).OfType<YamlMapping>());
+            (level, key) => level.SelectMany(mapping => mapping.Find(key)?.Each ?? []).OfType<YamlMapping>());
 }

@@ -55,8 +55,8 @@ internal static partial class Applies
 
     public static RunCondition InSelectedProcedure => new("a selected procedure has the setting",
         "no selected procedure has that setting", "select such a 'procedure', or remove the setting",
-        use => (use.Spec.Upgrade?.Procedures ?? []).SelectMany(one => one.Settings)
-            .Any(one => Suggestions.IsSame(one.Name, use.Row!)))
+        use => (use.Spec.Upgrade?.Procedures ?? []).SelectMany(procedure => procedure.Settings)
+            .Any(setting => Suggestions.IsSame(setting.Name, use.Row!)))
     { IsPerRow = true };
 
     public static RunCondition WithDowntimeOf(Role role) => new("operators may restart a node of this role",
@@ -69,7 +69,7 @@ internal static partial class Applies
         RunCondition scales = new("a factor has a time to multiply",
             "that step takes no time in this scenario, and a factor cannot change that", "write a duration such as 5ms",
             use => !ImageCosts.IsFactor(use.Value) || cost.In(use.Spec.Processing).Tail[^1] > 0 || use.Others.Any());
-        return cost.Field.Condition is RunCondition own ? own.And(scales) : scales;
+        return cost.Field.Condition is RunCondition condition ? condition.And(scales) : scales;
     }
 
     /// <summary>Even without joiners, the metrics of history count what a new node would be told.</summary>
@@ -79,7 +79,7 @@ internal static partial class Applies
 
     private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.Respond || RolesFormat.All.Any(role =>
         use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)
-        && use.Spec.Upgrade?.Operators.Downtimes.Any(own => own.Role == role) != true);
+        && use.Spec.Upgrade?.Operators.Downtimes.Any(downtime => downtime.Role == role) != true);
 
     private static IReadOnlyList<Role> RolesWith(MessageKind kind) => kind switch
     {

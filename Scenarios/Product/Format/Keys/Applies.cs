@@ -23,7 +23,7 @@ internal static partial class Applies
     public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
         "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
         use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller") || use.Run
-            .ParametersWith(use.Image).Any(one => !one.CruiseControl.Enabled || one.Rules?.Controller is not null))
+            .ParametersWith(use.Image).Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
         .And(InConsensusImage);
 
     /// <summary>For a parameter or rule that other roles do not follow.</summary>
@@ -74,7 +74,7 @@ internal static partial class Applies
             value.Setting == setting && use.Run.DiffersFromFlags(value)));
 
     private static bool HasCruiseControl(KeyUse use) => IsTuned(use, ParameterFormat.Enabled.Key)
-        || use.Run.ParametersWith(use.Image).Any(one => one.CruiseControl.Enabled);
+        || use.Run.ParametersWith(use.Image).Any(parameters => parameters.CruiseControl.Enabled);
 
     private static bool IsTuned(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
         .Any(range => range.Setting.Field.Key == key) == true;

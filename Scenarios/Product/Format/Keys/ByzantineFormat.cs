@@ -52,18 +52,18 @@ internal static class ByzantineFormat
 
     public static YamlShape<WrittenByzantine> ShapeOf(IReadOnlyList<Kind<WrittenByzantine>> kinds) =>
         new MappedShape<WrittenByzantine, WrittenByzantine>(Kind<WrittenByzantine>.SectionOf("a Byzantine behaviour", kinds),
-            (liar, node) => liar with { Written = FlowText.Format(node) });
+            (byzantine, node) => byzantine with { Written = FlowText.Format(node) });
 
     /// <summary>Defines a Byzantine behaviour.</summary>
     /// <param name="key">The key that holds its node selector.</param>
     /// <param name="description">What such nodes do.</param>
     /// <param name="make">Reads the behaviour's keys, then creates it once the nodes are resolved.</param>
-    /// <param name="own">The behaviour's additional keys.</param>
+    /// <param name="fields">The behaviour's additional keys.</param>
     public static Kind<WrittenByzantine> These(string key, string description,
-        Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make, params IReadOnlyList<Field> own)
+        Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make, params IReadOnlyList<Field> fields)
     {
         Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
-        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)), own);
+        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)), fields);
     }
 
     private static Kind<WrittenByzantine> Twins(Field<WrittenSelector> nodes) => new(nodes,

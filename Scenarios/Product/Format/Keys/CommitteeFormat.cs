@@ -18,7 +18,7 @@ internal static class CommitteeFormat
 
     /// <summary>The scenario's nodes with the counts of a set.</summary>
     public static WrittenNodes Resized(WrittenNodes nodes, WrittenSet set) =>
-        nodes with { Counts = [.. nodes.Counts.Select(one => (one.Role, CountOf(one.Role, set, nodes)))] };
+        nodes with { Counts = [.. nodes.Counts.Select(count => (count.Role, CountOf(count.Role, set, nodes)))] };
 
     /// <summary>The node counts of each parameter set; empty if they are equal in all.</summary>
     public static CommitteeSize[] List(IReadOnlyList<WrittenSet> written, WrittenNodes nodes)
@@ -29,7 +29,7 @@ internal static class CommitteeFormat
 
         // A sweep's first factor is the axis of its plot.
         CountKey? first = written[^1].Levels is [var level, ..] ? InputList.FindByName(level.Key.Text)!.Count : null;
-        CountKey axis = varied.FirstOrDefault(one => one == first, varied[0]);
+        CountKey axis = varied.FirstOrDefault(key => key == first, varied[0]);
         ILookup<string, WrittenSet> alike = written.ToLookup(LineOf);
         return [.. written.Zip(sizes, (set, size) =>
             new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
@@ -45,7 +45,7 @@ internal static class CommitteeFormat
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
-        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(one => one.Written).Concat(scenario.Limits);
+        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(expectation => expectation.Written).Concat(scenario.Limits);
         if (bounds.Select(bound => bound?.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
             throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
     }
@@ -75,7 +75,7 @@ internal static class CommitteeFormat
     }
 
     private static int CountOf(Role role, WrittenSet set, WrittenNodes nodes) => (int)new SectionReader(set.Counts)
-        .Or(CountKey.For(role).Field, nodes.Counts.FirstOrDefault(one => one.Role == role).Count);
+        .Or(CountKey.For(role).Field, nodes.Counts.FirstOrDefault(count => count.Role == role).Count);
 
     /// <summary>A set's overrides other than one count.</summary>
     private static YamlMapping Others(WrittenSet set, CountKey axis) =>

@@ -13,14 +13,14 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
         Of(Role.Execution, "executor", "en"), Of(Role.Verification, "verifier", "vn"), Of(Role.Access, "an"),
     ];
 
-    public static readonly IReadOnlyList<Field> Fields = [.. All.Select(one => one.Field)];
+    public static readonly IReadOnlyList<Field> Fields = [.. All.Select(key => key.Field)];
 
     /// <summary>The words that a guess may have beside the role.</summary>
     private static readonly string[] Fillers = ["node", "nodes", "count", "size", "number", "num", "n", "of"];
 
     public string Key => Field.Key;
 
-    public static CountKey For(Role role) => All.First(one => one.Role == role);
+    public static CountKey For(Role role) => All.First(key => key.Role == role);
 
     /// <summary>The count that a key such as <c>nodes.verification</c> or <c>verifiers</c> means; null for none.
     /// </summary>
@@ -28,13 +28,13 @@ internal sealed record CountKey(Role Role, Field<long> Field, string[] Guesses)
     {
         string[] words = [.. key.Split('.', '-', '_', ' ').Except(Fillers, StringComparer.OrdinalIgnoreCase)];
         if (words is not [var word]) return null;
-        return All.FirstOrDefault(one => one.Guesses.Append(NodesFormat.NameOf(one.Role))
+        return All.FirstOrDefault(countKey => countKey.Guesses.Append(NodesFormat.NameOf(countKey.Role))
             .Any(name => Suggestions.IsSame(name, word) || Suggestions.IsSame($"{name}s", word)));
     }
 
     /// <summary>The counts among the keys of a set.</summary>
-    public static YamlMapping AllIn(YamlMapping keys) => Yaml.Mapping([.. All.Select(one =>
-        (one.Key, (object?)(keys.Find(one.Key) is { SaysNothing: false } count ? count : null)))]);
+    public static YamlMapping AllIn(YamlMapping keys) => Yaml.Mapping([.. All.Select(countKey =>
+        (countKey.Key, (object?)(keys.Find(countKey.Key) is { SaysNothing: false } count ? count : null)))]);
 
     /// <summary>The role's count under the <c>nodes</c> of a scenario or variant; null for none.</summary>
     public YamlNode? UnderNodes(YamlMapping keys) =>

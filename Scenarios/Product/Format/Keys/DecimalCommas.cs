@@ -16,7 +16,7 @@ internal static class DecimalCommas
 
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .DistinctBy(one => one.Kind).Take(MaxLists)
+            .DistinctBy(candidate => candidate.Kind).Take(MaxLists)
         where IsValid(doubt.Pointed)
         from pair in doubt.Pairs
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
@@ -41,11 +41,11 @@ internal static class DecimalCommas
         _ when !seen.Add(node) => [],
         YamlMapping mapping => mapping.Entries.SelectMany(entry => In(entry.Value, $"{path}/{entry.Key.Text}", seen)
             .Select(doubt => doubt with { Pointed = mapping.With(entry.Key.Text, doubt.Pointed) })),
-        YamlList list => FindAll(list, path).Concat(list.Items.Index().Where(one => one.Item is not YamlScalar)
-            .SelectMany(one => In(one.Item, path, seen).Select(doubt => doubt with
+        YamlList list => FindAll(list, path).Concat(list.Items.Index().Where(entry => entry.Item is not YamlScalar)
+            .SelectMany(entry => In(entry.Item, path, seen).Select(doubt => doubt with
             {
                 Pointed = new YamlList(list.At,
-                    [.. list.Items.Select((item, i) => i == one.Index ? doubt.Pointed : item)]),
+                    [.. list.Items.Select((item, i) => i == entry.Index ? doubt.Pointed : item)]),
             }))),
         _ => [],
     };
@@ -79,7 +79,7 @@ internal static class DecimalCommas
         }
 
         return pairs.Count == 0 || IsSeries(list) ? []
-            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(one => one.Text))}", pairs,
+            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(scalar => scalar.Text))}", pairs,
                 list with { Items = pointed })];
     }
 

@@ -20,7 +20,7 @@ internal sealed class ImageCosts
         "a factor such as 1.5x, a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}";
 
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Replacement =
-        new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations, (own, _) => _ => own);
+        new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations, (quantiles, _) => _ => quantiles);
 
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
         Expected, new MappedShape<string, Func<Quantiles, Quantiles>>(
@@ -51,8 +51,8 @@ internal sealed class ImageCosts
 
     private ImageCosts(SectionReader at)
     {
-        changes = [.. ProcessingFormat.Costs.Zip(Fields).Where(one => at.Has(one.Second))
-            .Select(one => (one.First, at.Get(one.Second)))];
+        changes = [.. ProcessingFormat.Costs.Zip(Fields).Where(entry => at.Has(entry.Second))
+            .Select(entry => (entry.First, at.Get(entry.Second)))];
         Written = at.Only(Fields);
     }
 
@@ -70,7 +70,7 @@ internal sealed class ImageCosts
 
     /// <summary>Applies the image's overrides to the scenario's processing times.</summary>
     public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
-        changes.Aggregate(usual, (spec, one) => one.Cost.With(spec, one.Change(one.Cost.In(spec)))));
+        changes.Aggregate(usual, (spec, entry) => entry.Cost.With(spec, entry.Change(entry.Cost.In(spec)))));
 
     /// <summary>Whether a value multiplies a time instead of replacing it.</summary>
     public static bool IsFactor(YamlNode value) => value is YamlScalar word && FactorIn(word.Text) is not null;

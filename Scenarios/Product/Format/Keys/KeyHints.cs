@@ -7,7 +7,7 @@ internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
-    private static string Counts => Analysis.Report.Strings.Joined(CountKey.All.Select(one => $"'{one.Key}'"), "or");
+    private static string Counts => Analysis.Report.Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
 
     /// <summary>
     /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.
@@ -17,7 +17,7 @@ internal static class KeyHints
     {
         if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
         YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
-            .LastOrDefault(one => (one.At.Line, one.At.Column).CompareTo((line, column)) <= 0);
+            .LastOrDefault(mapping => (mapping.At.Line, mapping.At.Column).CompareTo((line, column)) <= 0);
         return KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
             (above, key) => scenario is null || StudyConflicts.Allows(scenario, above, key)) is { } home
             ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
@@ -50,7 +50,7 @@ internal static class KeyHints
         if (meant is [{ Refusal: { } why }, ..]) return why;
         IEnumerable<InputPath> longer = InputList.InStudies
             .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
-        if (meant.Length > 0) return DidYouMean([.. meant.Where(one => one.IsCopy == meant[0].IsCopy), .. longer]);
+        if (meant.Length > 0) return DidYouMean([.. meant.Where(path => path.IsCopy == meant[0].IsCopy), .. longer]);
         return key.Length < 200 && key.Contains('.') ? OfPath(key.Split('.')) : null;
     }
 

@@ -38,7 +38,7 @@ internal static class LateFormat
 
     private static readonly Field<LateSelector> OfKey = new("of", Applies.Always,
         new MappedShape<WrittenSelector, LateSelector>(
-            SelectorFormat.Replaced, (choice, node) => new LateSelector(choice, node)),
+            SelectorFormat.Replaced, (selector, node) => new LateSelector(selector, node)),
         "Instead of 'share': the nodes whose operators are late, such as { operator: big }. Only these nodes wait.");
 
     private static readonly Field<SimDuration> By = new("by", Applies.Always, Time, "How late they are.", "24h")
@@ -116,8 +116,8 @@ internal static class LateFormat
 
     private static WrittenLate? Build(SectionReader at)
     {
-        if (Array.FindAll<Field>([After, AfterHeight, AfterView], at.Has) is [var one, var other, ..])
-            throw at.Error($"'{one.Key}' and '{other.Key}' are mutually exclusive; keep one", other);
+        if (Array.FindAll<Field>([After, AfterHeight, AfterView], at.Has) is [var field, var other, ..])
+            throw at.Error($"'{field.Key}' and '{other.Key}' are mutually exclusive; keep one", other);
         return ShareOf(at) == 0 ? null : new WrittenLate(at.At, ShareOf(at), at.Or(Roles, RolesFormat.All),
             new Lateness(new NodeSet(0, []), DelayOf(at))
             {

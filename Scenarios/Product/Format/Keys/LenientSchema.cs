@@ -32,13 +32,13 @@ internal sealed class LenientSchema
 
     private JsonObject Widened(JsonObject schema, string key)
     {
-        JsonObject own = Without(schema, "description", Spellings.Keyword);
+        JsonObject json = Without(schema, "description", Spellings.Keyword);
         JsonObject[] declared = [.. (schema[Spellings.Keyword] as JsonArray ?? []).Select(form => form!.AsObject())];
         JsonObject[] forms =
         [
-            .. FormsOf(own, key),
+            .. FormsOf(json, key),
             // A shape that declares the spellings of its words knows more of them than it offers.
-            .. WordsOf(own) is [_, ..] words && !Array.Exists(declared, form => form["pattern"] is not null)
+            .. WordsOf(json) is [_, ..] words && !Array.Exists(declared, form => form["pattern"] is not null)
                 ? [Spelling(Spellings.Text(Spellings.Words(words)), key)]
                 : (JsonObject[])[],
             .. declared.Select(form => Spelling(form, key)),
@@ -112,7 +112,7 @@ internal sealed class LenientSchema
     }
 
     private static bool Requires(JsonObject section, string key) =>
-        section["required"] is JsonArray keys && keys.Any(one => one!.ToString() == key);
+        section["required"] is JsonArray keys && keys.Any(json => json!.ToString() == key);
 
     private static JsonObject NameOptional(JsonObject section)
     {

@@ -112,7 +112,7 @@ internal static class ProfileFormat
                     $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
         }
 
-        if (at.Or(AssumptionFormat.Assumed, []).SelectMany(one => one.Instead)
+        if (at.Or(AssumptionFormat.Assumed, []).SelectMany(assumption => assumption.Instead)
             .FirstOrDefault(other => other.Study is not null) is { Study.At: var study })
             throw study.Error("a profile has no 'upgrade-study'; move this assumption to the scenario");
         return new Profile(at.Get(Name), sections, calibrations, at.Or(AssumptionFormat.Assumed, []))
@@ -238,7 +238,7 @@ internal static class AssumptionFormat
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
             new ListShape<Assumption>("a list of assumptions", Section, 0, 100), (all, _) =>
             {
-                ScenarioFormat.RejectSameNames("assumption", all, one => one.Name);
+                ScenarioFormat.RejectSameNames("assumption", all, assumption => assumption.Name);
                 return all;
             }),
         "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
@@ -268,7 +268,7 @@ internal sealed record ModelVariant(
     internal IReadOnlyList<YamlEntry> Additions { get; init; } = [];
 
     /// <summary>Those of them that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
-    internal IEnumerable<string> Cleared => Additions.Where(one => one.Value.SaysNothing).Select(one => one.Key.Text);
+    internal IEnumerable<string> Cleared => Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
 
     /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
     internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower) =>

@@ -23,7 +23,7 @@ internal static class OwnProcedureFormat
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
     private static readonly ScalarShape<UserRule?> Registered = new("the name of a procedure", Find,
-        () => new JsonObject { ["type"] = "string" }, "a registered name | none", own => own?.Name ?? Field.None);
+        () => new JsonObject { ["type"] = "string" }, "a registered name | none", rule => rule?.Name ?? Field.None);
 
     /// <summary>A setting's value as text. Its type is known only to the procedure.</summary>
     private static readonly ScalarShape<string> Number = new("a number or a duration", text => text,
@@ -43,9 +43,9 @@ internal static class OwnProcedureFormat
 
     private static readonly EitherShape<WrittenProcedure?> Shape = new("a procedure's name, or a mapping with 'name'",
         new MappedShape<UserRule?, WrittenProcedure?>(Registered,
-            (own, node) => own is null ? null : new WrittenProcedure(own, null, node.At)),
-        null, new Section<WrittenProcedure?>("a procedure", [Name, Within], at => at.Get(Name) is { } own
-            ? new WrittenProcedure(own, at.Has(Within) ? at.Get(Within) : null, at.At)
+            (rule, node) => rule is null ? null : new WrittenProcedure(rule, null, node.At)),
+        null, new Section<WrittenProcedure?>("a procedure", [Name, Within], at => at.Get(Name) is { } rule
+            ? new WrittenProcedure(rule, at.Has(Within) ? at.Get(Within) : null, at.At)
             : null)
         {
             KeyAdvice = entry => SettingNames.Contains(entry.Key.Text)
@@ -59,14 +59,14 @@ internal static class OwnProcedureFormat
     public static readonly Field<WrittenProcedure?> InStudy = new(Word, Applies.Always, Shape,
         "A procedure that your own program registers, which runs in real time. Under hcu, it upgrades the execution "
             + "and verification nodes from the height on. Under other strategies, it replaces the waves.", Field.None)
-    { NoEstimateIf = own => own is not null, OnlyInSets = OneSetEach };
+    { NoEstimateIf = procedure => procedure is not null, OnlyInSets = OneSetEach };
 
     public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings",
         Applies.InSelectedProcedure,
         new MappedShape<IReadOnlyList<(YamlScalar, string)>, IReadOnlyList<ProcedureSetting>>(
             new TableShape<string>("settings with their numbers or durations", Number, mergesKeys: true),
             (_, node) =>
-                [.. ((YamlMapping)node).Entries.Select(Read).OrderBy(one => one.Name, StringComparer.Ordinal)]),
+                [.. ((YamlMapping)node).Entries.Select(Read).OrderBy(setting => setting.Name, StringComparer.Ordinal)]),
         "Values for the public properties of procedures, such as { blocks: 100 }. A sweep names one by its path, such "
             + "as upgrade-study.procedure-settings.blocks or upgrade.procedure-settings.blocks.")
     { Rows = ("blocks", Setting) };
@@ -75,7 +75,7 @@ internal static class OwnProcedureFormat
     private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys).Distinct();
 
     private static IEnumerable<ProcedureHost> Hosts =>
-        RuleRegistry.Select<IUpgradeProcedure>().Select(own => (ProcedureHost)own.Create());
+        RuleRegistry.Select<IUpgradeProcedure>().Select(rule => (ProcedureHost)rule.Create());
 
     /// <summary>Whether a scenario selects a procedure anywhere, also in a set or a variant.</summary>
     public static bool MayBeIn(YamlNode? scenario) => scenario switch
@@ -91,7 +91,7 @@ internal static class OwnProcedureFormat
     public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings) => procedure with
     {
         Settings = RuleRegistry.IsAbsent(procedure.Code) ? settings
-            : [.. settings.Where(one => ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(one.Name))],
+            : [.. settings.Where(setting => ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name))],
     };
 
     /// <summary>A setting as a key that a sweep can vary.</summary>
@@ -108,7 +108,7 @@ internal static class OwnProcedureFormat
     private static UserRule? Find(string text)
     {
         UserRule[] known = [.. RuleRegistry.Select<IUpgradeProcedure>()];
-        string[] names = [.. known.Select(own => own.Name)];
+        string[] names = [.. known.Select(rule => rule.Name)];
         if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
         if (Suggestions.IsSame(text, Field.None)) return null;
         if (StoredReading.IsActive) return RuleRegistry.Absent(text) with { IsProcedure = true };

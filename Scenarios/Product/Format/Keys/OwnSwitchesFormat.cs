@@ -30,9 +30,9 @@ internal static class OwnSwitchesFormat
         (spec, isOn) => spec with { Sealing = spec.Sealing with { EmergencySealing = isOn } });
 
     private static readonly IReadOnlyList<Setting<PipelineSpec>> Settings =
-        [Emergency, .. PipelineSwitches.All.Where(one => !RunWide.ContainsKey(one.Field.Key))];
+        [Emergency, .. PipelineSwitches.All.Where(setting => !RunWide.ContainsKey(setting.Field.Key))];
 
-    private static readonly Dictionary<string, Role> Readers = Settings.ToDictionary(one => one.Field.Key, ReaderOf);
+    private static readonly Dictionary<string, Role> Readers = Settings.ToDictionary(setting => setting.Field.Key, ReaderOf);
 
     public static readonly Section<YamlMapping> Section = new("a node's switches", Settings.Fields(), Checked)
     {
@@ -74,8 +74,8 @@ internal static class OwnSwitchesFormat
     /// <exception cref="ScenarioException">They contradict each other or the pipeline.</exception>
     public static PipelineSpec Over(PipelineSpec spec, YamlMapping switches, Role role)
     {
-        SectionReader own = new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
-        return RoleSettings.Read(own, Settings.Read(own, spec));
+        SectionReader values = new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
+        return RoleSettings.Read(values, Settings.Read(values, spec));
     }
 
     /// <summary>All that an image's switches and lines of flags set, as keys; null if it has neither.</summary>
@@ -122,10 +122,10 @@ internal static class OwnSwitchesFormat
 
     private static WrittenNodeSwitches Entry(SectionReader at)
     {
-        (WrittenSelector of, YamlMapping switches) = (at.Get(OfKey), at.Get(OfNodes));
+        (WrittenSelector selector, YamlMapping switches) = (at.Get(OfKey), at.Get(OfNodes));
         Role[] readers = [.. switches.Entries.Select(ReaderOf).Distinct()];
-        if (of is { Names: null, Role: null } && readers is [var only]) of = of with { Role = only };
-        return new WrittenNodeSwitches(of, switches, at.Node(OfKey)!);
+        if (selector is { Names: null, Role: null } && readers is [var only]) selector = selector with { Role = only };
+        return new WrittenNodeSwitches(selector, switches, at.Node(OfKey)!);
     }
 
     /// <summary>The switches that a line of flags stands for.</summary>
@@ -151,7 +151,7 @@ internal static class OwnSwitchesFormat
         foreach (Match name in Regex.Matches(FlowText.Format(line), "(?<=--)[a-z][a-z-]*"))
         {
             if (!Readers.ContainsKey(name.Value) || RoleFlag.Meant(name.Value) is not null) continue;
-            bool isLive = RoleSettings.Throttle.Any(one => one.Field.Key == name.Value);
+            bool isLive = RoleSettings.Throttle.Any(setting => setting.Field.Key == name.Value);
             throw line.At.Error($"flow-go has no flag --{name.Value}; write it as a key under 'switches'"
                 + (isLive ? $", or under the scenario's '{SetConfigFormat.Name}' to change it without a restart" : ""));
         }

@@ -46,7 +46,7 @@ internal sealed record SeedStrata(
     /// <summary>All strata, the most relevant first, then a null entry for seeds added on the command line.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All => Screening is null
         ? [(Stratum.WithCause, null), (Stratum.WithoutCause, null), (null, null)]
-        : [.. Screening.Strata.Select(one => (Stratum.ByOrderings, one.LostNodes)), (null, null)];
+        : [.. Screening.Strata.Select(stratum => (Stratum.ByOrderings, stratum.LostNodes)), (null, null)];
 
     /// <summary>A seed's stratum; null for one that was added on the command line.</summary>
     public Stratum? Find(ulong seed) => BySeed.TryGetValue(seed, out Stratum stratum) ? stratum : null;
@@ -103,7 +103,7 @@ internal static class RareCauseFormat
             throw at.Error($"only 'event: {Orderings}' has 'allocation' and 'min-seeds'; for this event, set the runs "
                 + "with 'seeds' and 'seeds-without'", at.Has(Allocation) ? Allocation : MinSeeds);
         string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
-        Role role = NodesFormat.Roles.First(one => one.Name == name).Role;
+        Role role = NodesFormat.Roles.First(entry => entry.Name == name).Role;
         CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
         return (kind, role) is (CaseKind.Restore, Role.Consensus or Role.Collection)
             ? throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "

@@ -22,7 +22,7 @@ internal static class ReleaseRules
     /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
     public static WrittenStudy Checked(WrittenStudy study) => study.Change.Rules is { } rules
         && study.Strategies.Except([StrategySetup.Rolling, StrategySetup.Spork])
-            .FirstOrDefault(one => !IsVersioned(one)) is { } other
+            .FirstOrDefault(setup => !IsVersioned(setup)) is { } other
             ? throw rules.At.Error($"'{other.Name}' switches execution rules, not consensus rules; under 'strategies', "
                 + "choose from rolling, protocol-version, when-ready and spork")
             : study;

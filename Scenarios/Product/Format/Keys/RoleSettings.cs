@@ -159,12 +159,12 @@ internal static class RoleSettings
             $"{key} ({Named(key).TextIn(spec)}) must not exceed {limit} ({Named(limit).TextIn(spec)})",
             Named(key).Field, Named(limit).Field);
 
-        static Setting<PipelineSpec> Named(string key) => Switches.Concat(Throttle).First(one => one.Field.Key == key);
+        static Setting<PipelineSpec> Named(string key) => Switches.Concat(Throttle).First(setting => setting.Field.Key == key);
     }
 
     private static IEnumerable<string> Changed<T>(IEnumerable<Setting<T>> settings, T spec, T usual, string prefix) =>
-        settings.Where(one => one.TextIn(spec) != one.TextIn(usual))
-            .Select(one => $"--{prefix}{one.Field.Key}={one.TextIn(spec)}");
+        settings.Where(setting => setting.TextIn(spec) != setting.TextIn(usual))
+            .Select(setting => $"--{prefix}{setting.Field.Key}={setting.TextIn(spec)}");
 
     private static Setting<PipelineSpec, T> OfSealing<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<SealingSpec, T> get, Func<SealingSpec, T, SealingSpec> set) =>
@@ -181,9 +181,9 @@ internal static class RoleSettings
         Settings.Get(key, applies, shape, description, spec => get(spec.Clusters),
             (spec, value) => spec with { Clusters = set(spec.Clusters, value) });
 
-    private static Setting<PipelineSpec, long> OfThrottle(string key, long least, string description,
+    private static Setting<PipelineSpec, long> OfThrottle(string key, long min, string description,
         Func<SealingThrottle, long> get, Func<SealingThrottle, long, SealingThrottle> set) =>
-        OfClusters(Limiter + key, Applies.Always, Scalars.Whole(least, 1_000_000_000), description,
+        OfClusters(Limiter + key, Applies.Always, Scalars.Whole(min, 1_000_000_000), description,
             spec => get(spec.Throttle), (spec, value) => spec with { Throttle = set(spec.Throttle, value) });
 
     private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, YamlShape<T> shape,

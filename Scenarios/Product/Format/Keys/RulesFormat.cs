@@ -14,7 +14,7 @@ internal static class RulesFormat
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
     private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
-        "leader", nameof(RuleRegistry.Leaders), own => new LeaderRule(own, 0), rule => rule.Name,
+        "leader", nameof(RuleRegistry.Leaders), rule => new LeaderRule(rule, 0), rule => rule.Name,
         (Reputation, new LeaderRule(null, DefaultPenalty)));
 
     private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.", Reputation);
@@ -155,31 +155,31 @@ internal static class RulesFormat
     }
 
     private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
-        NameOf<TKind, UserRule?>(kind, method, own => own, own => own?.Name ?? FlowGo);
+        NameOf<TKind, UserRule?>(kind, method, rule => rule, rule => rule?.Name ?? FlowGo);
 
     /// <summary>
     /// Parses a rule's name: flow-go's rule, a built-in one, or one that the host program registered.
     /// </summary>
-    private static ScalarShape<T> NameOf<TKind, T>(string kind, string method, Func<UserRule?, T> of,
+    private static ScalarShape<T> NameOf<TKind, T>(string kind, string method, Func<UserRule?, T> selector,
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {
-        (string Name, T Rule)[] always = [(FlowGo, of(null)), .. builtIn];
+        (string Name, T Rule)[] always = [(FlowGo, selector(null)), .. builtIn];
         return new ScalarShape<T>($"the name of a {kind} rule", Parse, Schema,
-            $"{string.Join(" | ", always.Select(one => one.Name))} | a registered name", write);
+            $"{string.Join(" | ", always.Select(entry => entry.Name))} | a registered name", write);
 
         // Editors offer the built-in names, and accept any other.
         JsonObject Schema() => builtIn.Length == 0 ? new() { ["type"] = "string" } : new()
         {
-            ["anyOf"] = new JsonArray(Scalars.OneOf(kind, [.. always.Select(one => one.Name)]).Schema(isPartial: false),
+            ["anyOf"] = new JsonArray(Scalars.OneOf(kind, [.. always.Select(entry => entry.Name)]).Schema(isPartial: false),
                 new JsonObject { ["type"] = "string" }),
         };
 
         T Parse(string text)
         {
-            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Select<TKind>().Select(own => (own.Name, of(own)))];
-            string[] names = [.. known.Select(one => one.Name)];
+            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, selector(rule)))];
+            string[] names = [.. known.Select(entry => entry.Name)];
             return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
-                : StoredReading.IsActive ? of(Absent(text))
+                : StoredReading.IsActive ? selector(Absent(text))
                 : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
                     + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
                     + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");

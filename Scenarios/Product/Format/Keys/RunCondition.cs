@@ -16,7 +16,7 @@ internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func
 
 /// <summary>The requirements that must all hold for a key to take effect.</summary>
 internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)
-    : KeyCondition(string.Join(", and ", all.Select(one => one.OnlyIf)))
+    : KeyCondition(string.Join(", and ", all.Select(need => need.OnlyIf)))
 {
     public RunCondition(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds)
         : this([new KeyNeed(onlyIf, reason, remedy, holds)])

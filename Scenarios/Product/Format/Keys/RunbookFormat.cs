@@ -76,7 +76,7 @@ internal static class RunbookFormat
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
     {
-        int[] planned = [.. text.Releases.Select(one => one.Image).Concat(text.Rollouts.Select(one => one.Image))
+        int[] planned = [.. text.Releases.Select(writtenRelease => writtenRelease.Image).Concat(text.Rollouts.Select(rollout => rollout.Image))
             .Select(name => ImageName.IndexOf(name, text.Images)).Append(text.Strategy.Spork?.Image ?? 0)
             .Where(image => image > 0).Distinct()];
         if (planned.Length == 0 && text.Strategy is RollingUpgrade) planned = Abandoned(text);
@@ -103,7 +103,7 @@ internal static class RunbookFormat
     /// <summary>The faulty images that nodes have at the start of a downgrade to the first image.</summary>
     private static int[] Abandoned(WrittenUpgrade text) =>
     [
-        .. text.Initial.Select(one => ImageName.IndexOf(one.Image, text.Images)).Distinct()
+        .. text.Initial.Select(initial => ImageName.IndexOf(initial.Image, text.Images)).Distinct()
             .Where(image => image > 0 && text.ImageTexts[image].Bugs.Count > 0),
     ];
 
@@ -121,7 +121,7 @@ internal static class RunbookFormat
     {
         WrittenImage faulty = text.ImageTexts[image];
         string name = $"{faulty.Name.Text}-fixed";
-        if (text.ImageTexts.FirstOrDefault(one => one.Name.Text == name) is { } taken)
+        if (text.ImageTexts.FirstOrDefault(writtenImage => writtenImage.Name.Text == name) is { } taken)
             throw taken.Name.At.Error($"the runbook adds an image '{name}' as the fix of the release; rename this one");
         WrittenImage fix = faulty with
         {

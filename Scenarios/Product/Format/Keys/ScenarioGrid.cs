@@ -29,8 +29,8 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         long[] written =
         [
             .. (from strategy in text.Strategies
-                from one in text.Cases
-                from image in upgrade(strategy.Upgrade, one.Upgrade)?.Images ?? []
+                from layer in text.Cases
+                from image in upgrade(strategy.Upgrade, layer.Upgrade)?.Images ?? []
                 from entry in image.Behaviours
                 select entry.Behaviour.SensitivityPerBillion).Distinct(),
         ];
@@ -39,8 +39,8 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
     }
 
     /// <summary>The name of the parameter set for a strategy, grid case and sensitivity.</summary>
-    public static string CellOf(GridLayer strategy, GridLayer one, double sensitivity) =>
-        $"{strategy.Name.Text}+{one.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
+    public static string CellOf(GridLayer strategy, GridLayer layer, double sensitivity) =>
+        $"{strategy.Name.Text}+{layer.Name.Text}+{GridStudy.LabelOf(sensitivity)}";
 
     /// <summary>Splits a cell name into strategy, case and sensitivity, none of which contains '+'.</summary>
     public static IReadOnlyList<string> PartsOf(string cell) => cell.Split('+');
@@ -59,18 +59,18 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         List<ParameterSet> cells = [];
         foreach (GridLayer strategy in Text.Strategies)
         {
-            foreach (GridLayer one in Text.Cases)
+            foreach (GridLayer layer in Text.Cases)
             {
-                WrittenUpgrade software = upgrade(strategy.Upgrade, one.Upgrade)
+                WrittenUpgrade software = upgrade(strategy.Upgrade, layer.Upgrade)
                     ?? throw strategy.Name.At.Error(
                         "this strategy has no 'images'; add them here or under the scenario's 'upgrade'");
                 cells.AddRange(Text.Sensitivities.Select(sensitivity => basis with
                 {
-                    Name = CellOf(strategy, one, sensitivity),
-                    Cell = [strategy.Name.Text, one.Name.Text, GridStudy.LabelOf(sensitivity)],
-                    Protocol = protocol(strategy.Protocol, one.Protocol),
-                    Upgrade = At(software, KeepsSensitivities ? null : sensitivity, one.BugChance),
-                    Faults = one.Faults,
+                    Name = CellOf(strategy, layer, sensitivity),
+                    Cell = [strategy.Name.Text, layer.Name.Text, GridStudy.LabelOf(sensitivity)],
+                    Protocol = protocol(strategy.Protocol, layer.Protocol),
+                    Upgrade = At(software, KeepsSensitivities ? null : sensitivity, layer.BugChance),
+                    Faults = layer.Faults,
                 }));
             }
         }
@@ -81,7 +81,7 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
     private static WrittenUpgrade At(WrittenUpgrade text, double? sensitivity, double? bugChance)
     {
         if (sensitivity is not null && text.ImageTexts.SelectMany(image => image.Behaviours)
-            .FirstOrDefault(one => one.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
+            .FirstOrDefault(behaviour => behaviour.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
             throw at.Error("a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
         long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
         long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;

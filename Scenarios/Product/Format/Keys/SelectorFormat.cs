@@ -52,7 +52,7 @@ internal static class SelectorFormat
 
     /// <summary>A selector that a higher layer replaces whole, unless that has only a count or a share.</summary>
     internal static readonly YamlShape<WrittenSelector> Replaced =
-        new MappedShape<WrittenSelector, WrittenSelector>(Section, (choice, _) => choice)
+        new MappedShape<WrittenSelector, WrittenSelector>(Section, (selector, _) => selector)
         {
             Replaces = node => node is not YamlMapping { Entries: [{ Key.Text: "count" or "share" }] },
         };
@@ -60,7 +60,7 @@ internal static class SelectorFormat
     /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
     public static readonly YamlShape<WrittenSelector?> Side = new EitherShape<WrittenSelector?>("a node selector, or 'rest'",
         new MappedShape<string, WrittenSelector?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
-        new MappedShape<WrittenSelector, WrittenSelector?>(Section, (choice, _) => choice));
+        new MappedShape<WrittenSelector, WrittenSelector?>(Section, (selector, _) => selector));
 
     private static WrittenSelector Build(SectionReader at)
     {

@@ -70,7 +70,7 @@ internal static class SetConfigFormat
     { Synonyms = ["nodes", "on"] };
 
     private static readonly Field<LiveValue[]> NewValues = new("values", Applies.Always,
-        new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(one => one.Field)], ValuesOf)
+        new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(setting => setting.Field)], ValuesOf)
         {
             KeyAdvice = entry => AdviceOn(entry.Key.Text),
             Advice = _ => $"write each setting as a key, as in 'values: {SomeValues}'",
@@ -99,11 +99,11 @@ internal static class SetConfigFormat
         new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",
             new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
-            Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (one, _) => [one])),
+            Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (change, _) => [change])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
     { OnlyInSets = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
 
-    private static string[] Keys => [.. Settings.Select(one => one.Field.Key)];
+    private static string[] Keys => [.. Settings.Select(setting => setting.Field.Key)];
 
     /// <summary>A set's checked list, or null to inherit. An empty one becomes a word, which merging keeps.</summary>
     public static YamlNode? Layer(SectionReader set)
@@ -130,7 +130,7 @@ internal static class SetConfigFormat
 
     private static LiveValue[] ValuesOf(SectionReader at)
     {
-        LiveValue[] values = [.. Settings.Where(one => at.Has(one.Field)).Select(one => one.Read(at))];
+        LiveValue[] values = [.. Settings.Where(setting => at.Has(setting.Field)).Select(setting => setting.Read(at))];
         return values.Length > 0 ? values
             : throw at.At.Error($"this changes nothing; write for instance 'values: {SomeValues}'");
     }
@@ -141,7 +141,7 @@ internal static class SetConfigFormat
         if (name is "required-construction-seal-approvals")
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(Keys,
-            own => Suggestions.IsSame(own, name) || own.EndsWith($"-{name}", StringComparison.Ordinal));
+            text => Suggestions.IsSame(text, name) || text.EndsWith($"-{name}", StringComparison.Ordinal));
         if (InputList.All.All(input => !Suggestions.IsSame(input.Field.Key, name))) meant ??= Suggestions.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
@@ -152,8 +152,8 @@ internal static class SetConfigFormat
         Setting(setting, applies, ViewTime, time => time.Nanoseconds, text);
 
     private static (Field, Func<SectionReader, LiveValue>) OfPipeline(
-        LiveSetting setting, long least, long most, string text) =>
-        Setting(setting, Applies.WithPipeline, Scalars.Whole(least, most), count => count, text);
+        LiveSetting setting, long min, long max, string text) =>
+        Setting(setting, Applies.WithPipeline, Scalars.Whole(min, max), count => count, text);
 
     private static (Field, Func<SectionReader, LiveValue>) Setting<T>(
         LiveSetting setting, RunCondition? applies, YamlShape<T> shape, Func<T, long> number, string description)

@@ -28,17 +28,17 @@ internal static class ShareFormat
                 : null,
         };
 
-    private static JsonObject Schema(double most) => new()
+    private static JsonObject Schema(double max) => new()
     {
         ["anyOf"] = new JsonArray(Scalars.Percent.Schema(isPartial: false),
-            new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = most }),
+            new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = max }),
     };
 
-    private static long Parse(string text, decimal most)
+    private static long Parse(string text, decimal max)
     {
         if (Numeral.Plain(text) is not { } plain
             || !decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal fraction)
-            || fraction < 0 || (fraction >= 1 && fraction > most)) return Scalars.Percent.Parse(text);
+            || fraction < 0 || (fraction >= 1 && fraction > max)) return Scalars.Percent.Parse(text);
         return decimal.IsInteger(fraction * Million) ? (long)(fraction * Million)
             : throw new FormatException($"{text} is too precise; the smallest step is 0.0001%, one in a million");
     }

@@ -235,7 +235,7 @@ internal static class StudyFormat
         List<StrategySetup> setups = [];
         foreach (YamlScalar name in names)
         {
-            StrategySetup setup = StrategySetup.All.First(one => one.Name == name.Text);
+            StrategySetup setup = StrategySetup.All.First(strategySetup => strategySetup.Name == name.Text);
             if (setups.Contains(setup)) throw name.At.Error($"'{name.Text}' is listed twice; remove one");
             setups.Add(setup);
         }
@@ -263,6 +263,6 @@ internal static class StudyFormat
     }
 
     private static YamlMapping Completed(YamlMapping written, Field[] keys) =>
-        keys.Aggregate(written, (all, one) =>
-            all.With(one.Key, all.Find(one.Key) ?? new YamlScalar(written.At, one.Default!, false)));
+        keys.Aggregate(written, (all, field) =>
+            all.With(field.Key, all.Find(field.Key) ?? new YamlScalar(written.At, field.Default!, false)));
 }

@@ -51,9 +51,9 @@ internal static class VariantFormat
         new MappedShape<IReadOnlyList<ModelVariant>, IReadOnlyList<ModelVariant>>(
             new ListShape<ModelVariant>("a list of conditions", Section, 0, 100), (all, _) =>
             {
-                ScenarioFormat.RejectSameNames("condition", all, one => one.Name);
-                if (all.Sum(one => one.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
-                    throw all.Last(one => one.Chance is not null).Chance!.Value.At.Error("the chances add up to "
+                ScenarioFormat.RejectSameNames("condition", all, variant => variant.Name);
+                if (all.Sum(variant => variant.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
+                    throw all.Last(variant => variant.Chance is not null).Chance!.Value.At.Error("the chances add up to "
                         + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
                         + "most 100% in all, and give conditions that coincide an entry of their own");
                 return all;
@@ -71,7 +71,7 @@ internal static class VariantFormat
         {
             Study = at.Layer(StudyFormat.InVariant) is YamlMapping { Entries.Count: > 0 } study ? study : null,
             Additions = [.. new SectionReader(at.Written).Only([Faults, Liars, SetConfigFormat.InVariant]).Entries
-                .Where(one => !one.Value.IsNull)],
+                .Where(entry => !entry.Value.IsNull)],
             LiveChanges = at.Or(SetConfigFormat.InVariant, []),
             Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             OverridesSets = at.Or(OverridesSets, false),

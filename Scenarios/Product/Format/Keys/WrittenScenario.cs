@@ -59,7 +59,7 @@ internal sealed record WrittenScenario(
 
     /// <summary>The conditions and assumption variants that override the study.</summary>
     internal IEnumerable<ModelVariant> StudyOverrides =>
-        Conditions.Concat(Assumed.SelectMany(one => one.Instead)).Where(other => other.Study is not null);
+        Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead)).Where(other => other.Study is not null);
 
     /// <summary>The profile, once each <see cref="RoleFlag"/> has become a key here or in it; null before.</summary>
     internal Profile? ProfileWithFlags { get; init; }

@@ -10,7 +10,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     public static readonly Chances None = new([]);
 
     /// <summary>The share of upgrades that meet none of the conditions, in millionths.</summary>
-    public long Rest => StudyFormat.Everything - All.Sum(one => one.Share);
+    public long Rest => StudyFormat.Everything - All.Sum(entry => entry.Share);
 
     public static Chances Of(IEnumerable<ModelVariant> conditions) => new(
     [
@@ -22,8 +22,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     /// <summary>A condition's chance for a plan; null if no condition has one.</summary>
     public string? TextOf(string condition) => All.Count == 0 ? null
         : condition is VariantComparison.BaseCase ? $"{Scalars.Percent.TextOf(Rest)} for the base case"
-        : All.Where(one => one.Condition == condition)
-            .Select(one => $"{Scalars.Percent.TextOf(one.Share)} for '{condition}'")
+        : All.Where(entry => entry.Condition == condition)
+            .Select(entry => $"{Scalars.Percent.TextOf(entry.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");
 
     /// <summary>
@@ -32,6 +32,6 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     /// </summary>
     /// <param name="variant">The model variant; null for the assumed model.</param>
     public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is VariantComparison.BaseCase
-        ? All.Select(one => variant is null ? one.Condition : $"{one.Condition},{variant}")
+        ? All.Select(entry => variant is null ? entry.Condition : $"{entry.Condition},{variant}")
         : [];
 }

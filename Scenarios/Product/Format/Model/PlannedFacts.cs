@@ -27,9 +27,9 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     public bool HasScripts => HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion > 0;
 
     public bool HasLocalScripts =>
-        HasScripts && AnyNode(own => own.Access.Scripts != ScriptExecution.ExecutionNodesOnly);
+        HasScripts && AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.ExecutionNodesOnly);
 
-    public bool HasAccessStops => AnyNode(own => own.Access.StopControl);
+    public bool HasAccessStops => AnyNode(pipeline => pipeline.Access.StopControl);
 
     public bool HasClientTransactions =>
         HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion < StudyFormat.Everything;
@@ -64,8 +64,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
             }
 
             // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
-            long shortest = ParametersWith(image: null).Select(one => one.CruiseControl)
-                .Min(one => one.Enabled ? one.MinViewDuration.Nanoseconds / 2 : one.FallbackProposalDelay.Nanoseconds);
+            long shortest = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
+                .Min(config => config.Enabled ? config.MinViewDuration.Nanoseconds / 2 : config.FallbackProposalDelay.Nanoseconds);
             return spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0
                 ? ulong.MaxValue
                 : (ulong)(time.Nanoseconds / shortest) + 1;
@@ -82,15 +82,15 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>The consensus parameters that an image's key, or with null any other key, can become part of.
     /// </summary>
     public IEnumerable<Parameters> ParametersWith(int? image) =>
-        (image is { } own ? spec.AgreedParameters.Append(spec.ParametersOf(own)) : AllParameters)
+        (image is { } ownImage ? spec.AgreedParameters.Append(spec.ParametersOf(ownImage)) : AllParameters)
             .SelectMany(spec.WithLiveExtremes);
 
     /// <summary>Whether some node may have another value than a live one, from its flags or the protocol.</summary>
     public bool DiffersFromFlags(LiveValue value)
     {
-        if (value.IsThrottle) return AnyNode(own => own.Clusters.Throttle.With(value) != own.Clusters.Throttle);
-        if (!value.IsCruiseControl) return AnyNode(own => own.Sealing.RequiredApprovals != value.Value);
-        return AllParameters.Any(one => one.CruiseControl.With(value) != one.CruiseControl);
+        if (value.IsThrottle) return AnyNode(pipeline => pipeline.Clusters.Throttle.With(value) != pipeline.Clusters.Throttle);
+        if (!value.IsCruiseControl) return AnyNode(pipeline => pipeline.Sealing.RequiredApprovals != value.Value);
+        return AllParameters.Any(parameters => parameters.CruiseControl.With(value) != parameters.CruiseControl);
     }
 
     /// <summary>Whether any node's pipeline settings may meet a test.</summary>

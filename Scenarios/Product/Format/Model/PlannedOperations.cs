@@ -28,7 +28,7 @@ internal sealed class PlannedOperations(PlannedFacts run)
 
     /// <summary>Whether a node may exit with an error, or with an image that gets it no further.</summary>
     private bool MayFail => upgrade.Images.Any(image => image.Bugs.Count > 0 || image.Schema > 0)
-        || run.AnyNode(own => own.Sealing.SealPool < SealingSpec.FlowGo.SealPool)
+        || run.AnyNode(pipeline => pipeline.Sealing.SealPool < SealingSpec.FlowGo.SealPool)
         || (run.Spec.Protocol is not null && (run.HasFaults || run.MayHaveDkg && !IsPlainHcu))
         || run.Scenario.Protocol?.Members.Count > 0 || run.Spec.MayEject
         || (!IsPlainHcu && (upgrade.Images.Any(image => image.Behaviours.Count > 0) || RolesFormat.All.Any(MayStop)));

@@ -192,7 +192,7 @@ public sealed record Scenario
     internal bool IsWeighted => Chances.All.Count > 0 && Condition is VariantComparison.BaseCase;
 
     /// <summary>Whether this scenario runs under a condition that has a <c>chance</c>.</summary>
-    internal bool HasChance => Chances.All.Any(one => one.Condition == Condition);
+    internal bool HasChance => Chances.All.Any(entry => entry.Condition == Condition);
 
     /// <summary>
     /// Names of the model variants under <c>challenge</c>, in which the comparison of the sets is repeated.
@@ -297,7 +297,7 @@ public sealed record Scenario
             {
                 Faults = [.. set.InjectedFaults?.Faults ?? Faults, .. set.Faults],
                 Liars = [.. set.InjectedFaults?.Liars ?? Liars, .. set.Liars],
-                Outages = set.InjectedFaults is { } own ? own.Outages : Outages,
+                Outages = set.InjectedFaults is { } faults ? faults.Outages : Outages,
                 RegionsAt = set.Population?.RegionsAt ?? RegionsAt,
                 LiveChanges = set.LiveChanges,
                 Processing = set.Processing ?? Processing,
@@ -352,7 +352,7 @@ public sealed record Scenario
 
     /// <summary>The metrics of <c>expect</c> and <c>limits</c>.</summary>
     internal IEnumerable<MetricDefinition> BoundedMetrics => Expectations
-        .Select(one => MetricCatalogue.Named(one.Metric)).Concat(Limits.Select(limit => limit.Limit.Metric));
+        .Select(expectation => MetricCatalogue.Named(expectation.Metric)).Concat(Limits.Select(limit => limit.Limit.Metric));
 
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 

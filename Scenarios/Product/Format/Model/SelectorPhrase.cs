@@ -8,28 +8,28 @@ namespace FlowSim.Scenarios.Format;
 internal static class SelectorPhrase
 {
     /// <param name="taken">What its share selects; null to give the share as written.</param>
-    public static string Describe(WrittenSelector choice, NodeShare? taken = null)
+    public static string Describe(WrittenSelector selector, NodeShare? taken = null)
     {
         string?[] parts =
         [
-            Nodes(choice, taken),
-            choice.Cluster is { } cluster ? FormattableString.Invariant($"of cluster {cluster}") : null,
-            choice.Operator is { } owner ? $"of operator {owner.Text}" : null,
-            choice.Region is { } region ? $"in {region.Text}" : null,
-            choice.Except.Count > 0 ? $"other than {Listed(choice.Except)}" : null,
-            choice.Group is { } group ? (choice.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
+            Nodes(selector, taken),
+            selector.Cluster is { } cluster ? FormattableString.Invariant($"of cluster {cluster}") : null,
+            selector.Operator is { } owner ? $"of operator {owner.Text}" : null,
+            selector.Region is { } region ? $"in {region.Text}" : null,
+            selector.Except.Count > 0 ? $"other than {Listed(selector.Except)}" : null,
+            selector.Group is { } group ? (selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
         ];
         return string.Join(' ', parts.OfType<string>());
     }
 
-    private static string Nodes(WrittenSelector choice, NodeShare? taken)
+    private static string Nodes(WrittenSelector selector, NodeShare? taken)
     {
-        if (choice is { Names: { } only, Role: null, IsDrawn: false }) return Listed(only);
-        string node = choice.Role is { } role ? $"{NameOf(role)} node" : "node";
-        string among = choice.Names is { } names ? $" among {Listed(names)}" : "";
-        if (choice.Count is { } count) return Count((int)count, node) + among;
+        if (selector is { Names: { } only, Role: null, IsDrawn: false }) return Listed(only);
+        string node = selector.Role is { } role ? $"{NameOf(role)} node" : "node";
+        string among = selector.Names is { } names ? $" among {Listed(names)}" : "";
+        if (selector.Count is { } count) return Count((int)count, node) + among;
         if (taken is not null) return taken.Text($"{node}s") + among;
-        string part = choice.SharePerMillion is { } share ? $"{Scalars.Percent.TextOf(share)} of " : "";
+        string part = selector.SharePerMillion is { } share ? $"{Scalars.Percent.TextOf(share)} of " : "";
         return $"{part}the {node}s{among}";
     }
 

@@ -20,11 +20,11 @@ internal static class Selectors
     ]);
 
     /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
-    public static bool Vary(WrittenSelector? choice, Scenario scenario) => choice is not null
-        && (choice.IsDrawn || choice.Except.Any(name => IsGroup(name, scenario)));
+    public static bool Vary(WrittenSelector? selector, Scenario scenario) => selector is not null
+        && (selector.IsDrawn || selector.Except.Any(name => IsGroup(name, scenario)));
 
     private static bool IsGroup(YamlScalar name, Scenario scenario) =>
-        In(scenario).Any(one => one.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
+        In(scenario).Any(selector => selector.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
     private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
         Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
@@ -51,13 +51,13 @@ internal static class Selectors
     };
 
     /// <remarks>A behaviour reveals its further selectors only when it asks for their nodes.</remarks>
-    private static List<WrittenSelector> OfByzantine(WrittenByzantine liar)
+    private static List<WrittenSelector> OfByzantine(WrittenByzantine byzantine)
     {
-        List<WrittenSelector> all = [liar.Who];
+        List<WrittenSelector> all = [byzantine.Who];
         NodeSet nobody = new(0, []);
-        liar.Make?.Invoke(nobody, choice =>
+        byzantine.Make?.Invoke(nobody, selector =>
         {
-            all.Add(choice);
+            all.Add(selector);
             return nobody;
         });
         return all;

@@ -104,8 +104,8 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
 
     public YamlMapping Written(Func<SimDuration, string> time)
     {
-        string? Time(SimDuration? length) => length is { } some ? time(some) : null;
-        string? Share(long? share) => share is { } some ? Scalars.Percent.TextOf(some) : null;
+        string? Time(SimDuration? length) => length is { } knownLength ? time(knownLength) : null;
+        string? Share(long? share) => share is { } knownShare ? Scalars.Percent.TextOf(knownShare) : null;
         YamlMapping WaveOf(Wave wave) => Mapping(wave switch
         {
             Wave.Canaries canaries => ("canaries", (object?)canaries.PerRole),

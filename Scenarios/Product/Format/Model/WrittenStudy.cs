@@ -69,7 +69,7 @@ internal sealed record WrittenStudy(
     public WrittenProcedure? OwnAtHeight => Strategies.Contains(StrategySetup.Hcu) ? Procedure.Own : null;
 
     /// <summary>The user's procedure, if it replaces the waves of another strategy.</summary>
-    public WrittenProcedure? OwnWaves => Strategies.Any(one => one.RollsOutExecution) ? Procedure.Own : null;
+    public WrittenProcedure? OwnWaves => Strategies.Any(setup => setup.RollsOutExecution) ? Procedure.Own : null;
 
     /// <summary>Whether those restarts follow <c>verifier-restarts</c>, and not a drain or procedure.</summary>
     public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.IsByOperator)
@@ -87,8 +87,8 @@ internal sealed record WrittenStudy(
     public bool HasWaves => RolesFormat.All.Any(HasWavesOf);
 
     /// <summary>Whether any strategy upgrades a role in waves.</summary>
-    public bool HasWavesOf(Role role) => Strategies.Any(one =>
-        (Procedure.Own is null || one == StrategySetup.Hcu) && Rollout.RolesInWaves(one).Contains(role));
+    public bool HasWavesOf(Role role) => Strategies.Any(setup =>
+        (Procedure.Own is null || setup == StrategySetup.Hcu) && Rollout.RolesInWaves(setup).Contains(role));
 
     /// <summary>Whether any strategy upgrades execution nodes one by one.</summary>
     public bool GoesOneByOne => Rollout.IsOneByOne && HasWavesOf(Role.Execution);

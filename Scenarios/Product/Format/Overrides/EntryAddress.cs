@@ -11,7 +11,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
     /// <summary>The keys whose value is an entry's name, or its kind.</summary>
     private static readonly string[] NameKeys = ["name", "kind", "act", "when", "image"];
 
-    public static bool HasNames(YamlShape entry) => entry.Fields.Any(one => NameKeys.Contains(one.Key));
+    public static bool HasNames(YamlShape entry) => entry.Fields.Any(field => NameKeys.Contains(field.Key));
 
     public static int? NumberOf(string? word) =>
         int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
@@ -51,5 +51,5 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
 
     /// <summary>An entry's names, both as results spell them and as written.</summary>
     private static IEnumerable<string> NamesOf(YamlNode entry) => NameKeys.Select(((YamlMapping)entry).Find)
-        .OfType<YamlScalar>().Where(Scalars.Name.Takes).SelectMany(one => (string[])[Scalars.Name.Read(one), one.Text]);
+        .OfType<YamlScalar>().Where(Scalars.Name.Takes).SelectMany(scalar => (string[])[Scalars.Name.Read(scalar), scalar.Text]);
 }

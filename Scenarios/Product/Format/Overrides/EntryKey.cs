@@ -37,7 +37,7 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     /// <summary>The kind of that list's entry; null if the path does not tell.</summary>
     public Field? Kind => steps[Outermost].Entry!.Kind ?? steps[Outermost].Field.Shape.EntryForm!.Kinds
-        .Select(one => one.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
+        .Select(entry => entry.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
 
     public bool IsFault => InjectedFaults.Lists.Contains(Root);
 
@@ -72,7 +72,7 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
     public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
-        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } own, { } theirs) || own.IsLike(theirs));
+        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } theirs) || ownAddress.IsLike(theirs));
 
     /// <summary>Whether one is the count and the other the share of the same selector.</summary>
     public bool IsOtherSize(string name) =>

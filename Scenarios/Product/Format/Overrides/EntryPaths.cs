@@ -28,7 +28,7 @@ internal static class EntryPaths
     {
         if (name.Split('.') is not { Length: > 1 and <= MaxWords } words || words.Contains("")) return null;
         IEnumerable<string> lists = InjectedFaults.Lists
-            .Where(list => list.Shape.EntryForm!.Kinds.Any(one => one.Kind.Key == words[0])).Select(list => list.Key);
+            .Where(list => list.Shape.EntryForm!.Kinds.Any(entry => entry.Kind.Key == words[0])).Select(list => list.Key);
         return Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."))
             .SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
             .Where(HasEntry).Select(steps => new EntryKey(steps)).FirstOrDefault();
@@ -75,10 +75,10 @@ internal static class EntryPaths
     {
         string number = EntryAddress.NumberOf(words.ElementAtOrDefault(1)) is null ? "" : words[1];
         string[] rest = words[(number is "" ? 1 : 2)..];
-        return from one in entry.Kinds
-               where one.Kind.Key == words[0]
-               from tail in ParseBelow(one.Kind, rest).Concat(Parse(one.Beside, rest))
-               select (EntryStep[])[new(list, new(one.Kind, number)), .. tail];
+        return from pair in entry.Kinds
+               where pair.Kind.Key == words[0]
+               from tail in ParseBelow(pair.Kind, rest).Concat(Parse(pair.Beside, rest))
+               select (EntryStep[])[new(list, new(pair.Kind, number)), .. tail];
     }
 
     private static IEnumerable<EntryStep[]> ParseName(Field list, YamlShape entry, string[] words) =>

@@ -21,7 +21,7 @@ internal sealed record InjectedFaults(
     {
         YamlMapping lists = ListsOf(text, set, variants);
         YamlNode? outages = OutagesOf(profile,
-            [text.Source, .. variants.Select(one => one.Model), set?.Environment]);
+            [text.Source, .. variants.Select(variant => variant.Model), set?.Environment]);
         if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
             throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
                 + "consensus }, every: 20m, for: 1m }'" + (text.Expanded is null ? ""
@@ -42,8 +42,8 @@ internal sealed record InjectedFaults(
     {
         if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
         string key = OverrideLayer.Outages.Key;
-        return text.Sets.Select(set => set.Environment).Concat(text.Conditions.Select(one => one.Model))
-            .Append(text.Source).Any(keys => keys?.Find(key) is { } own && !IsOff(own)) ? key : null;
+        return text.Sets.Select(set => set.Environment).Concat(text.Conditions.Select(variant => variant.Model))
+            .Append(text.Source).Any(keys => keys?.Find(key) is { } node && !IsOff(node)) ? key : null;
     }
 
     /// <summary>A scenario with these instead of its own.</summary>
@@ -56,7 +56,7 @@ internal sealed record InjectedFaults(
 
     private static IEnumerable<YamlMapping> AllEntries(WrittenScenario text, Field list)
     {
-        ModelVariant[][] cases = [[], .. text.Conditions.Select(one => new[] { one })];
+        ModelVariant[][] cases = [[], .. text.Conditions.Select(variant => new[] { variant })];
         IEnumerable<WrittenSet> sets = text.Map is { HasInputs: true } map ? map.Cells(text.Sets) : text.Sets;
         return sets.DistinctBy(set => FlowText.Format(set.Environment))
             .SelectMany(set => cases.SelectMany(variants => Entries(ListsOf(text, set, variants), list))).Distinct();

@@ -26,11 +26,11 @@ internal static class InputList
         [.. OverrideLayer.Inputs.SelectMany(root => From([root])), .. EntryPaths.OfTroubles.Select(InputPath.Of)];
 
     /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
-    public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(one => !one.IsScripted)];
+    public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(path => !path.IsScripted)];
 
     /// <summary>Every name of the inputs that take a single value.</summary>
     public static IEnumerable<string> Names =>
-        Declared.Concat(Endings).Where(one => one.Value.Refusal is null).Select(one => one.Key);
+        Declared.Concat(Endings).Where(pair => pair.Value.Refusal is null).Select(pair => pair.Key);
 
     /// <summary>The names without a dot, as a pattern of JSON Schema that also admits any path.</summary>
     public static string NamePattern => field ??= @"\.|^(" + string.Join('|', Declared.Keys.Concat(Endings.Keys)
@@ -42,12 +42,12 @@ internal static class InputList
     /// <summary>The ends of paths that only one input has, such as <c>uplink</c> and <c>crash.share</c>.</summary>
     private static OrderedDictionary<string, InputPath> Endings => field ??= new(
         All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
-            .GroupBy(one => one.Name, one => one.Input)
-            .Select(same => (Name: same.Key, Meant: same.GroupBy(one => one.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
-            .Where(one => one.Meant.Length == 1 && !HasOtherMeaning(one.Name, one.Meant[0]))
-            .Select(one => KeyValuePair.Create(one.Name, one.Meant[0])));
+            .GroupBy(entry => entry.Name, entry => entry.Input)
+            .Select(same => (Name: same.Key, Meant: same.GroupBy(path => path.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
+            .Where(entry => entry.Meant.Length == 1 && !HasOtherMeaning(entry.Name, entry.Meant[0]))
+            .Select(entry => KeyValuePair.Create(entry.Name, entry.Meant[0])));
 
-    private static ILookup<string, InputPath> ByLastWord => field ??= All.ToLookup(one => one.Field.Key.Split('-')[^1]);
+    private static ILookup<string, InputPath> ByLastWord => field ??= All.ToLookup(path => path.Field.Key.Split('-')[^1]);
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? FindByName(string name) => Declared.GetValueOrDefault(name) ?? FindRow(name)
@@ -72,13 +72,13 @@ internal static class InputList
 
     /// <summary>The only input that axes and sliders call so, such as <c>Min timeout</c>; null for none.</summary>
     public static InputPath? Labelled(string text) => InStudies
-        .Where(one => one.Field.Label is { } label && Suggestions.IsSame(label, text))
+        .Where(path => path.Field.Label is { } label && Suggestions.IsSame(label, text))
         .ToArray() is [var only] ? only : null;
 
     /// <summary>Why no layer can override a path of the scenario; null if that is not declared.</summary>
     public static string? WhyShared(string path) => Shared
-        .Where(one => $"{path}.".StartsWith($"{one.Path}.", StringComparison.Ordinal))
-        .Select(one => $"all sets share '{one.Path}', as {one.Because}; write a scenario for each value")
+        .Where(entry => $"{path}.".StartsWith($"{entry.Path}.", StringComparison.Ordinal))
+        .Select(entry => $"all sets share '{entry.Path}', as {entry.Because}; write a scenario for each value")
         .FirstOrDefault();
 
     private static IEnumerable<InputPath> From(Field[] chain) => chain[^1].Shape.Forms
@@ -102,7 +102,7 @@ internal static class InputList
     {
         if (Declared.ContainsKey(name)) return true;
         if (name.Contains('.')) return false;
-        if (input.IsScripted && InStudies.Any(one => one.Field.Synonyms.Contains(name)))
+        if (input.IsScripted && InStudies.Any(path => path.Field.Synonyms.Contains(name)))
             return true;
         if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
         return ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields).Concat(VariantFormat.Section.Fields)

@@ -14,7 +14,7 @@ internal sealed class InputPath(Field[] chain)
     public int Depth => chain.Length;
 
     /// <summary>Its path in a set.</summary>
-    public string Path { get; } = string.Join('.', chain.Select(one => one.Key));
+    public string Path { get; } = string.Join('.', chain.Select(candidate => candidate.Key));
 
     /// <summary>Its path in a scenario or model variant.</summary>
     public string ScenarioPath => Count is { } count ? $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}"
@@ -34,7 +34,7 @@ internal sealed class InputPath(Field[] chain)
 
     public string Label =>
         Field.Label ?? (IsBare ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
-        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(one => one.Key.Replace('-', ' ')))));
+        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(candidate => candidate.Key.Replace('-', ' ')))));
 
     public bool BelongsToStudy => Root == StudyFormat.InSet;
 
@@ -61,30 +61,30 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
     public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
 
-    public CountKey? Count => CountKey.All.FirstOrDefault(one => one.Field == Root);
+    public CountKey? Count => CountKey.All.FirstOrDefault(key => key.Field == Root);
 
     /// <summary>flow-go's flag that takes the same values; null if there is none.</summary>
     public string? Flag => ParameterFormat.FlagFields.Contains(Root) ? Path
-        : RoleFlag.All.FirstOrDefault(one => one.Field == Field && !IsCopy && one.Words is [])?.Name;
+        : RoleFlag.All.FirstOrDefault(flag => flag.Field == Field && !IsCopy && flag.Words is [])?.Name;
 
     /// <summary>Its binding, if it is a flag, a constant or a rule of consensus; otherwise null.</summary>
     public Setting<Parameters>? Setting => !IsParameter ? null : ParameterFormat.FlagSettings
-        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All).FirstOrDefault(one => one.Field == Field);
+        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All).FirstOrDefault(setting => setting.Field == Field);
 
-    public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(one => one.AppliesToOrderings);
+    public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(candidate => candidate.AppliesToOrderings);
 
     /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
-    public string? Refusal => field ??= chain.Select(one => one.SharedBecause is { } why
+    public string? Refusal => field ??= chain.Select(candidate => candidate.SharedBecause is { } why
         ? $"it cannot differ between sets, as {why}; write a scenario for each value"
-        : one.OnlyInSets).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
+        : candidate.OnlyInSets).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
 
     /// <summary>The inputs inside this one that can be varied.</summary>
     public IEnumerable<InputPath> Parts =>
-        InputList.All.Where(one => one.Path.Length > Path.Length && Contains(one) && one.Refusal is null);
+        InputList.All.Where(inputPath => inputPath.Path.Length > Path.Length && Contains(inputPath) && inputPath.Refusal is null);
 
     /// <summary>The keys of entries inside this input that take single values.</summary>
     public IEnumerable<EntryKey> EntryKeys => EntryPaths
-        .Inside(Entry?.Steps ?? [.. chain.Select(one => new EntryStep(one))])
+        .Inside(Entry?.Steps ?? [.. chain.Select(candidate => new EntryStep(candidate))])
         .Where(key => key.Shape.Forms.Any(form => form.Fields.Count == 0));
 
     /// <summary>Whether the input is one of a set's consensus rules, which depend on each other.</summary>
@@ -111,7 +111,7 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Setting is { } setting) return setting.TextIn(set.Parameters);
         if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
-        YamlNode? value = Entry is not null && set.InjectedFaults is { } own && Entry.ValueIn(own.Keys) is { } edited ? edited
+        YamlNode? value = Entry is not null && set.InjectedFaults is { } faults && Entry.ValueIn(faults.Keys) is { } edited ? edited
             : ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
         return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
     }
@@ -135,25 +135,25 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Whether a value of either input would replace that of the other. Rules complete each other.</summary>
     public bool Overlaps(InputPath other)
     {
-        if ((Entry, other.Entry) is ({ } own, { } theirs)) return own.Overlaps(theirs);
+        if ((Entry, other.Entry) is ({ } ownKey, { } theirs)) return ownKey.Overlaps(theirs);
         if (IsTarget(this) && IsTarget(other)) return true;
         (InputPath outer, InputPath inner) = Path.Length <= other.Path.Length ? (this, other) : (other, this);
         return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsRule);
 
-        static bool IsTarget(InputPath one) => one.Path is "epoch.target-view-time" or "epoch.target-duration";
+        static bool IsTarget(InputPath inputPath) => inputPath.Path is "epoch.target-view-time" or "epoch.target-duration";
     }
 
     /// <summary>The value that a layer writes; null for none.</summary>
     public YamlNode? WrittenIn(YamlMapping keys) =>
-        chain.Aggregate((YamlNode?)keys, (node, one) => (node as YamlMapping)?.Find(one.Key));
+        chain.Aggregate((YamlNode?)keys, (node, field) => (node as YamlMapping)?.Find(field.Key));
 
     /// <summary>The value that a layer writes, or what it writes in the place of the enclosing section. A penalty
     /// does not conflict with another leader rule, which ignores it.</summary>
     public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Walk(keys, _ => null).Node;
 
     /// <summary>The effective value: <c>none</c> if its section is off, and null without a declared default.</summary>
-    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, one => one.Default is not { } text ? EntryValueIn(keys)
-        : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(one.Key, [], text))
+    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, field => field.Default is not { } text ? EntryValueIn(keys)
+        : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(field.Key, [], text))
         : Yaml.Word(text)) is (var node, true) ? node : Yaml.Word(Field.None);
 
     /// <summary>The effective value if it can be scaled; otherwise as <see cref="ValueIn"/> without one.</summary>
@@ -168,7 +168,7 @@ internal sealed class InputPath(Field[] chain)
     public YamlMapping Put(YamlMapping keys, YamlNode? value) =>
         IsRule && value is YamlScalar word ? RulesFormat.Put(keys, Field.Key, word)
         : WithoutOtherSize(keys, value)
-            .Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(one => one.Key)]);
+            .Put(value, [.. chain.SkipLast(TurnsOff(value) ? 1 : 0).Select(field => field.Key)]);
 
     /// <summary>The same for a scenario or model variant.</summary>
     public YamlMapping PutInScenario(YamlMapping keys, YamlNode? value)
@@ -182,7 +182,7 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>A selector's share replaces its count, and the reverse.</summary>
     private YamlMapping WithoutOtherSize(YamlMapping keys, YamlNode? value) =>
         Entry is null || value is not { IsNull: false } ? keys
-            : keys with { Entries = [.. keys.Entries.Where(one => !Entry.IsOtherSize(one.Key.Text))] };
+            : keys with { Entries = [.. keys.Entries.Where(entry => !Entry.IsOtherSize(entry.Key.Text))] };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
         ?? (Entry is { IsFault: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);
@@ -191,7 +191,7 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Field.Rows is { } rows) return $"it is a table; name one of its rows, as in {Path}.{rows.Example}";
         if (Field.Shape.Forms.Any(form => form.Fields.Count == 0)) return null;
-        if ((Parts.FirstOrDefault(one => one.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
+        if ((Parts.FirstOrDefault(inputPath => inputPath.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal))
             ?? Parts.FirstOrDefault()) is { } part)
             return $"it is a section; name one of its keys, such as {part.Path}";
         if ((EntryKeys.FirstOrDefault(key => key.IsSize) ?? EntryKeys.FirstOrDefault()) is { } inner)
@@ -201,10 +201,10 @@ internal sealed class InputPath(Field[] chain)
 
     private (YamlNode? Node, bool IsOwn) Walk(YamlNode? node, Func<Field, YamlNode?> otherwise)
     {
-        foreach (Field one in chain)
+        foreach (Field field in chain)
         {
-            node = (node as YamlMapping)?.Find(one.Key) is { SaysNothing: false } own ? own : otherwise(one);
-            if (one != Field && node is YamlScalar word && !(one.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
+            node = (node as YamlMapping)?.Find(field.Key) is { SaysNothing: false } yaml ? yaml : otherwise(field);
+            if (field != Field && node is YamlScalar word && !(field.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
                 return (node, false);
         }
 

@@ -13,8 +13,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     private YamlMapping[] InOrder => field ??=
     [
-        .. variants.Where(one => !one.OverridesSets).Select(one => one.Model), Own,
-        .. variants.Where(one => one.OverridesSets).Select(one => one.Model),
+        .. variants.Where(variant => !variant.OverridesSets).Select(variant => variant.Model), Own,
+        .. variants.Where(variant => variant.OverridesSets).Select(variant => variant.Model),
     ];
 
     /// <summary>A layer's changes, each with its value.</summary>
@@ -97,7 +97,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     /// <param name="change">Replaces a node; null removes it from its list.</param>
     private static YamlNode? Rewritten(YamlNode node, Func<YamlNode, YamlNode?> change) => change(node) switch
     {
-        YamlList list => list with { Items = [.. list.Items.Select(one => Rewritten(one, change)).OfType<YamlNode>()] },
+        YamlList list => list with { Items = [.. list.Items.Select(yaml => Rewritten(yaml, change)).OfType<YamlNode>()] },
         YamlMapping keys => keys with
         {
             Entries = [.. keys.Entries.Select(entry => entry with { Value = Rewritten(entry.Value, change)! })],

@@ -19,7 +19,7 @@ internal static class OverrideLayer
     public static readonly Field<YamlNode> Outages = new("outages", Applies.Always,
         new UnreadShape(new EitherShape<string>("'none', 'ordinary', or a mapping with 'of', 'every' and 'for'",
             Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]), null,
-            new MappedShape<WrittenOutage, string>(OutageFormat.Section, (own, _) => own.Written)
+            new MappedShape<WrittenOutage, string>(OutageFormat.Section, (outage, _) => outage.Written)
             { Replaces = node => (node as YamlMapping)?.Entries.Count == OutageFormat.Section.Fields.Count })),
         "Overrides the scenario's 'outages'; none removes them.");
 
@@ -91,7 +91,7 @@ internal static class OverrideLayer
 
     private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
     {
-        YamlNode Changed(YamlNode item) => item is YamlMapping own && own.Find("name") is not null ? change(own) : item;
+        YamlNode Changed(YamlNode item) => item is YamlMapping mapping && mapping.Find("name") is not null ? change(mapping) : item;
         if (keys.Find(key) is not { } node) return keys;
         return keys.With(key, node is YamlList list ? list with { Items = [.. list.Items.Select(Changed)] }
             : Changed(node));
@@ -120,8 +120,8 @@ internal static class OverrideLayer
         }
 
         if (named is []) return written;
-        YamlMapping keys = written with { Entries = [.. written.Entries.Except(named.Select(one => one.Entry))] };
-        foreach ((YamlEntry entry, InputPath input) in named.OrderBy(one => one.Input.Depth))
+        YamlMapping keys = written with { Entries = [.. written.Entries.Except(named.Select(pair => pair.Entry))] };
+        foreach ((YamlEntry entry, InputPath input) in named.OrderBy(pair => pair.Input.Depth))
         {
             if (input.FixedIn(isSet ? keys : Overrides.WithSetNames(keys)) is { IsNull: false } other)
                 throw entry.Key.At.Error(FormattableString.Invariant(

@@ -27,14 +27,14 @@ internal static class Overrides
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
     public static WrittenSet Under(WrittenSet set, params IEnumerable<ModelVariant> variants) => variants
         .Where(variant => variant.OverridesSets)
-        .Aggregate(set, (own, variant) => own.Overridden(Shared(variant.Keys, own.Keys)));
+        .Aggregate(set, (writtenSet, variant) => writtenSet.Overridden(Shared(variant.Keys, writtenSet.Keys)));
 
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
     public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
         Layers.Merged(StudyFormat.Key.Shape, text.At,
         [
-            text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(one => one.Study),
-            Under(set, variants.Select(one => WithImplied(text, one))).Study,
+            text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(variant => variant.Study),
+            Under(set, variants.Select(variant => WithImplied(text, variant))).Study,
         ]);
 
     /// <summary>A variant with the default that it changes for some set: with rules, switches or flags, no chunk is
@@ -66,7 +66,7 @@ internal static class Overrides
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
         // What every set replaces in a profile is no assumption any more, just as if the scenario replaced it.
-        return scenario is not null && all.Length == sets.Count && all.All(one => one.Keys == all[0].Keys) ? [] : all;
+        return scenario is not null && all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys) ? [] : all;
 
         IEnumerable<string> Lost(YamlMapping upper) => Shared(variant.Keys, upper) is { Entries.Count: > 0 } wanted
             ? Replaced(wanted, Merged(wanted, upper), "")
@@ -77,7 +77,7 @@ internal static class Overrides
     private static IEnumerable<string> LostEdits(ModelVariant variant, WrittenSet set) =>
         from edit in ListEdits.In(variant.Model)
         where edit.Key.List.WrittenIn(set.Sections) is not null
-            || ListEdits.In(set.Environment).Any(own => own.Key.Path != edit.Key.Path && own.Key.Overlaps(edit.Key))
+            || ListEdits.In(set.Environment).Any(entry => entry.Key.Path != edit.Key.Path && entry.Key.Overlaps(edit.Key))
         select edit.Key.Path;
 
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>

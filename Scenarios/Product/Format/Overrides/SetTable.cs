@@ -38,7 +38,7 @@ internal sealed class SetTable
     public static YamlNode Applied(YamlNode file, SourceFiles files)
     {
         if (file is not YamlMapping root || root.Find("scenarios") is not { } all
-            || all.Each.Count > ScenarioFormat.Max || !all.Each.Any(one => PathIn(one) is not null)) return file;
+            || all.Each.Count > ScenarioFormat.Max || !all.Each.Any(node => PathIn(node) is not null)) return file;
         return root.With("scenarios", new YamlList(all.At, [.. all.Each.Select(WithRows)]));
 
         YamlNode WithRows(YamlNode scenario) => PathIn(scenario) is not { } path ? scenario
@@ -59,10 +59,10 @@ internal sealed class SetTable
     {
         IReadOnlyList<YamlScalar> header = grid.Headings;
         SetColumn?[] all = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.OfInput))];
-        if (all[0] is null && !all.Any(one => one?.Name is SetColumn.OfNames))
+        if (all[0] is null && !all.Any(column => column?.Name is SetColumn.OfNames))
             all[0] = SetColumn.Find(header[0] with { Text = SetColumn.OfNames });
-        foreach (var same in all.OfType<SetColumn>().Where(one => one.Name is not SetColumn.OfDescriptions)
-            .GroupBy(one => one.Name))
+        foreach (var same in all.OfType<SetColumn>().Where(column => column.Name is not SetColumn.OfDescriptions)
+            .GroupBy(column => column.Name))
         {
             if (same.ToArray() is [var first, var second, ..])
                 throw second.Heading.At.Error($"the {grid.OfInput}s '{first.Heading.Text}' and "

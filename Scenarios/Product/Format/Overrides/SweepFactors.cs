@@ -51,7 +51,7 @@ internal static class SweepFactors
             ? scenario.Sets.Select(set => (set.Name, PartsOf(set)))
             : scenario.ReportedArms.Select(arm => (arm.Set, arm.NameParts));
         return sets.SelectMany(set => set.Parts, (set, part) => (set.Name, part))
-            .ToLookup(one => one.Name, one => one.part);
+            .ToLookup(entry => entry.Name, entry => entry.part);
 
         static IReadOnlyList<string> PartsOf(ParameterSet set) =>
             set.Cell is [] ? SweepFormat.NameParts(set.Name, [set.Written?.Series], set.Swept) : set.Cell;
@@ -90,9 +90,9 @@ internal static class SweepFactors
         {
             InputPath input = InputList.FindByName(factor)!;
             YamlEntry? edit = OverrideLayer.EntryEdits(set.Environment).Entries
-                .FirstOrDefault(one => input.Overlaps(InputList.FindByName(one.Key.Text)!));
-            if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } own)
-                throw own.At.Error($"set '{set.Name}' fixes '{factor}', which '{varier}' varies in every set; remove "
+                .FirstOrDefault(entry => input.Overlaps(InputList.FindByName(entry.Key.Text)!));
+            if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } node)
+                throw node.At.Error($"set '{set.Name}' fixes '{factor}', which '{varier}' varies in every set; remove "
                     + "it from one of them");
         }
 

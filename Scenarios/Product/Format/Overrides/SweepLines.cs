@@ -66,7 +66,7 @@ internal sealed class SweepLines
         var references = On(than).ToDictionary(point => point.Level, point => point.Set);
         string[] own = [.. On(set).Select(point => point.Set)];
         if (references.Count == 0)
-            return own is [] ? null : [.. own.Where(one => one != than).Select(one => (one, than))];
+            return own is [] ? null : [.. own.Where(text => text != than).Select(text => (text, than))];
         return
         [
             .. from point in points

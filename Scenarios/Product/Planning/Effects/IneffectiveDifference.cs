@@ -5,10 +5,10 @@ namespace FlowSim.Scenarios.Planning;
 internal static class IneffectiveDifference
 {
     /// <summary>Whether the runs differ in some keys, and none of those can take effect in them.</summary>
-    public static bool IsBetween(PlannedRun one, PlannedRun other)
+    public static bool IsBetween(PlannedRun planned, PlannedRun other)
     {
-        if (!SharesOf(one).SequenceEqual(SharesOf(other))) return false;
-        if (LayersOf(one) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
+        if (!SharesOf(planned).SequenceEqual(SharesOf(other))) return false;
+        if (LayersOf(planned) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
         bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
         return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
     }
@@ -32,11 +32,11 @@ internal static class IneffectiveDifference
     private static (LayeredRun Run, KeyLayer[] Layers)? LayersOf(PlannedRun run)
     {
         if (run.Scenario is not { Inputs: { } inputs, OrderingArms.Count: 0 } scenario) return null;
-        LayeredRun? own = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
-            .FirstOrDefault(one => one.Set == run.Set.Name);
-        if (own is null) return null;
+        LayeredRun? layeredRun = LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text))
+            .FirstOrDefault(candidate => candidate.Set == run.Set.Name);
+        if (layeredRun is null) return null;
         IEnumerable<KeyLayer> variants = scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above)
             .Select(variant => KeyLayer.Of(KeyWriter.Variant, scenario.Variant!, variant));
-        return (own, [.. own.Layers.Where(layer => layer.Writer == KeyWriter.Set), .. variants]);
+        return (layeredRun, [.. layeredRun.Layers.Where(layer => layer.Writer == KeyWriter.Set), .. variants]);
     }
 }

@@ -32,24 +32,24 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
     /// asked for.</param>
     public Lazy<IReadOnlyList<IneffectiveKey>> Add(IReadOnlyList<Scenario> variants)
     {
-        Lazy<KeyVerdicts> own = new(() => new KeyVerdicts(variants, Resolved));
-        scenarios.Add(own);
+        Lazy<KeyVerdicts> ownLazy = new(() => new KeyVerdicts(variants, Resolved));
+        scenarios.Add(ownLazy);
         return new(() => IsGenerated ? [] :
         [
-            .. own.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
-                .Where(key => !scenarios.Exists(other => other != own && other.Value.Uses(key))).Select(Describe),
+            .. ownLazy.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
+                .Where(key => !scenarios.Exists(other => other != ownLazy && other.Value.Uses(key))).Select(Describe),
         ]);
     }
 
     private static IneffectiveKey Describe(KeyVerdict key)
     {
-        KeyNeed[] causes = [.. key.UnmetNeeds.DistinctBy(one => one.Reason)];
-        return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(one => one.Reason)), causes[0].Remedy)
+        KeyNeed[] causes = [.. key.UnmetNeeds.DistinctBy(need => need.Reason)];
+        return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(need => need.Reason)), causes[0].Remedy)
         {
-            Sets = Distinct(key.Writers.Where(one => one.Layer.Writer == KeyWriter.Set).Select(one => one.Set)),
-            Variants = Distinct(key.Writers.Where(one => one.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
-                .Select(one => one.Layer.Name!)),
-            Where = Where(Distinct(key.Writers.Select(one => one.Layer.IsSwept ? "the sweep" : one.Layer.Name))),
+            Sets = Distinct(key.Writers.Where(writer => writer.Layer.Writer == KeyWriter.Set).Select(writer => writer.Set)),
+            Variants = Distinct(key.Writers.Where(writer => writer.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
+                .Select(writer => writer.Layer.Name!)),
+            Where = Where(Distinct(key.Writers.Select(writer => writer.Layer.IsSwept ? "the sweep" : writer.Layer.Name))),
             Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
                 && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
             MovesOnlySchedule = key.MovesOnlySchedule,

@@ -25,12 +25,12 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
 
     public static KeyLayer Of(WrittenScenario text)
     {
-        YamlMapping own = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
-        if (own.Find("grid") is YamlMapping grid)
-            own = own.With("grid", grid.With("strategies", null).With("cases", null));
-        if (own.Find(ModelFormat.Parameters.Key) is YamlMapping parameters)
-            own = own.With(ModelFormat.Parameters.Key, Flags.Expand(parameters));
-        return new KeyLayer(KeyWriter.Scenario, null, own);
+        YamlMapping mapping = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
+        if (mapping.Find("grid") is YamlMapping grid)
+            mapping = mapping.With("grid", grid.With("strategies", null).With("cases", null));
+        if (mapping.Find(ModelFormat.Parameters.Key) is YamlMapping parameters)
+            mapping = mapping.With(ModelFormat.Parameters.Key, Flags.Expand(parameters));
+        return new KeyLayer(KeyWriter.Scenario, null, mapping);
     }
 
     /// <summary>A set's layer. Its <c>state</c> is left out, as a scenario's snapshot also changes the profile.

@@ -50,13 +50,13 @@ internal sealed class KeyVerdicts
             Judge(run, run.Layers);
 
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
-        IEnumerable<string> assumed = text.Assumed.SelectMany(one =>
-            one.Instead.Select(other => ScenarioVariants.NameOf((one.Name.Text, other.Name.Text))));
-        foreach (string variantName in assumed.Except(variants.Select(one => one.Variant!))
-            .TakeWhile(_ => verdicts.Values.Any(one => !one.IsUsed)))
+        IEnumerable<string> assumed = text.Assumed.SelectMany(assumption =>
+            assumption.Instead.Select(other => ScenarioVariants.NameOf((assumption.Name.Text, other.Name.Text))));
+        foreach (string variantName in assumed.Except(variants.Select(scenario => scenario.Variant!))
+            .TakeWhile(_ => verdicts.Values.Any(verdict => !verdict.IsUsed)))
         {
             foreach (LayeredRun run in resolve(text, variantName) is { } other ? LayeredRun.AllOf(other, common) : [])
-                Judge(run, run.Layers.Where(one => one.Writer is not (KeyWriter.Variant or KeyWriter.Challenge)));
+                Judge(run, run.Layers.Where(layer => layer.Writer is not (KeyWriter.Variant or KeyWriter.Challenge)));
         }
 
         if (text.Study is null) return;
@@ -70,12 +70,12 @@ internal sealed class KeyVerdicts
 
     /// <summary>The keys that take effect in no run, without those inside another such key.</summary>
     public IEnumerable<KeyVerdict> Idle =>
-        verdicts.Where(one => !one.Value.IsUsed && !IsInsideIdle(one.Key.IsCompared, one.Value.Key))
-            .Select(one => one.Value);
+        verdicts.Where(verdict => !verdict.Value.IsUsed && !IsInsideIdle(verdict.Key.IsCompared, verdict.Value.Key))
+            .Select(verdict => verdict.Value);
 
     /// <summary>Whether a key that may be shared with other scenarios takes effect in this one.</summary>
     public bool Uses(KeyVerdict other) =>
-        verdicts.Values.Any(own => own.IsUsed && own.Origins.Overlaps(other.Origins));
+        verdicts.Values.Any(verdict => verdict.IsUsed && verdict.Origins.Overlaps(other.Origins));
 
     private static IEnumerable<YamlNode> Scalars(YamlNode node) => node switch
     {

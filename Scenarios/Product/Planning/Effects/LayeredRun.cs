@@ -4,9 +4,9 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The runs of one set in one variant, with the layers of keys that they are planned from.</summary>
-/// <param name="own">The set as written; null if it is unknown.</param>
+/// <param name="writtenSet">The set as written; null if it is unknown.</param>
 /// <param name="layers">The layers that the user wrote or selected.</param>
-internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet? own, IReadOnlyList<KeyLayer> layers)
+internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet? writtenSet, IReadOnlyList<KeyLayer> layers)
 {
     private static readonly KeyNeed NotOverridden =
         new("no set overrides it", "the sets override it", "remove it", _ => false);
@@ -16,8 +16,8 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     public IReadOnlyList<KeyLayer> Layers => layers;
 
     private PlannedFacts Facts => field ??= new PlannedFacts(scenario.In(set), Plan.CreateSpecForAnySeed(scenario, set),
-        scenario.Inputs!.Text is { Study: not null } text && own is not null
-            ? StudyFormat.Key.Read(Overrides.Study(text, own, scenario.VariantLayers.Above))
+        scenario.Inputs!.Text is { Study: not null } text && writtenSet is not null
+            ? StudyFormat.Key.Read(Overrides.Study(text, writtenSet, scenario.VariantLayers.Above))
             : null);
 
     /// <summary>The runs of a scenario's sets.</summary>
@@ -29,7 +29,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         // The cells of orderings do not say which set they come from.
         bool isUnknown = scenario.OrderingArms.Count > 0;
         Dictionary<WrittenSet, KeyLayer> sets = new(ReferenceEqualityComparer.Instance);
-        foreach (WrittenSet one in inputs.Sets) sets.TryAdd(one, KeyLayer.Of(one));
+        foreach (WrittenSet candidate in inputs.Sets) sets.TryAdd(candidate, KeyLayer.Of(candidate));
         KeyLayer[][] cells = CellsOf(inputs.Text.Grid);
         foreach ((int index, ParameterSet set) in scenario.Sets.Index())
         {
@@ -39,11 +39,11 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
                 continue;
             }
 
-            WrittenSet own = scenario.Map is not null ? set.Written!
+            WrittenSet ownSet = scenario.Map is not null ? set.Written!
                 : inputs.Sets[cells.Length > 0 ? 0 : index];
-            if (!sets.ContainsKey(own)) sets[own] = KeyLayer.Of(own);
+            if (!sets.ContainsKey(ownSet)) sets[ownSet] = KeyLayer.Of(ownSet);
             KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
-            yield return new LayeredRun(scenario, set, own, [.. shared, sets[own], .. cell]);
+            yield return new LayeredRun(scenario, set, ownSet, [.. shared, sets[ownSet], .. cell]);
         }
     }
 
@@ -72,7 +72,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         bool isChallenge = scenario.Challenge.Contains(scenario.Variant);
         foreach (ModelVariant variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
         {
-            if (text.Conditions.Concat(text.Assumed.SelectMany(one => one.Instead)).Contains(variant))
+            if (text.Conditions.Concat(text.Assumed.SelectMany(assumption => assumption.Instead)).Contains(variant))
                 yield return KeyLayer.Of(KeyWriter.Variant, scenario.Variant!, variant);
             else if (isChallenge)
                 yield return KeyLayer.Of(KeyWriter.Challenge, scenario.Variant!, variant);
@@ -83,8 +83,8 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
     private static KeyLayer[][] CellsOf(WrittenGrid? grid) => grid is null ? [] :
     [
         .. from strategy in grid.Strategies.Select(KeyLayer.Of)
-           from one in grid.Cases.Select(KeyLayer.Of)
-           select (KeyLayer[])[strategy, one],
+           from layer in grid.Cases.Select(KeyLayer.Of)
+           select (KeyLayer[])[strategy, layer],
     ];
 
     private KeyNeed? Unmet(KeyLayer layer, WrittenKey key)
@@ -92,7 +92,7 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
         if (key.Parent is { } parent && Unmet(layer, parent) is { } outer) return outer;
         if (key.Needs.Count == 0) return null;
         int? image = Facts.Spec.Upgrade?.Images.Index()
-            .Where(one => one.Item.Name == key.Image).Select(one => (int?)one.Index)
+            .Where(entry => entry.Item.Name == key.Image).Select(entry => (int?)entry.Index)
             .FirstOrDefault();
         // Without the image or the pipeline, these runs are not made from the key, and others decide.
         if ((key.Image is not null && image is null) || (key.Root is "pipeline" && Facts.Spec.Pipeline is null))
@@ -106,6 +106,6 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet
             Others = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
                 .Append(scenario.OfProfile).Select(key.ValueIn).OfType<YamlNode>(),
         };
-        return key.Needs.FirstOrDefault(one => !one.Holds(use));
+        return key.Needs.FirstOrDefault(need => !need.Holds(use));
     }
 }

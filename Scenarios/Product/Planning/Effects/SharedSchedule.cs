@@ -14,7 +14,7 @@ internal static class SharedSchedule
     {
         Scenario study = variants[0];
         if (key.Writers[0].Layer is { Writer: KeyWriter.Challenge, Name: var challenge })
-            return !AreAlike(study, variants.First(one => one.Variant == challenge));
+            return !AreAlike(study, variants.First(scenario => scenario.Variant == challenge));
         WrittenScenario text = study.Inputs!.Text, without;
         try
         {
@@ -34,11 +34,11 @@ internal static class SharedSchedule
         {
             KeyWriter.Scenario or KeyWriter.Challenge => false,
             KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,
-            _ => EpochsOf(variants[0]).Count == 1 && variants.All(one => AreAlike(variants[0], one)),
+            _ => EpochsOf(variants[0]).Count == 1 && variants.All(scenario => AreAlike(variants[0], scenario)),
         };
 
-    private static bool AreAlike(Scenario one, Scenario other) =>
-        Times(one) == Times(other) && EpochsOf(one).SetEquals(EpochsOf(other));
+    private static bool AreAlike(Scenario scenario, Scenario other) =>
+        Times(scenario) == Times(other) && EpochsOf(scenario).SetEquals(EpochsOf(other));
 
     private static (SimTime?, RunLength, SimTime?, SimTime?, int?) Times(Scenario study) => (study.StudyActivation,
         study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);

@@ -55,9 +55,9 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
 
     /// <summary>Another layer's value of this key; null if it has none.</summary>
     public YamlNode? ValueIn(YamlMapping layer) =>
-        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { } own
-        && (!own.SaysNothing || Field.IsClearedBy(own))
-            ? own
+        ((parent is null ? layer : parent.ValueIn(layer)) as YamlMapping)?.Find(name) is { } node
+        && (!node.SaysNothing || Field.IsClearedBy(node))
+            ? node
             : null;
 
     /// <summary>Whether a higher layer replaces this key, or a section around it, by another value.</summary>
@@ -75,11 +75,11 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     {
         foreach (YamlEntry entry in keys.Entries.Where(entry => !entry.Value.SaysNothing))
         {
-            if (fields.FirstOrDefault(one => one.Key == entry.Key.Text) is not { } own)
+            if (fields.FirstOrDefault(candidate => candidate.Key == entry.Key.Text) is not { } field)
                 continue;
-            WrittenKey key = new(parent, own.Key, own, entry.Value)
+            WrittenKey key = new(parent, field.Key, field, entry.Value)
             {
-                Image = ImageIn(parent, own, keys),
+                Image = ImageIn(parent, field, keys),
                 IsInList = parent is not null && (parent.IsInList || !ReferenceEquals(parent.Value, keys)
                     || !parent.Field.Shape.Forms.Any()),
             };
@@ -90,10 +90,10 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
         }
     }
 
-    private static string? ImageIn(WrittenKey? parent, Field own, YamlMapping keys) => parent?.Path switch
+    private static string? ImageIn(WrittenKey? parent, Field field, YamlMapping keys) => parent?.Path switch
     {
         "upgrade.images" => (keys.Find("name") as YamlScalar)?.Text,
-        "upgrade-study" when own.Key is "change" => Release,
+        "upgrade-study" when field.Key is "change" => Release,
         _ => parent?.Image,
     };
 

@@ -19,24 +19,24 @@ internal static class OrderingExpansion
     public static IReadOnlyList<YamlMapping> Cases => field ??=
     [
         .. OrderingGrid.OtherCases(),
-        .. Ordering.All.DistinctBy(one => one.Name).Select(OrderingGrid.Case),
+        .. Ordering.All.DistinctBy(ordering => ordering.Name).Select(OrderingGrid.Case),
     ];
 
     /// <summary>Whether a scenario requests <c>orderings</c>.</summary>
     /// <exception cref="ScenarioException">Only some of its sets request them.</exception>
     public static bool IsRequested(WrittenScenario text)
     {
-        bool isAsked = text.Study?.Orderings is not null;
+        bool isRequested = text.Study?.Orderings is not null;
         foreach (WrittenSet set in text.Sets)
         {
-            if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } own
-                && OrderingFormat.Key.IsUnsetBy(own) == isAsked)
-                throw own.At.Error("sets cannot mix enumerated orderings with sampled upgrades; "
-                    + (isAsked ? "move this set to a second scenario"
+            if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } node
+                && OrderingFormat.Key.IsUnsetBy(node) == isRequested)
+                throw node.At.Error("sets cannot mix enumerated orderings with sampled upgrades; "
+                    + (isRequested ? "move this set to a second scenario"
                         : "remove this, or write a second scenario with 'orderings: all' in its 'upgrade-study'"));
         }
 
-        return isAsked;
+        return isRequested;
     }
 
     /// <summary>Replaces a scenario's study with the grid of event orderings.</summary>
@@ -111,10 +111,10 @@ internal static class OrderingExpansion
             yield return "Under rolling, activation is the moment at which all other nodes restart together.";
     }
 
-    private static void RejectOthers(YamlNode? section, Field of)
+    private static void RejectOthers(YamlNode? section, Field field)
     {
-        Field[] allowed = [.. of.Shape.Forms.SelectMany(form => form.Fields).Where(one => one.AppliesToOrderings)];
-        RejectOthers(section, [.. allowed.Select(one => one.Key)]);
+        Field[] allowed = [.. field.Shape.Forms.SelectMany(form => form.Fields).Where(candidate => candidate.AppliesToOrderings)];
+        RejectOthers(section, [.. allowed.Select(candidate => candidate.Key)]);
         foreach (Field inner in allowed) RejectOthers((section as YamlMapping)?.Find(inner.Key), inner);
     }
 
@@ -151,7 +151,7 @@ internal static class PlanCriteria
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
 
     private static YamlMapping Criterion(
-        string name, string one, params (string Metric, string Key, int Limit)[] all) =>
+        string name, string text, params (string Metric, string Key, int Limit)[] all) =>
         Mapping(("name", name),
-            ("all", all.Select(limit => Mapping(("case", one), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
+            ("all", all.Select(limit => Mapping(("case", text), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
 }

@@ -91,11 +91,11 @@ internal static class OrderingGrid
         {
             Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null),
             Old = arm.StopsLate ? Mapping() : plan.Old,
-            Rollouts = [.. later.Select(one => new PlannedRollout(New, one.Of, Seconds(one.At), Seconds(0)))],
+            Rollouts = [.. later.Select(entry => new PlannedRollout(New, entry.Of, Seconds(entry.At), Seconds(0)))],
         };
         // Roles that neither stop at the activation nor have a rollout above start the run with the new image.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
-            .Except(later.Select(one => one.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
+            .Except(later.Select(entry => entry.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
         YamlNode[] images =
             [plan.Image(Old, PlannedChange.OldVersion, isNew: false), plan.Image(New, version, isNew: true)];
         return Mapping(("name", Quoted(name)),

@@ -29,9 +29,9 @@ internal static class OrderingOutcomes
     public static OrderingOutcome In(Measurement run, Ordering ordering)
     {
         if (DivergedIn(run, ordering) is not null) return OrderingOutcome.Diverges;
-        ProcessStart[] starts = [.. run.Starts.Where(one => Matches(ordering, one.Node)
-            && !(one.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
-        if (run.Divergence!.Cases.Any(one => one.IsStuck && Matches(ordering, one.Node))
+        ProcessStart[] starts = [.. run.Starts.Where(start => Matches(ordering, start.Node)
+            && !(start.EndedAtSeconds < OrderingGrid.BeginOf(ordering)))];
+        if (run.Divergence!.Cases.Any(nodeCase => nodeCase.IsStuck && Matches(ordering, nodeCase.Node))
             || starts is not [.., { EndedBy: null, WorksSinceSeconds: >= 0 }]) return OrderingOutcome.Stuck;
         // A downtime longer than an ordinary restart means that the node waited for its operator.
         return starts.Zip(starts.Skip(1)).Any(pair => pair.First.EndedBy == StopCause.Outdated
@@ -44,16 +44,16 @@ internal static class OrderingOutcomes
     /// The tested node's divergence; null if there was none, or it was repaired before the event under test.
     /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
-        run.Divergence!.Cases.FirstOrDefault(one => Matches(ordering, one.Node) && one.Divergence is { } divergence
+        run.Divergence!.Cases.FirstOrDefault(nodeCase => Matches(ordering, nodeCase.Node) && nodeCase.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
-    public static Measurement Simulate(OrderingArm arm, YamlMapping one)
+    public static Measurement Simulate(OrderingArm arm, YamlMapping mapping)
     {
         YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),
                 ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
-            .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [one]));
+            .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [mapping]));
         PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
-            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), isWatched: false)[0];
+            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), checksInvariants: false)[0];
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }

@@ -35,12 +35,12 @@ internal static class FaultAssumptions
             (set.Name, sentences(Alone(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
         ILookup<string, string> holders = sets
             .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
-            .ToLookup(one => one.Text, one => one.Name);
+            .ToLookup(entry => entry.Text, entry => entry.Name);
         string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
-        var own = holders.ExceptBy(shared, same => same.Key).ToArray();
-        if (own.Length <= MaxVariants)
-            return [.. shared, .. own.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
-        return [.. shared, $"They vary by set. In {own[^1].First()}, {MetricFormatter.InLowerCase(own[^1].Key)}"];
+        var groups = holders.ExceptBy(shared, same => same.Key).ToArray();
+        if (groups.Length <= MaxVariants)
+            return [.. shared, .. groups.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
+        return [.. shared, $"They vary by set. In {groups[^1].First()}, {MetricFormatter.InLowerCase(groups[^1].Key)}"];
     }
 
     private static Scenario Alone(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
@@ -82,8 +82,8 @@ internal static class FaultAssumptions
             yield return $"{Clause(scenario, outages.Nodes, "go offline")} at random, "
                 + $"for {StudyText.Interval(outages.Lasting)} "
                 + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
-        foreach (WrittenByzantine liar in scenario.Liars)
-            yield return $"{Clause(scenario, liar.Who, "are Byzantine", isByzantine: true)} ({liar.Kind}).";
+        foreach (WrittenByzantine byzantine in scenario.Liars)
+            yield return $"{Clause(scenario, byzantine.Who, "are Byzantine", isByzantine: true)} ({byzantine.Kind}).";
     }
 
     /// <summary>What follows a time that compression has not converted.</summary>
@@ -100,9 +100,9 @@ internal static class FaultAssumptions
     /// </summary>
     private static IEnumerable<string> Periods(Scenario scenario, Window[] periods)
     {
-        Window[] all = [.. periods.OrderBy(one => one.From)];
+        Window[] all = [.. periods.OrderBy(window => window.From)];
         if (all.Zip(all.Skip(1)).Any(pair => pair.Second.From < pair.First.Until))
-            return all.SelectMany(one => Periods(scenario, [one]));
+            return all.SelectMany(window => Periods(scenario, [window]));
         Window whole = new(all[0].From, all[^1].Until);
         if (all[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
         if (all.Length > MaxPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];

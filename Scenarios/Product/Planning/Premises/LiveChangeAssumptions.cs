@@ -16,7 +16,7 @@ internal static class LiveChangeAssumptions
             orderby change.At
             from values in change.Values.GroupBy(value => value.Role)
             select (Clause: Clause(change, values) + FaultAssumptions.Clock(scenario), set.Name))
-            .ToLookup(one => one.Clause, one => one.Name);
+            .ToLookup(entry => entry.Clause, entry => entry.Name);
         return setsOf.Select(same => $"{sets.Text(set => same.Contains(set.Name) ? same.Key : null)}.");
     }
 

@@ -13,10 +13,10 @@ internal static class OperatorAssumptions
         bool anyVaries = false;
         string? medians = sets.Time(set =>
         {
-            Quantiles own = time(set);
-            bool varies = own.Value(0) != own.Value(ulong.MaxValue);
+            Quantiles quantiles = time(set);
+            bool varies = quantiles.Value(0) != quantiles.Value(ulong.MaxValue);
             anyVaries |= varies;
-            double seconds = Math.Round(own.Value(1UL << 63) / 1e9, varies ? 0 : 3);
+            double seconds = Math.Round(quantiles.Value(1UL << 63) / 1e9, varies ? 0 : 3);
             return SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3));
         });
         return anyVaries ? $"a median of {medians}" : medians;

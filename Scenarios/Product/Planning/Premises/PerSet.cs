@@ -21,7 +21,7 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
     public string? Number(Func<T, long?> value, Func<long, string> text)
     {
         long?[] values = [.. items.Select(value)];
-        return Phrase([.. values.Select(one => one is { } number ? text(number) : null)],
+        return Phrase([.. values.Select(candidate => candidate is { } number ? text(number) : null)],
             Alternatives.Format(values.OfType<long>().Order(), text));
     }
 
@@ -29,16 +29,16 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
         Number(value, number => number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>The words, with their sets unless they hold in all; null if they hold in none.</summary>
-    public string? Clause(Func<T, bool> holds, string words) => Text(one => holds(one) ? words : null);
+    public string? Clause(Func<T, bool> holds, string words) => Text(item => holds(item) ? words : null);
 
     public string? Time(Func<T, SimDuration?> value) =>
-        Number(one => value(one)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
+        Number(item => value(item)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
     /// <summary>The same for a range of times. Many ranges give the one that covers them all.</summary>
     public string? Range(Func<T, SimDuration> least, Func<T, SimDuration> most)
     {
         if (items.Count == 0) return null;
-        string[] ranges = [.. items.Select(one => Between(least(one), most(one)))];
+        string[] ranges = [.. items.Select(item => Between(least(item), most(item)))];
         bool areFew = ranges.Distinct().Count() <= MaxValues;
         return Phrase(ranges, areFew ? Alternatives.Format(ranges) : Between(items.Min(least), items.Max(most)));
 
@@ -48,21 +48,21 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
 
     private string? Phrase(string?[] values, string unnamed)
     {
-        if (values.All(one => one is null)) return null;
+        if (values.All(value => value is null)) return null;
         (string? Value, string[] Sets)[] groups = [.. items.Select(setOf).Zip(values).Distinct()
-            .GroupBy(one => one.Second, one => one.First)
+            .GroupBy(entry => entry.Second, entry => entry.First)
             .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MaxNames)];
         if (groups.Length == 1) return unnamed;
 
-        var given = Array.FindAll(groups, one => one.Value is not null);
+        var given = Array.FindAll(groups, group => group.Value is not null);
         bool isInAll = given.Length == groups.Length;
-        bool isSwept = groups.Sum(one => one.Sets.Length) > items.DistinctBy(setOf).Count();
+        bool isSwept = groups.Sum(group => group.Sets.Length) > items.DistinctBy(setOf).Count();
         bool isShort = given.Length <= MaxValues
-            && given.SkipLast(isInAll ? 1 : 0).All(one => one.Sets.Length <= MaxNames);
+            && given.SkipLast(isInAll ? 1 : 0).All(entry => entry.Sets.Length <= MaxNames);
         if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MaxNames } lacking }, _])
             return $"{unnamed} (not in {Words.List(lacking)})";
         if (isSwept || !isShort) return isInAll ? unnamed : $"{unnamed} (in some sets)";
-        return Analysis.Report.Strings.Joined(given.Select(one =>
-            $"{one.Value} (in {(one.Sets.Length > MaxNames ? "the other sets" : Words.List(one.Sets))})"), "or");
+        return Analysis.Report.Strings.Joined(given.Select(entry =>
+            $"{entry.Value} (in {(entry.Sets.Length > MaxNames ? "the other sets" : Words.List(entry.Sets))})"), "or");
     }
 }

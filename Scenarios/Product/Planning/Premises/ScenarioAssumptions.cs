@@ -32,25 +32,25 @@ internal static class ScenarioAssumptions
     public static IReadOnlyList<AssumptionRow> List(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
     {
         AssumptionRow[] usual = Sentences(scenario);
-        bool mayHaveBug = conditions.Any(there => !there.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
+        bool mayHaveBug = conditions.Any(variant => !variant.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
         List<AssumptionRow> rows =
         [
             .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
-                .Concat(usual).GroupBy(one => (one.Label, IsStated: IsStated(scenario, one)),
-                    one => mayHaveBug && one == StudyAssumptions.NoBug ? "The base case has no bug." : one.Text)
+                .Concat(usual).GroupBy(assumption => (assumption.Label, IsStated: IsStated(scenario, assumption)),
+                    assumption => mayHaveBug && assumption == StudyAssumptions.NoBug ? "The base case has no bug." : assumption.Text)
                 .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
                 .Select(same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
         ];
         if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario, own);
-        foreach (Scenario there in conditions) Add(there, string.Join(' ', Changes(scenario, usual, there)));
+        foreach (Scenario variant in conditions) Add(variant, string.Join(' ', Changes(scenario, usual, variant)));
         return rows;
 
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
-        void Add(Scenario there, string text)
+        void Add(Scenario variant, string text)
         {
-            string name = there.Variant!;
+            string name = variant.Variant!;
             bool isStated = scenario.Conditions.Contains(name)
-                && Sentences(there).Except(usual).All(one => IsStated(there, one));
+                && Sentences(variant).Except(usual).All(assumption => IsStated(variant, assumption));
             rows.Insert(rows.FindIndex(row => row.Label is "network"),
                 new(rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name, text)
                 { IsStated = isStated });
@@ -63,7 +63,7 @@ internal static class ScenarioAssumptions
         PerSet<ParameterSet> sets = SetsOf(study);
         AssumptionRow[] all =
             [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyAssumptionRows];
-        string[] summary = [.. all.GroupBy(one => one.Label, one => one.Text)
+        string[] summary = [.. all.GroupBy(assumption => assumption.Label, assumption => assumption.Text)
             .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
     }
@@ -72,20 +72,20 @@ internal static class ScenarioAssumptions
         sentences.Select(text => new AssumptionRow(label, text) { Keys = keys });
 
     public static IEnumerable<AssumptionRow> Under(this IEnumerable<AssumptionRow> sentences, string label) =>
-        sentences.Select(one => one with { Label = label });
+        sentences.Select(assumption => assumption with { Label = label });
 
     /// <summary>A sentence that only puts some keys in words.</summary>
     public static AssumptionRow Wording(this string sentence, params string[] keys) =>
         new("", sentence) { Keys = string.Join(' ', keys) };
 
-    private static bool IsStated(Scenario scenario, AssumptionRow one) =>
-        one.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(path => IsWritten(scenario, path)) is true;
+    private static bool IsStated(Scenario scenario, AssumptionRow assumption) =>
+        assumption.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(path => IsWritten(scenario, path)) is true;
 
     private static bool IsWritten(Scenario scenario, string path)
     {
         if (scenario.Inputs is not { } inputs) return false;
         YamlNode?[] written = [inputs.Text.Source, .. inputs.Sets.Select(set => set.Sections),
-            .. scenario.VariantLayers.Above.Select(one => one.Model)];
+            .. scenario.VariantLayers.Above.Select(variant => variant.Model)];
         return written.OfType<YamlNode>().Any(keys => KeyPath.Values(keys, path).Any());
     }
 
@@ -107,16 +107,16 @@ internal static class ScenarioAssumptions
     private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
         new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
-    private static List<string> Changes(Scenario scenario, AssumptionRow[] usual, Scenario there)
+    private static List<string> Changes(Scenario scenario, AssumptionRow[] usual, Scenario variant)
     {
-        ModelVariant[] layers = [.. there.VariantLayers.Above
-            .ExceptBy(scenario.VariantLayers.Above.Select(one => one.Name.At), one => one.Name.At)];
-        List<AssumptionRow> changed = [.. Sentences(there)];
-        foreach (AssumptionRow one in usual) changed.Remove(one);
-        List<string> sentences = [.. FaultAssumptions.Describe(there, layers.SelectMany(one => one.Faults))];
+        ModelVariant[] layers = [.. variant.VariantLayers.Above
+            .ExceptBy(scenario.VariantLayers.Above.Select(candidate => candidate.Name.At), candidate => candidate.Name.At)];
+        List<AssumptionRow> changed = [.. Sentences(variant)];
+        foreach (AssumptionRow assumption in usual) changed.Remove(assumption);
+        List<string> sentences = [.. FaultAssumptions.Describe(variant, layers.SelectMany(layer => layer.Faults))];
         if (sentences.Count > 0 && FaultAssumptions.Timed(scenario).Any())
             sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
-        sentences.AddRange(changed.Select(one => one.Text));
+        sentences.AddRange(changed.Select(assumption => assumption.Text));
         if (Settings(layers, changed) is { } settings) sentences.Add(settings);
         if (sentences.Count == 0) sentences.Add("It changes nothing.");
         if (layers is [{ Chance.Share: var chance }])
@@ -127,17 +127,17 @@ internal static class ScenarioAssumptions
     /// <summary>A sentence with the written keys that no other sentence tells; null for none.</summary>
     private static string? Settings(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> told)
     {
-        string[] worded = [.. Worded.Where(one => told.Any(sentence => Suggestions.IsSame(sentence.Label, one.Label)))
-            .Select(one => one.Key)];
-        string[] settings = [.. layers.SelectMany(one => Leaves(one.Model, "").Concat(Leaves(one.Study, ""))
-            .Concat(one.Cleared.Select(key => $"{key} to []")))];
+        string[] worded = [.. Worded.Where(entry => told.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
+            .Select(entry => entry.Key)];
+        string[] settings = [.. layers.SelectMany(variant => Leaves(variant.Model, "").Concat(Leaves(variant.Study, ""))
+            .Concat(variant.Cleared.Select(key => $"{key} to []")))];
         return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
 
         IEnumerable<string> Leaves(YamlNode? node, string path)
         {
             if (node is null || worded.Contains(path)) return [];
             if (node is YamlMapping keys && (keys.Entries.Count > 0 || path is ""))
-                return keys.Entries.SelectMany(one => Leaves(one.Value, $"{path}.{one.Key.Text}".TrimStart('.')));
+                return keys.Entries.SelectMany(entry => Leaves(entry.Value, $"{path}.{entry.Key.Text}".TrimStart('.')));
             return [$"{path} to {ScenarioException.OneLine(FlowText.Inner(node))}"];
         }
     }
@@ -175,8 +175,8 @@ internal static class ScenarioAssumptions
         string load =
             rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
-        string? steps = all.Text(set => List(set)?.Spec.Workload.Steps.ToArray() is [_, ..] own
-            ? Words.List([.. own.Select(step =>
+        string? steps = all.Text(set => List(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
+            ? Words.List([.. loadSteps.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.Period(step.During)}")])
             : null);
         if (steps is not null) yield return $"The rate changes to {steps}{FaultAssumptions.Clock(scenario)}.".Wording();

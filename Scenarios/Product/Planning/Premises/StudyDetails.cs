@@ -7,14 +7,14 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyDetails
 {
     /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
-    /// <param name="own">The study's sets under one condition.</param>
-    public static IEnumerable<string> Describe(UncompressedStudy[] own)
+    /// <param name="ownStudies">The study's sets under one condition.</param>
+    public static IEnumerable<string> Describe(UncompressedStudy[] ownStudies)
     {
-        UncompressedStudy first = own[0];
-        PerSet<StudyVariant> sets = new([.. own.Select(one => one.Variant.Real)], one => StudyArms.SetOf(one.Set));
+        UncompressedStudy first = ownStudies[0];
+        PerSet<StudyVariant> sets = new([.. ownStudies.Select(study => study.Variant.Real)], variant => StudyArms.SetOf(variant.Set));
         IEnumerable<string>[] paragraphs =
         [
-            StudyValues.Describe(sets), Schedule(first).Concat(Sharing(own)), Disks(sets),
+            StudyValues.Describe(sets), Schedule(first).Concat(Sharing(ownStudies)), Disks(sets),
             UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
             StudySporks.Details(first), [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
         ];
@@ -26,7 +26,7 @@ internal static class StudyDetails
         (_, StudySchedule schedule, StudyClock clock, _) = real;
         string RealSpan(SimDuration simulated) => Span(StudySchedule.Seconds(clock.Real(simulated)));
 
-        bool hasWaves = real.All.Any(one => one.HasWaves);
+        bool hasWaves = real.All.Any(study => study.HasWaves);
         foreach (string sentence in hasWaves ? WaveText.Waves(real) : []) yield return sentence;
         if (hasWaves && clock.KeepsRollout)
             yield return "No divergence depends on its length here, so it is stretched to "
@@ -34,7 +34,7 @@ internal static class StudyDetails
         if (real.Study.Rollout.Phase is not RolloutPhase.None and var phase)
             yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "
                 + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(real.Variant).FirstEpochViews))}.";
-        if (real.All.SelectMany(one => one.Strategies).Any(one => one.HasActivation && one != StrategySetup.WhenReady))
+        if (real.All.SelectMany(study => study.Strategies).Any(setup => setup.HasActivation && setup != StrategySetup.WhenReady))
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
                 + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
@@ -55,10 +55,10 @@ internal static class StudyDetails
         _ => "committed phase",
     };
 
-    private static IEnumerable<string> Sharing(UncompressedStudy[] own)
+    private static IEnumerable<string> Sharing(UncompressedStudy[] studies)
     {
-        if (own.Length == 1) yield break;
-        yield return $"These are the times of set '{own[0].Variant.Set.Name}'. All arms share one divergence window "
+        if (studies.Length == 1) yield break;
+        yield return $"These are the times of set '{studies[0].Variant.Set.Name}'. All arms share one divergence window "
             + "and one schedule, and meet the same restarts, restores, joiners and affected chunks as far as their "
             + "rates allow.";
     }
@@ -66,48 +66,48 @@ internal static class StudyDetails
     /// <summary>Which image a node that starts finds on its disk.</summary>
     private static IEnumerable<string> Disks(PerSet<StudyVariant> sets)
     {
-        if (sets.Text(one => one.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
+        if (sets.Text(variant => variant.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
             yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
                 + "changes that.";
     }
 
     private static IEnumerable<string> UnderHcu(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
-        PerSet<StudyVariant> hcu = sets.Where(one => one.Study.Strategies.Contains(StrategySetup.Hcu));
-        if (hcu.Clause(one => one.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
+        PerSet<StudyVariant> hcu = sets.Where(variant => variant.Study.Strategies.Contains(StrategySetup.Hcu));
+        if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
             yield return $"{sparing}, only execution and verification nodes upgrade.";
-        if (hcu.Clause(one => one.Study.TimesVerifiers, "Under hcu") is { } timing)
+        if (hcu.Clause(variant => variant.Study.TimesVerifiers, "Under hcu") is { } timing)
             yield return $"{timing}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
                 + "it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
-        if (real.All.Any(one => one.IsCapped))
+        if (real.All.Any(study => study.IsCapped))
             yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.";
-        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Minor }))
+        if (real.All.Any(study => study is { IsCapped: true, Cap: VersionCap.Minor }))
             yield return "'max-version: true' does not cover patch releases.";
-        if (real.All.Any(one => one is { IsCapped: true, Cap: VersionCap.Exact }))
+        if (real.All.Any(study => study is { IsCapped: true, Cap: VersionCap.Exact }))
             yield return $"The price of 'max-version: exact' is that {MaxVersionFormat.Price}.";
     }
 
-    private static string? DrainHazards(StudyVariant one) =>
-        one.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
+    private static string? DrainHazards(StudyVariant variant) =>
+        variant.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
 
     private static IEnumerable<string> Strategies(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
-        foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(one => one.Real)))
+        foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(variant => variant.Real)))
             yield return sentence;
-        StrategySetup[] all = [.. real.All.SelectMany(one => one.Strategies)];
+        StrategySetup[] all = [.. real.All.SelectMany(study => study.Strategies)];
         string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
-            .Select(one => one.Name)];
-        string? stop = sets.Where(one => one.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
-            .Text(one => one.Study.StopsLate ? "after" : "before");
+            .Select(setup => setup.Name)];
+        string? stop = sets.Where(variant => variant.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
+            .Text(variant => variant.Study.StopsLate ? "after" : "before");
         if (stop is not null)
             yield return $"Under {Words.List(versioned)}, the old image stops {stop} the first block of the new "
                 + "version.";
         if (all.Contains(StrategySetup.WhenReady))
             yield return "Under when-ready, the version activates once 90% of the consensus weight has signalled "
                 + "readiness, whatever the other roles run.";
-        if (real.All.Any(one => one.Rollout.Gate is not null))
+        if (real.All.Any(study => study.Rollout.Gate is not null))
             yield return "A gate that fails stops all further waves of every role, but staging and a planned "
                 + "activation still take place.";
         if (all.Contains(StrategySetup.Rolling))
@@ -120,9 +120,9 @@ internal static class StudyDetails
 
     private static IEnumerable<string> Recovery(UncompressedStudy real)
     {
-        if (real.All.All(one => one.Runbook is null)) yield break;
+        if (real.All.All(study => study.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
-        if (real.Simulated.Variants.Any(one => one.Real.Network.Joiners.Count > 1))
+        if (real.Simulated.Variants.Any(variant => variant.Real.Network.Joiners.Count > 1))
             yield return "Joiners need short epochs, so an outage ends in epoch fallback mode more often than on "
                 + "mainnet.";
     }
@@ -136,7 +136,7 @@ internal static class StudyDetails
         Role[] roles = [Role.Execution, Role.Verification];
         int[] own = [.. roles.Select(role => network.CountOf(role))];
         int[] usual = [.. roles.Select(network.CountInProfile).OfType<int>()];
-        string? perChunk = sets.Number(one => one.Network.PipelineSpec.Verification.PerChunk);
+        string? perChunk = sets.Number(variant => variant.Network.PipelineSpec.Verification.PerChunk);
         string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
             + $"({perChunk} {(perChunk is "1" ? "verifier" : "verifiers")} per chunk)";
         if (!own.SequenceEqual(usual))
@@ -164,8 +164,8 @@ internal static class StudyDetails
             FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
         if (fewer.Length == 0) yield break;
-        string clusters = network.PipelineSpec.Clusters.Count is var own && own < network.ClustersInProfile
-            ? FormattableString.Invariant($", and {own} of {network.ClustersInProfile} clusters")
+        string clusters = network.PipelineSpec.Clusters.Count is var count && count < network.ClustersInProfile
+            ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
         yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";
     }

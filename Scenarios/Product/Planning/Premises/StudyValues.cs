@@ -15,7 +15,7 @@ internal static class StudyValues
             : null),
         ("change.rules", study => study.Change.Rules is { } rules ? FlowText.Inner(rules) : null),
         ("change.switches",
-            study => study.Change.Costs.Switches is { Entries.Count: > 0 } own ? OwnSwitchesFormat.TextOf(own) : null),
+            study => study.Change.Costs.Switches is { Entries.Count: > 0 } mapping ? OwnSwitchesFormat.TextOf(mapping) : null),
         ("change.processing", study => study.Change.Costs.Processing?.Text),
         ("change.start-up", study => study.Change.Costs.WrittenStartUp is { } time ? FlowText.Inner(time) : null),
         ("rollout.roles", study => study.Rollout.Roles.Listed is var roles && roles.Count < RolesFormat.All.Count
@@ -38,10 +38,10 @@ internal static class StudyValues
     {
         string[] values =
         [
-            .. from one in Keys
-               let value = sets.Text(set => one.Value(set.Study))
+            .. from entry in Keys
+               let value = sets.Text(set => entry.Value(set.Study))
                where value is not null
-               select $"{one.Key} = {value}",
+               select $"{entry.Key} = {value}",
         ];
         if (values.Length > 0) yield return $"Other inputs: {string.Join("; ", values)}.";
     }

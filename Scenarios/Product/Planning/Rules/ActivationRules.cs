@@ -23,7 +23,7 @@ internal static class ActivationRules
             ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
                 .Where(node => nodes[node] is { FirstEpoch: 0, LastEpoch: int.MaxValue }
                     && activation.Stops(nodes[node].Role, upgrade.FirstOf(node))
-                    && !PlannedOperations.Given(upgrade, one => one == node)
+                    && !PlannedOperations.Given(upgrade, operation => operation == node)
                         .Any(image => activation.Allows(nodes[node].Role, upgrade.Images[image])))
                 .ToLookup(node => nodes[node].Role);
             if (stranded.Count == 0) continue;
@@ -54,10 +54,10 @@ internal static class ActivationRules
                             || (role == Role.Verification && strategy.VerifierStop(isFirst: true) is not null),
                         image => !(image.Version?.CompareTo(required) < 0), boundary);
                     break;
-                case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade asked }:
+                case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade requested }:
                     yield return new Activation(
-                        Invariant($"protocol version {asked.NewVersion}"),
-                        (_, _) => true, image => image.Protocol.NewestRead >= asked.NewVersion);
+                        Invariant($"protocol version {requested.NewVersion}"),
+                        (_, _) => true, image => image.Protocol.NewestRead >= requested.NewVersion);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade asked }:
                     yield return new Activation(

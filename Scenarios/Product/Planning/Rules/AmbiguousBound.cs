@@ -88,7 +88,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     private YamlEntry Corrected(YamlEntry entry)
     {
-        if (bound.Ends.FirstOrDefault(one => one.Key == entry.Key.Text) is not { } end) return entry;
+        if (bound.Ends.FirstOrDefault(boundEnd => boundEnd.Key == entry.Key.Text) is not { } end) return entry;
         string text = end.Written.Text;
         if (Points is not null && IsPlainPercentage(end))
             text = MeansRelative ? text + BoundEnd.Relative : InPoints(end);

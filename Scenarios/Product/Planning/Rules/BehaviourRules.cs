@@ -27,10 +27,10 @@ internal static class BehaviourRules
             ILookup<bool, SpecifiedChange.FromHeight> passed = changes.ToLookup(change =>
                 change.Height <= rollout.NotBefore
                 || PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
-            Behaviour own = upgrade.Images[rollout.Image].ForEveryBlock;
+            Behaviour ownBehaviour = upgrade.Images[rollout.Image].ForEveryBlock;
             if (!rollout.Restarts || rollout.Procedure is not null || RolesIn(rollout, run) is not [_, ..] roles
-                || !Differ(own, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
-                || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == own)
+                || !Differ(ownBehaviour, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
+                || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == ownBehaviour)
                     is not { Height.Value: var height }) continue;
             if (MaxVersionRules.RangeBelow(run, new Height(height)) is { } range
                 && upgrade.Images[rollout.Image].Exceeds(range)) continue;
@@ -56,13 +56,13 @@ internal static class BehaviourRules
         foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {
             (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
-            (Behaviour own, Behaviour due) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
+            (Behaviour behaviour, Behaviour due) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
                 ? (UntiedOnlyIn(image, upgrade.Images[0]), UntiedOnlyIn(upgrade.Images[0], image))
                 : (AtFirst(image, run), AtFirst(upgrade.Images[0], run));
             (string tie, string handles) = Tie(run, condition.Key, image);
-            int entry = image.Behaviours.ToList().FindIndex(one => one.Behaviour == own);
-            if (Differ(own, due) && upgrade.Images.Take(index).All(
-                earlier => earlier.Behaviours.All(one => one.Behaviour != own)))
+            int entry = image.Behaviours.ToList().FindIndex(imageBehaviour => imageBehaviour.Behaviour == behaviour);
+            if (Differ(behaviour, due) && upgrade.Images.Take(index).All(
+                earlier => earlier.Behaviours.All(imageBehaviour => imageBehaviour.Behaviour != behaviour)))
             {
                 int line = (entry < 0 ? written.Name : written.Behaviours[entry].Name).At.Line;
                 yield return new Note($"untied {image.Name}", Invariant($"line {line}: ") + (entry < 0
@@ -74,7 +74,7 @@ internal static class BehaviourRules
                         + "behaviour") + handles);
             }
 
-            foreach (WrittenImageBehaviour never in written.Behaviours.Where(one => IsNeverActive(one.Value, run)))
+            foreach (WrittenImageBehaviour never in written.Behaviours.Where(imageBehaviour => IsNeverActive(imageBehaviour.Value, run)))
             {
                 yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
                     + $"'{never.Name.Text}' never applies, as governance never activates its version; write {tie}");
@@ -123,8 +123,8 @@ internal static class BehaviourRules
             .Where(Executes).Distinct().Order()];
 
     /// <summary>Whether two behaviours can give different results for some chunk.</summary>
-    public static bool Differ(Behaviour one, Behaviour other) =>
-        one != other && (one.ChangesChunks || other.ChangesChunks);
+    public static bool Differ(Behaviour behaviour, Behaviour other) =>
+        behaviour != other && (behaviour.ChangesChunks || other.ChangesChunks);
 
     /// <summary>How an image executes the first blocks of the run.</summary>
     private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>
@@ -140,7 +140,7 @@ internal static class BehaviourRules
     private static ulong[] RequestedVersions<T>(PlannedRun run)
         where T : ServiceEvent.Activation =>
         [.. GovernanceCalls(run).OfType<ContractCall.Emit>().Select(emit => emit.Event).OfType<T>()
-            .Select(one => one.NewVersion)];
+            .Select(item => item.NewVersion)];
 
     private static string[] RequestedBoundaries(PlannedRun run) =>
         [.. GovernanceCalls(run).OfType<ContractCall.SetBoundary>().Select(set => set.Boundary.Version)];

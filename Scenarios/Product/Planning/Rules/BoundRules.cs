@@ -28,14 +28,14 @@ internal static class BoundRules
         Scenario scenario = sets[0].Scenario;
         IEnumerable<(string What, SourcePosition At, Limit Limit, bool IsOfDifference)> bounds =
         [
-            .. scenario.Limits.Where(one => !one.IsRelative)
-                .Select(one => ("limit", one.At, one.Limit, one.Than is not null)),
-            .. scenario.Expectations.Where(one => !one.AsSetLimit.IsRelative)
-                .Select(one => ("expectation", one.At, one.Limit, one.Than is not null)),
+            .. scenario.Limits.Where(limit => !limit.IsRelative)
+                .Select(writtenLimit => ("limit", writtenLimit.At, writtenLimit.Limit, writtenLimit.Than is not null)),
+            .. scenario.Expectations.Where(expectation => !expectation.AsSetLimit.IsRelative)
+                .Select(expectation => ("expectation", expectation.At, expectation.Limit, expectation.Than is not null)),
             .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
                 : ((string, SourcePosition, Limit, bool)[])[],
             .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)
-                .Select(one => ("condition", one.Case.At, one.Outcome, false)),
+                .Select(condition => ("condition", condition.Case.At, condition.Outcome, false)),
         ];
         // Variants have the bounds of their scenario.
         return from bound in scenario.Variant is null ? bounds : []
@@ -70,13 +70,13 @@ internal static class BoundRules
     private static string? Reason(Limit limit, bool isOfDifference, PlannedRun[] sets)
     {
         MetricDefinition metric = limit.Metric;
-        (double least, double most) = sets.Select(run => RangeOf(metric, run.Spec.Nodes)).MaxBy(range => range.Most);
-        if (isOfDifference) (least, most) = (least - most, most - least);
-        if (limit.Min > least || limit.Max < most) return null;
+        (double min, double maximum) = sets.Select(run => RangeOf(metric, run.Spec.Nodes)).MaxBy(range => range.Most);
+        if (isOfDifference) (min, maximum) = (min - maximum, maximum - min);
+        if (limit.Min > min || limit.Max < maximum) return null;
         string subject = isOfDifference ? $"a difference in {metric.Name}" : metric.Name;
-        if (limit.Max is not { } max) return Invariant($"{subject} is never below {least}; write a higher 'min'");
+        if (limit.Max is not { } max) return Invariant($"{subject} is never below {min}; write a higher 'min'");
         string key = limit.IsDistance ? "within" : "max";
-        return Invariant($"{subject} is at most {most}; ") + (metric.Unit is "share" && max is > 1 and < 100
+        return Invariant($"{subject} is at most {maximum}; ") + (metric.Unit is "share" && max is > 1 and < 100
             ? Invariant($"for {max}%, write '{key}: {max}%'")
             : $"write a lower '{key}'");
     }

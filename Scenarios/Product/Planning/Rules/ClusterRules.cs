@@ -9,14 +9,14 @@ internal static class ClusterRules
     /// <summary>Rejects a cluster of an epoch that a run does not reach.</summary>
     public static void Unreached(PlannedRun[] runs)
     {
-        foreach (PlannedRun run in runs.DistinctBy(one => one.Set.Name))
+        foreach (PlannedRun run in runs.DistinctBy(planned => planned.Set.Name))
         {
             Scenario scenario = run.EffectiveScenario;
-            foreach (WrittenSelector choice in Selectors.In(scenario).Where(one => one.Cluster is not null))
+            foreach (WrittenSelector selector in Selectors.In(scenario).Where(candidate => candidate.Cluster is not null))
             {
                 int last = EpochAt(run.End, run);
-                if (ClusterSelection.EpochOf(choice, scenario) <= last) continue;
-                throw choice.At.Error(Invariant($"there is no cluster {choice.Cluster}; clusters count from 0 and on ")
+                if (ClusterSelection.EpochOf(selector, scenario) <= last) continue;
+                throw selector.At.Error(Invariant($"there is no cluster {selector.Cluster}; clusters count from 0 and on ")
                     + $"through the epochs, and the run ends in {Numbers(last, run)}");
             }
         }
@@ -25,13 +25,13 @@ internal static class ClusterRules
     /// <summary>Warns if a fault strikes a cluster's nodes only while they are spread over other clusters.</summary>
     public static IEnumerable<Note> OtherEpoch(PlannedRun run) =>
         from fault in run.EffectiveScenario.Faults
-        from choice in Selectors.OfFault(fault).OfType<WrittenSelector>()
-        where choice.Cluster is not null
-        let own = ClusterSelection.EpochOf(choice, run.EffectiveScenario)
+        from selector in Selectors.OfFault(fault).OfType<WrittenSelector>()
+        where selector.Cluster is not null
+        let own = ClusterSelection.EpochOf(selector, run.EffectiveScenario)
         let first = EpochAt(fault.During.From, run)
         where own < first || own > EpochAt(fault.During.Until, run)
         select new Note($"cluster of the {fault.Name}",
-            Invariant($"the {fault.Name} takes the nodes of cluster {choice.Cluster}, which exists only in epoch ")
+            Invariant($"the {fault.Name} takes the nodes of cluster {selector.Cluster}, which exists only in epoch ")
             + Invariant($"{own}; it is planned to begin in {Numbers(first, run)}"));
 
     /// <summary>The planned epoch at a time, or at the run's end. A spork starts the next one early.</summary>

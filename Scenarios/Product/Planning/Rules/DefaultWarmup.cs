@@ -27,11 +27,11 @@ internal static class DefaultWarmup
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
         WrittenFault[] faults = [.. InjectedFaults.AllFaults(text)];
         IEnumerable<WrittenLiveChange> changes = text.Sets.SelectMany(set => set.LiveChangesIn(text))
-            .Concat(text.Conditions.SelectMany(one => text.Sets.SelectMany(set => set.LiveChangesIn(text, one))))
+            .Concat(text.Conditions.SelectMany(variant => text.Sets.SelectMany(set => set.LiveChangesIn(text, variant))))
             .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
         return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
-            .Concat(Faults(faults, end)).Concat(Changes(changes)).Select(one => Before(one, view)).Append(views).Min();
+            .Concat(Faults(faults, end)).Concat(Changes(changes)).Select(next => Before(next, view)).Append(views).Min();
     }
 
     /// <summary>Warns about events that begin during the warm-up, unless only periods are judged, which cover them.
@@ -43,17 +43,17 @@ internal static class DefaultWarmup
         return Faults(run.EffectiveScenario.Faults, run.Spec.Stop.Time)
             .Concat(Upgrades(run.EffectiveScenario.Upgrade, run.EffectiveScenario.Protocol, run.Set))
             .Concat(Steps(run.EffectiveScenario.Pipeline)).Concat(Changes(run.Set.LiveChanges))
-            .Where(one => one.From < PlannedLength.TimeOf(views, run.Set))
-            .Select(one => new Note($"early {one.Name}",
-                $"the {one.Name} begins at {PlannedLength.Format(one.From)}, in the first "
+            .Where(next => next.From < PlannedLength.TimeOf(views, run.Set))
+            .Select(next => new Note($"early {next.Name}",
+                $"the {next.Name} begins at {PlannedLength.Format(next.From)}, in the first "
                 + FormattableString.Invariant($"{views} views, which are warm-up and excluded from means; write ")
                 + "'warmup-views: "
-                + FormattableString.Invariant($"{Before(one, run.Set.Epoch.TargetView)}', or a later {one.Kind}")));
+                + FormattableString.Invariant($"{Before(next, run.Set.Epoch.TargetView)}', or a later {next.Kind}")));
     }
 
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
         && criteria.Decides.All(metric => RunPeriods.Has(metric) || criteria.RanksByPeriod(metric))
-        && scenario.Expectations.Select(one => one.Limit).Concat(scenario.Limits.Select(one => one.Limit))
+        && scenario.Expectations.Select(expectation => expectation.Limit).Concat(scenario.Limits.Select(writtenLimit => writtenLimit.Limit))
             .All(limit => RunPeriods.Has(limit.Metric.Name) || limit.IsOnSymptoms());
 
     private static IEnumerable<Event> Steps(WrittenPipeline? pipeline) =>
@@ -91,8 +91,8 @@ internal static class DefaultWarmup
     private static Event Written(string kind, int line, SimTime from) =>
         new(kind, FormattableString.Invariant($"{kind} in line {line}"), from);
 
-    private static ulong Before(Event one, SimDuration view) =>
-        (ulong)((one.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;
+    private static ulong Before(Event next, SimDuration view) =>
+        (ulong)((next.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;
 
     /// <summary>A fault or upgrade step, with its start time.</summary>
     private readonly record struct Event(string Kind, string Name, SimTime From);

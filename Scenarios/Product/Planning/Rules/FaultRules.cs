@@ -28,12 +28,12 @@ internal static class FaultRules
     }
 
     /// <summary>Whether two faults are crashes that one node cannot both have.</summary>
-    public static bool Collide(WrittenFault.AtNodes one, WrittenFault.AtNodes other) =>
-        Touch(one.During, other.During) && IsCrash(one) && IsCrash(other);
+    public static bool Collide(WrittenFault.AtNodes nodes, WrittenFault.AtNodes other) =>
+        Touch(nodes.During, other.During) && IsCrash(nodes) && IsCrash(other);
 
     private static bool IsCrash(WrittenFault.AtNodes text) => text.Make(text.During, new NodeSet(0, [])).Effect.IsDown;
 
-    private static bool Touch(Window one, Window other) => one.From <= other.Until && other.From <= one.Until;
+    private static bool Touch(Window window, Window other) => window.From <= other.Until && other.From <= window.Until;
 
     private static void RejectOverlap(
         WrittenFault text, NodeFault fault, WrittenFault earlier, NodeFault other, IReadOnlyList<NodeSpec> nodes)

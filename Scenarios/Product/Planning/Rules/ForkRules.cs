@@ -40,7 +40,7 @@ internal static class ForkRules
         foreach ((int release, Behaviour fork, long from, long? to, bool isInTime) in schedule.Revisions)
         {
             string image = images[release].Name.Text;
-            string name = images.SelectMany(one => one.Behaviours)
+            string name = images.SelectMany(writtenImage => writtenImage.Behaviours)
                 .First(entry => entry.Value.Behaviour.Key == fork.Key).Name.Text;
             string line = Invariant($"line {images[release].Name.At.Line}: ");
             if (!isInTime && schedule.ActivationOf(fork) == from)
@@ -75,7 +75,7 @@ internal static class ForkRules
         if (run.Spec.Upgrade is not { Specified.Count: 0 } upgrade
             || ForkSchedule.Of(upgrade, _ => 0) is not { } schedule) return [];
         return from image in upgrade.Images
-               let first = upgrade.Images.First(one => one.Version?.CompareTo(image.Version) is null or 0)
+               let first = upgrade.Images.First(candidate => candidate.Version?.CompareTo(image.Version) is null or 0)
                where !ForksOf(image).SetEquals(ForksOf(first))
                select new Note($"same version {image.Name}", $"'{image.Name}' has other forks than '{first.Name}' but "
                    + $"the same version, so only those of '{first.Name}' count as correct; if it is a later release, "

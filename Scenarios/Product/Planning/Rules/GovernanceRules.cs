@@ -165,11 +165,11 @@ internal static class GovernanceRules
         int spare = all - (int)Quorum.ToCertify((ulong)all);
         foreach (IGrouping<Height, (Height At, int Node, SimTime When)> boundary in Stops(run).GroupBy(stop => stop.At))
         {
-            int most = boundary.Max(stop => boundary.Count(other =>
+            int max = boundary.Max(stop => boundary.Count(other =>
                 other.When <= stop.When && stop.When < other.When + away));
-            if (most <= spare) continue;
+            if (max <= spare) continue;
             yield return new Note("consensus stops", FormattableString.Invariant($"after height {boundary.Key.Value}, ")
-                + FormattableString.Invariant($"{most} of {all} consensus nodes are offline at once if ")
+                + FormattableString.Invariant($"{max} of {all} consensus nodes are offline at once if ")
                 + $"a swap takes the median {GoDuration.Format(away)}; a QC needs more than two thirds, so "
                 + "finalization stalls until enough are back" + Advice(all, spare, away, run.Set));
         }
@@ -178,7 +178,7 @@ internal static class GovernanceRules
     /// <summary>The planned stops of consensus nodes at each boundary, at the target view time.</summary>
     public static IEnumerable<(Height At, int Node, SimTime When)> Stops(PlannedRun run)
     {
-        if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } stretch } } upgrade)
+        if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } range } } upgrade)
             yield break;
         Rank[] ranks = Rank.Among(run.Spec.Nodes);
         foreach (GovernanceAct act in run.Spec.Protocol!.Governance)
@@ -187,7 +187,7 @@ internal static class GovernanceRules
             for (int node = 0; node < ranks.Length; node++)
             {
                 if (run.Spec.Nodes[node].Role != Role.Consensus || !IsOld(node, upgrade, boundary)) continue;
-                SimTime when = PlannedLength.TimeOf(boundary.Height.Value + stretch.At(ranks[node]), run.Set);
+                SimTime when = PlannedLength.TimeOf(boundary.Height.Value + range.At(ranks[node]), run.Set);
                 if (!upgrade.Rollouts.Any(rollout => rollout.From < when && rollout.Nodes.Contains(node)))
                     yield return (boundary.Height, node, when);
             }

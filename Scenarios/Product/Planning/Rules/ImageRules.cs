@@ -30,7 +30,7 @@ internal static class ImageRules
                 WrittenImageBehaviour entry = image.Behaviours[i];
                 RejectIdleBehaviour(plan, entry, i);
                 if (plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)
-                    && image.Behaviours.Take(i).FirstOrDefault(one => one.Value.Covers(entry.Value)) is { } earlier)
+                    && image.Behaviours.Take(i).FirstOrDefault(behaviour => behaviour.Value.Covers(entry.Value)) is { } earlier)
                     throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
                         + FormattableString.Invariant($"one in line {earlier.Name.At.Line} matches the same blocks; ")
                         + "reorder or remove one");
@@ -189,14 +189,14 @@ internal static class ImageRules
         if (plan.Spec.Strategy.Spork is { } spork) versions.Add(plan.Spec.Images[spork.Image].Protocol.NewestRead);
         foreach (WrittenGovernance act in plan.Governance)
         {
-            if (act.Call is ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade asked })
-                versions.Add(asked.NewVersion);
+            if (act.Call is ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade requested })
+                versions.Add(requested.NewVersion);
         }
 
         if (versions.Count == 0)
             throw at.Error("without a protocol section blocks have no version; write a height");
         if (version <= versions.Max) return;
-        string known = string.Join(", ", versions.Select(one => FormattableString.Invariant($"{one}")));
+        string known = string.Join(", ", versions.Select(number => FormattableString.Invariant($"{number}")));
         throw at.Error(FormattableString.Invariant($"no block ever has version {version}; the initial version and ")
             + FormattableString.Invariant($"those that the upgrade activates are {known}"));
     }
@@ -204,7 +204,7 @@ internal static class ImageRules
     /// <summary>Warns about images that no node gets in any set or grid cell.</summary>
     public static IEnumerable<Note> Unused(PlannedRun[] sets) => sets
         .Select(run => run.Spec.Upgrade is { } upgrade ? UnusedIn(upgrade).Select(image => image.Name) : [])
-        .Aggregate((some, others) => some.Intersect(others))
+        .Aggregate((texts, others) => texts.Intersect(others))
         .Select(image => new Note($"unused {image}",
             $"no node gets image '{image}'; write a rollout or release for it, or remove it"));
 
@@ -223,14 +223,14 @@ internal static class ImageRules
             .. upgrade.Rollouts.Select(rollout => (rollout.From, rollout.Nodes, rollout.Image)),
             .. upgrade.Acts.OfType<OperatorAct.Swap>().Select(swap => (swap.At, swap.Nodes, swap.Image)),
         ];
-        foreach ((SimTime at, NodeSet who, int image) in given.OrderBy(one => one.At))
+        foreach ((SimTime at, NodeSet who, int image) in given.OrderBy(entry => entry.At))
         {
             foreach (int node in who.Members)
             {
-                Image newest = given.Where(one => one.At < at && one.Nodes.Contains(node)).Select(one => one.Image)
+                Image newest = given.Where(entry => entry.At < at && entry.Nodes.Contains(node)).Select(entry => entry.Image)
                     .Concat(upgrade.Releases.Where(release => release.At < at && IsHeld(nodes[node].Role, upgrade))
                         .Select(release => release.Image))
-                    .Select(one => upgrade.Images[one]).Append(upgrade.FirstOf(node)).MaxBy(one => one.Schema)!;
+                    .Select(number => upgrade.Images[number]).Append(upgrade.FirstOf(node)).MaxBy(candidate => candidate.Schema)!;
                 if (newest.Schema > upgrade.Images[image].Schema)
                     return [new Note("no way back", $"at {PlannedLength.Format(at)} {nodes[node].Name} gets image "
                         + $"'{upgrade.Images[image].Name}', which cannot start once '{newest.Name}' has migrated the "

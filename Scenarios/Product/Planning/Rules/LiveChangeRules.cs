@@ -82,8 +82,8 @@ internal static class LiveChangeRules
         LiveSetting[] written = [.. change.Values.Select(value => value.Setting)
             .Intersect([LiveSetting.MinSealingLag, LiveSetting.MaxSealingLag])];
         if (written.Length == 0) return;
-        long min = Possible(LiveSetting.MinSealingLag, own => own.Clusters.Throttle.MinLag).Min();
-        long max = Possible(LiveSetting.MaxSealingLag, own => own.Clusters.Throttle.MaxLag).Max();
+        long min = Possible(LiveSetting.MinSealingLag, ownPipeline => ownPipeline.Clusters.Throttle.MinLag).Min();
+        long max = Possible(LiveSetting.MaxSealingLag, ownPipeline => ownPipeline.Clusters.Throttle.MaxLag).Max();
         if (min <= max) return;
         throw change.PlaceOf(written[0]).Error(
             Invariant($"flow-go refuses a '{LiveText.NameOf(LiveSetting.MinSealingLag)}' ({min}) above the ")
@@ -94,7 +94,7 @@ internal static class LiveChangeRules
         {
             if (written.Contains(setting)) return ValuesOf(change, setting);
             return all.Where(other => other.At <= change.At + change.Over).SelectMany(other => ValuesOf(other, setting))
-                .Concat(pipeline.OfNodes.Select(own => own.Spec).Append(pipeline).Select(own => (long)atStart(own)));
+                .Concat(pipeline.OfNodes.Select(switches => switches.Spec).Append(pipeline).Select(spec => (long)atStart(spec)));
         }
     }
 

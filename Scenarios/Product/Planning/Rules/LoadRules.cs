@@ -28,12 +28,12 @@ internal static class LoadRules
     /// <summary>Warns if the execution nodes send more receipts than blocks can hold.</summary>
     public static IEnumerable<Note> Receipts(PlannedRun run)
     {
-        if (run.Spec.Pipeline?.Sealing.MaxReceipts is not { } most) yield break;
+        if (run.Spec.Pipeline?.Sealing.MaxReceipts is not { } max) yield break;
         int executors = Math.Max(MemberRules.MembersAt(run, Role.Execution, SimTime.Zero).Length,
             MemberRules.MembersAt(run, Role.Execution, run.End).Length);
-        if (executors <= most) yield break;
+        if (executors <= max) yield break;
         yield return new Note("too many receipts",
             Invariant($"sealing cannot keep up: {executors} execution nodes each send a receipt for every block, but ")
-            + Invariant($"a block holds at most {most} receipts, as in flow-go; write at most {most} execution nodes"));
+            + Invariant($"a block holds at most {max} receipts, as in flow-go; write at most {max} execution nodes"));
     }
 }

@@ -22,12 +22,12 @@ internal static class MemberRules
     /// <summary>The pipeline must have enough nodes of each role.</summary>
     public static void TooFewNodes(Scenario scenario)
     {
-        foreach ((WrittenPipeline? pipeline, SetPopulation? own) in scenario.Sets
+        foreach ((WrittenPipeline? pipeline, SetPopulation? population) in scenario.Sets
             .Select(set => (set.Pipeline ?? scenario.Pipeline, set.Population)).Distinct())
         {
-            if (pipeline is null || Shortage(pipeline.Spec, own?.Nodes ?? scenario.Nodes) is not var (role, need))
+            if (pipeline is null || Shortage(pipeline.Spec, population?.Nodes ?? scenario.Nodes) is not var (role, need))
                 continue;
-            if (own?.Written.Find(CountKey.For(role).Key) is { } count) throw count.At.Error($"the pipeline {need}");
+            if (population?.Written.Find(CountKey.For(role).Key) is { } count) throw count.At.Error($"the pipeline {need}");
             if (pipeline.At.File == scenario.NodesAt.File)
                 throw pipeline.At.Error($"the pipeline {need}");
             throw scenario.NodesAt.Error($"profile {scenario.Profile} has transactions, so it {need}; add nodes, or "
@@ -65,11 +65,11 @@ internal static class MemberRules
     /// <summary>The first role that has too few nodes, with the reason; null if all have enough.</summary>
     private static (Role Role, string Need)? Shortage(PipelineSpec spec, IReadOnlyList<NodeSpec> nodes)
     {
-        foreach ((Role role, int least, string why) in Needs(spec))
+        foreach ((Role role, int min, string why) in Needs(spec))
         {
             int count = nodes.Count(node => node is { Weight: > 0, TwinOf: null } && node.Role == role);
-            if (count >= least) continue;
-            string needed = Words.Count(least, $"{NodesFormat.NameOf(role)} node");
+            if (count >= min) continue;
+            string needed = Words.Count(min, $"{NodesFormat.NameOf(role)} node");
             return (role, FormattableString.Invariant($"needs {needed} or more, as {why}; there are {count}"));
         }
 
@@ -94,7 +94,7 @@ internal static class MemberRules
         int[] required = [.. run.Spec.AllRequiredApprovals];
         if (!required.Contains(0)) return [];
         string seals = required.Max() == 0 ? "seals" : "the seals of some consensus nodes";
-        if (run.Spec.SwitchesOf(Role.Consensus).All(own => own.Sealing.RequiredApprovals > 0))
+        if (run.Spec.SwitchesOf(Role.Consensus).All(pipeline => pipeline.Sealing.RequiredApprovals > 0))
             seals = "after the live change to 0, the seals of new results";
         return [new Note("no approvals",
             $"{seals} need no approvals, so verification cannot stop an incorrect result")];
@@ -121,7 +121,7 @@ internal static class MemberRules
             {
                 int before = ejected.Count;
                 ejected.UnionWith(acts.Select(act => (act.Call as ContractCall.Emit)?.Event)
-                    .OfType<ServiceEvent.EjectNode>().Select(one => one.Id.Index)
+                    .OfType<ServiceEvent.EjectNode>().Select(node => node.Id.Index)
                     .Where(node => run.Spec.Nodes[node].Role == role));
                 if (ejected.Count == before) continue;
                 int[] members = MembersAt(run, role, acts.Key);
@@ -141,7 +141,7 @@ internal static class MemberRules
     {
         NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => Lasts(fault.During, run))];
         LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => Lasts(fault.During, run))];
-        ByzantineBehaviour[] silent = [.. run.Spec.Liars.Where(liar => liar.WithholdsVotes)];
+        ByzantineBehaviour[] silent = [.. run.Spec.Liars.Where(behaviour => behaviour.WithholdsVotes)];
         IEnumerable<SimTime> begins = atNodes.Select(fault => fault.During.From)
             .Concat(onLinks.Select(fault => fault.During.From)).Concat(silent.Select(_ => SimTime.Zero))
             .Where(begin => begin < run.End).Distinct().Order();
@@ -179,7 +179,7 @@ internal static class MemberRules
     /// </summary>
     private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members, ByzantineBehaviour[] silent)
     {
-        bool IsSilent(int node) => silent.Any(liar => liar.Nodes.Contains(node));
+        bool IsSilent(int node) => silent.Any(behaviour => behaviour.Nodes.Contains(node));
         return members.Select(member => member.Node).Where(IsSilent).DefaultIfEmpty(-1).Select(leader =>
             Array.ConvertAll(members, member => IsSilent(member.Node) && member.Node != leader
                 ? (member.Node, 0)
@@ -211,7 +211,7 @@ internal static class MemberRules
                     + advice)];
             }
 
-            if (run.Spec.SwitchesOf(Role.Consensus).Any(own => own.HasEmergencySealing)) continue;
+            if (run.Spec.SwitchesOf(Role.Consensus).Any(ownPipeline => ownPipeline.HasEmergencySealing)) continue;
             int[] verifiers = MembersAt(run, Role.Verification, since);
             int away = verifiers.Count(IsAway);
             int required = run.Spec.AllRequiredApprovals.Min();

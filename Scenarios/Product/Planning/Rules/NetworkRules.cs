@@ -10,10 +10,10 @@ internal static class NetworkRules
     public static void Unmeasured(ResolvedScenario resolved)
     {
         (Scenario scenario, NetworkSpec network) = (resolved.Scenario, resolved.Scenario.Network);
-        if (network.UnmeasuredAmong(resolved.Nodes).ToArray() is not [var (one, other), .. var rest]) return;
+        if (network.UnmeasuredAmong(resolved.Nodes).ToArray() is not [var (number, other), .. var rest]) return;
         throw scenario.RegionsAt[other].Error(
-            $"the round-trip time between '{network.Regions[one]}' and '{network.Regions[other]}' is missing in both "
-            + $"directions, and {NodeIn(one)} and {NodeIn(other)} are there; add it"
+            $"the round-trip time between '{network.Regions[number]}' and '{network.Regions[other]}' is missing in both "
+            + $"directions, and {NodeIn(number)} and {NodeIn(other)} are there; add it"
             + (rest.Length > 0 ? $" and those of {Words.Count(rest.Length, "more pair")}" : "")
             + ", or place the nodes elsewhere");
 
@@ -29,9 +29,9 @@ internal static class NetworkRules
             (MessageKind.Proposal, "proposal", network.Sizes.Proposal),
             (MessageKind.Timeout, "timeout", network.Sizes.Timeout),
         ];
-        return published.Where(one => one.Bytes > GossipSpec.MaxMessageBytes).Select(one => new Note(
-            $"oversized {one.Key}", $"nodes cannot publish {GossipText.Oversized(one.Kind, one.Bytes)}; "
+        return published.Where(entry => entry.Bytes > GossipSpec.MaxMessageBytes).Select(entry => new Note(
+            $"oversized {entry.Key}", $"nodes cannot publish {GossipText.Oversized(entry.Kind, entry.Bytes)}; "
             + (network.Gossip is null ? "direct delivery ignores this, so write 'broadcast: gossip' or " : "write ")
-            + $"a smaller 'sizes.{one.Key}'"));
+            + $"a smaller 'sizes.{entry.Key}'"));
     }
 }

@@ -156,13 +156,13 @@ internal static class OperatorRules
     /// <summary>Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must
     /// all be present; of other selections, one node suffices.</summary>
     public static string? Absence(
-        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector of, OperatorAct act, IReadOnlyList<int> chosen)
+        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector selector, OperatorAct act, IReadOnlyList<int> chosen)
     {
         string? absent = null;
         foreach (int node in chosen)
         {
             string? why = Absence(scenario, nodes[node], act);
-            if (why is null && of.Names is null) return null;
+            if (why is null && selector.Names is null) return null;
             absent ??= why;
         }
 
@@ -267,11 +267,11 @@ internal static class OperatorRules
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
         SimDuration load = reloads ? run.Spec.LongestLoad(1UL << 63, StateReload.RollBack) : SimDuration.Zero;
-        SimDuration least = upgrade.Recoveries.Min(plan =>
+        SimDuration min = upgrade.Recoveries.Min(plan =>
             (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
             + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + each);
-        return SimTime.Zero + least < run.End ? [] : [new Note("recovery after the end",
-            $"operators typically resolve an incident after {GoDuration.Format(least)}, but the run ends at "
+        return SimTime.Zero + min < run.End ? [] : [new Note("recovery after the end",
+            $"operators typically resolve an incident after {GoDuration.Format(min)}, but the run ends at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration'"
             + (SimTime.Zero + each + load < run.End ? ", or shorter times under 'recovery'" : ""))];
     }

@@ -21,7 +21,7 @@ internal static class OtherStrategy
 
     private static bool FitsImages(PlannedUpgrade plan, string name)
     {
-        StrategyKind kind = StrategyFormat.Kinds.Single(one => one.Name == name);
+        StrategyKind kind = StrategyFormat.Kinds.Single(strategyKind => strategyKind.Name == name);
         if (kind.Condition is null && plan.Text.ImageTexts.Any(image => image.Behaviours.Count > 1)) return false;
         return plan.Text.ImageTexts.SelectMany(image => image.Behaviours)
             .All(entry => entry.Condition is null || entry.Condition == kind.Condition);

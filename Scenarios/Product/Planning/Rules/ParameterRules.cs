@@ -20,8 +20,8 @@ internal static class ParameterRules
     public static void NoStart((Scenario Scenario, ParameterSet Set) effective)
     {
         (Scenario scenario, Parameters ofSet) = (effective.Scenario, effective.Set.Parameters);
-        foreach (Parameters own in SettingParameters.OfImages(scenario.Upgrade, ofSet).Prepend(ofSet))
-            _ = SettingParameters.OfGovernance(scenario.Protocol, own);
+        foreach (Parameters parameters in SettingParameters.OfImages(scenario.Upgrade, ofSet).Prepend(ofSet))
+            _ = SettingParameters.OfGovernance(scenario.Protocol, parameters);
         if (scenario.Protocol is null && scenario.Upgrade?.ImageTexts.Select(image => image.Parameters)
             .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null) is { } waiting)
             throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");

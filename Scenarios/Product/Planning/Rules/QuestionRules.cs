@@ -33,8 +33,8 @@ internal static class QuestionRules
     /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
-        foreach (WrittenSelector of in (scenario.Grid?.Text.Cases ?? []).Select(one => one.Nodes).OfType<WrittenSelector>())
-            NodeSelection.NamesOf(of, scenario);
+        foreach (WrittenSelector selector in (scenario.Grid?.Text.Cases ?? []).Select(layer => layer.Nodes).OfType<WrittenSelector>())
+            NodeSelection.NamesOf(selector, scenario);
     }
 
     /// <summary>
@@ -49,11 +49,11 @@ internal static class QuestionRules
         if (scenario.Arms.Count == 0 || !scenario.ComparesSets || !scenario.MeasuresDowntime)
             throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
                 + "without 'rare-cause'; write such a study, or remove 'chance'");
-        foreach (Expectation expected in scenario.Expectations.Where(one => one.Metric.Equals(downtime.Name, Ordinal)))
+        foreach (Expectation expected in scenario.Expectations.Where(expectation => expectation.Metric.Equals(downtime.Name, Ordinal)))
             throw expected.At.Error($"with a 'chance', '{downtime.Name}' is a sum over several runs, and 'expect' "
                 + "tests single runs; write it under 'limits', or expect 'sealing-lost'");
-        foreach (WrittenLimit limit in scenario.Limits.Where(one => one.Limit.Metric == downtime
-            && one.AsSetLimit.In.Count > 0 && scenario.Chances.All.Any(of => one.AsSetLimit.HoldsIn(of.Condition))))
+        foreach (WrittenLimit limit in scenario.Limits.Where(writtenLimit => writtenLimit.Limit.Metric == downtime
+            && writtenLimit.AsSetLimit.In.Count > 0 && scenario.Chances.All.Any(entry => writtenLimit.AsSetLimit.HoldsIn(entry.Condition))))
             throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
     }
 
@@ -82,7 +82,7 @@ internal static class QuestionRules
     {
         if (scenario.Conditions.Count == 0) return;
         PlannedRun[] runs =
-            [.. scenario.Sets.SelectMany(set => scenario.Seeds.Select(Plan.BySeed(scenario, set, isWatched: true)))];
+            [.. scenario.Sets.SelectMany(set => scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true)))];
         foreach (YamlScalar decides in scenario.Decides)
             RejectUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
     }
@@ -106,7 +106,7 @@ internal static class QuestionRules
         // Nor does a condition make the file invalid, unless the expectation names it.
         IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
             : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is VariantComparison.BaseCase);
-        foreach (Expectation expected in expectations.Where(one => one.AsSetLimit.HoldsIn(scenario.Condition)))
+        foreach (Expectation expected in expectations.Where(expectation => expectation.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RejectUnpaired(expected, scenario);
             if (ScenarioMigration.MayExpectAnything(scenario)) continue;
@@ -118,10 +118,10 @@ internal static class QuestionRules
         if (scenario.Grid?.Text is not { } grid) return;
         foreach (WrittenCondition condition in grid.Scoreboard.SelectMany(criterion => criterion.All))
         {
-            GridLayer one = grid.Cases.First(one =>
-                string.Equals(one.Name.Text, condition.Case.Text, Ordinal));
+            GridLayer layer = grid.Cases.First(gridLayer =>
+                string.Equals(gridLayer.Name.Text, condition.Case.Text, Ordinal));
             string[] cells = [.. grid.Strategies.Select(strategy =>
-                ScenarioGrid.CellOf(strategy, one, grid.Sensitivities[0]))];
+                ScenarioGrid.CellOf(strategy, layer, grid.Sensitivities[0]))];
             RejectUnmeasured(condition.Case.At, condition.Outcome.Metric,
                 [.. runs.Where(run => cells.Any(cell => Matches(run, cell)))]);
         }
@@ -169,11 +169,11 @@ internal static class QuestionRules
 
     /// <summary>Warns of each condition or assumption that does not reach a set.</summary>
     public static IEnumerable<Note> Cancelled(Scenario scenario) => scenario.Cancelled
-        .Select(one => one with
+        .Select(cancelled => cancelled with
         {
-            Set = scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(one.Set, Ordinal))?.Label ?? one.Set,
+            Set = scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(cancelled.Set, Ordinal))?.Label ?? cancelled.Set,
         })
-        .GroupBy(one => one.Variant)
+        .GroupBy(cancelled => cancelled.Variant)
         .Select(variant => new Note(OverrideText.Code, $"{OverrideText.Say(variant)} [{OverrideText.Code}]"));
 
     /// <summary>Warns if there are too few seeds to test the limits.</summary>

@@ -26,12 +26,12 @@ internal static class RestoreRules
 
     private static string? OfScripted(PlannedRun run, int needed)
     {
-        (NodeSet Nodes, Window During)[] absences = [.. Absences(run.Spec).Where(one => one.During.From < run.End)];
-        foreach (SimTime at in absences.Select(one => one.During.From).Order())
+        (NodeSet Nodes, Window During)[] absences = [.. Absences(run.Spec).Where(entry => entry.During.From < run.End)];
+        foreach (SimTime at in absences.Select(absence => absence.During.From).Order())
         {
             int[] executors = MemberRules.MembersAt(run, Role.Execution, at);
             int left = executors.Count(node =>
-                !absences.Any(one => one.During.Contains(at) && one.Nodes.Contains(node)));
+                !absences.Any(absence => absence.During.Contains(at) && absence.Nodes.Contains(node)));
             if (left >= int.Min(needed, executors.Length)) continue;
             return Invariant($"from {PlannedLength.Format(at)}, only {left} of {executors.Length} execution nodes ")
                 + Invariant($"work, and a seal needs receipts from {needed}: sealing stalls while the others load the ")

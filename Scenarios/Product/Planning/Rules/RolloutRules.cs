@@ -109,7 +109,7 @@ internal static class RolloutRules
         if (rollout.Waves[wave] is not Wave.Share)
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
                 + "this wave, as earlier waves include them all; remove it";
-        decimal due = rollout.Waves.Take(wave + 1).Sum(one => one.RaisePerMillion) / 10_000m;
+        decimal due = rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / 10_000m;
         int Deciders(IEnumerable<NodeSpec> role) =>
             role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
         IGrouping<Role, NodeSpec> largest = roles.MaxBy(Deciders)!;

@@ -9,26 +9,26 @@ internal static class SelectorRules
     public static IEnumerable<Note> Repeated(PlannedRun run)
     {
         if (run.EffectiveScenario is not { Arms: [], Upgrade: { } upgrade } scenario) return [];
-        return from choice in Selectors.In(scenario)
-               where choice is { HasSize: true, Group: null }
-               group choice by choice.Content into same
+        return from selector in Selectors.In(scenario)
+               where selector is { HasSize: true, Group: null }
+               group selector by selector.Content into same
                where same.Skip(1).Any() && Selectors.OfSteps(upgrade).Intersect(same).Any()
                    && HasChoice(same.First(), scenario)
                select NoteOn([.. same]);
     }
 
-    private static bool HasChoice(WrittenSelector choice, Scenario scenario)
+    private static bool HasChoice(WrittenSelector selector, Scenario scenario)
     {
         var resolved = ResolvedScenario.OfAnySeed(scenario);
         NodeSelection selection = new(resolved.Nodes, scenario.Network.Regions, null) { Groups = resolved.Groups };
-        return !selection.Ranked(choice, "").IsFixed;
+        return !selection.Ranked(selector, "").IsFixed;
     }
 
     private static Note NoteOn(WrittenSelector[] same)
     {
         string nodes = SelectorPhrase.Describe(same[0]);
         return new Note($"repeated {nodes}", FormattableString.Invariant(
-                $"{same.Length} steps each draw their own {nodes} (first in line {same.Min(one => one.At.Line)}), ")
+                $"{same.Length} steps each draw their own {nodes} (first in line {same.Min(selector => selector.At.Line)}), ")
             + "so they may get different nodes; add 'group: NAME' to each selector, with one name for the same nodes");
     }
 }

@@ -42,7 +42,7 @@ internal static class StrategyRules
     public static void Awaited(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
-        if (Act(plan.Spec.Strategy.Awaits) is { } act && !plan.Governance.Any(one => act.IsIt(one.Call)))
+        if (Act(plan.Spec.Strategy.Awaits) is { } act && !plan.Governance.Any(governance => act.IsIt(governance.Call)))
             throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
                 + "under protocol.governance" + OtherStrategy.Or(plan, "rolling"));
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
@@ -75,14 +75,14 @@ internal static class StrategyRules
     /// <summary>Warns if too few consensus nodes lead a view in time to signal readiness.</summary>
     public static IEnumerable<Note> TooFewTurns(PlannedRun run)
     {
-        if (run.Spec.Upgrade?.Strategy.Readiness is not { } asked) yield break;
+        if (run.Spec.Upgrade?.Strategy.Readiness is not { } requested) yield break;
         int members = run.Spec.Nodes.Count(node => node.IsMemberIn(0));
-        long needed = ((members * asked.SharePerMillion) + Million - 1) / Million;
-        if (Heard(members, asked.Within) >= needed) yield break;
-        ulong enough = asked.Within;
+        long needed = ((members * requested.SharePerMillion) + Million - 1) / Million;
+        if (Heard(members, requested.Within) >= needed) yield break;
+        ulong enough = requested.Within;
         while (Heard(members, enough) < needed) enough *= 2;
         yield return new Note("too few turns",
-            FormattableString.Invariant($"within {asked.Within} views only about {Heard(members, asked.Within)} of ")
+            FormattableString.Invariant($"within {requested.Within} views only about {Heard(members, requested.Within)} of ")
             + FormattableString.Invariant($"{members} consensus nodes propose a block, but {needed} must signal ")
             + "readiness, so the version will rarely activate; write for instance "
             + FormattableString.Invariant($"'within: {enough}'"));

@@ -48,16 +48,16 @@ internal static class SweepRules
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
         if (!isCurve && scenario is { Criteria.Committees.Count: > 0 } or { Decides: [], Arms: [] }) yield break;
         long rivals = !isCurve ? scenario.Sets.Count
-            : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(one => one.Value);
+            : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(pair => pair.Value);
         long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
-        int fewest = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
-        if (pairs == 0 || scenario.Seeds.Count >= fewest) yield break;
+        int min = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
+        if (pairs == 0 || scenario.Seeds.Count >= min) yield break;
         // Other subjects of an upgrade study, such as its stalls, need no verdict.
         if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })
             yield return new Note("seeds of a sweep",
                 Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {rivals:N0} ")
                 + Invariant($"different sets{(isCurve ? " at a level" : "")}, only their values; ")
-                + Invariant($"use at least {fewest}"));
+                + Invariant($"use at least {min}"));
     }
 
     /// <summary>Warns that listed sets get no line of a curve.</summary>

@@ -20,12 +20,12 @@ internal static class SwitchRules
         if (scenario.Pipeline is not { NodeSwitches: [_, ..] entries }) return [];
         var resolved = ResolvedScenario.OfAnySeed(scenario);
         IReadOnlyList<NodeSpec> nodes = resolved.Nodes;
-        NodeSelection candidates = new(nodes, scenario.Network.Regions, luck: null) { Groups = resolved.Groups };
-        bool Includes(NodeSet some, Role role) => some.Members.ToArray().Any(node => nodes[node].Role == role);
+        NodeSelection candidates = new(nodes, scenario.Network.Regions, random: null) { Groups = resolved.Groups };
+        bool Includes(NodeSet knownNodes, Role role) => knownNodes.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
-               from one in entry.Switches.Entries
-               where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(one))
-               select Idle(one, "node-switches", $"only {RoleOf(one)} nodes read it, and 'of' selects none");
+               from yamlEntry in entry.Switches.Entries
+               where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
+               select Idle(yamlEntry, "node-switches", $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
     }
 
     private static IEnumerable<Note> OfImages(PlannedRun run, Scenario scenario)
@@ -36,19 +36,19 @@ internal static class SwitchRules
         {
             string place = $"image '{image.Image.Name}'";
             foreach (string note in image.FlagNotes) yield return new Note($"flags of {place}", $"in {place}, {note}");
-            foreach (YamlEntry one in image.Switches?.Entries ?? [])
+            foreach (YamlEntry entry in image.Switches?.Entries ?? [])
             {
-                bool isSwitch = image.WrittenParameters?.Find(one.Key.Text) is null;
+                bool isSwitch = image.WrittenParameters?.Find(entry.Key.Text) is null;
                 if (isSwitch && scenario.Pipeline is null)
-                    yield return Idle(one, place, "the scenario has no transactions");
-                else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(one), index))
-                    yield return Idle(one, place, $"it applies to {RoleOf(one)} nodes, and none gets that image");
+                    yield return Idle(entry, place, "the scenario has no transactions");
+                else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(entry), index))
+                    yield return Idle(entry, place, $"it applies to {RoleOf(entry)} nodes, and none gets that image");
             }
         }
     }
 
-    private static string RoleOf(YamlEntry one) => NodesFormat.NameOf(OwnSwitchesFormat.ReaderOf(one));
+    private static string RoleOf(YamlEntry entry) => NodesFormat.NameOf(OwnSwitchesFormat.ReaderOf(entry));
 
-    private static Note Idle(YamlEntry one, string place, string why) =>
-        new($"{one.Key.Text} in {place}", $"'{one.Key.Text}' in {place} has no effect: {why}");
+    private static Note Idle(YamlEntry entry, string place, string why) =>
+        new($"{entry.Key.Text} in {place}", $"'{entry.Key.Text}' in {place} has no effect: {why}");
 }

@@ -54,7 +54,7 @@ internal static class TimingRules
             ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
             ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
             if (BoundaryCalls.IsOne(act.Call)) return OfBoundary(act.Call!, executed, sealedIn);
-            if (act.Call is not ContractCall.Emit { Event: var asked }) return null;
+            if (act.Call is not ContractCall.Emit { Event: var requested }) return null;
             string when = Invariant($"sealed near view {sealedIn}");
             ulong threshold = protocol.Spec.SafetyThreshold;
             if (act.ActiveView is { } active && active <= sealedIn + threshold)
@@ -62,7 +62,7 @@ internal static class TimingRules
                     Invariant($"reject view {active}, which is within the safety threshold of {threshold} views"),
                     Invariant($"write a view above {sealedIn + threshold}, or send it earlier"));
             ulong shortest = KeyValueSnapshot.ShortestExtension(threshold);
-            return asked switch
+            return requested switch
             {
                 ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Trouble(
                     when, "nodes",
@@ -78,20 +78,20 @@ internal static class TimingRules
         }
 
         private static Trouble? OfVersion(
-            ref ComponentVersion state, ServiceEvent.Activation asked, ulong sealedIn, string when)
+            ref ComponentVersion state, ServiceEvent.Activation requested, ulong sealedIn, string when)
         {
             ulong current = state.At(new View(sealedIn - 1));
-            if (asked.NewVersion == current + 1)
+            if (requested.NewVersion == current + 1)
             {
-                state = new ComponentVersion(current, new VersionUpgrade(asked.NewVersion, asked.ActiveView));
+                state = new ComponentVersion(current, new VersionUpgrade(requested.NewVersion, requested.ActiveView));
                 return null;
             }
 
             return new Trouble(when, "nodes",
-                Invariant($"reject version {asked.NewVersion}, as the chain has version {current} then"),
-                state.Upgrade is not { ActivationView.Value: var view } due || (asked.NewVersion != due.Version
-                    && asked.NewVersion != due.Version + 1) ? Invariant($"write version {current + 1}")
-                : asked.NewVersion == due.Version ? Invariant($"send it so that it is sealed before view {view}")
+                Invariant($"reject version {requested.NewVersion}, as the chain has version {current} then"),
+                state.Upgrade is not { ActivationView.Value: var view } due || (requested.NewVersion != due.Version
+                    && requested.NewVersion != due.Version + 1) ? Invariant($"write version {current + 1}")
+                : requested.NewVersion == due.Version ? Invariant($"send it so that it is sealed before view {view}")
                 : Invariant($"send it once version {due.Version} is active, after view {view}"));
         }
 

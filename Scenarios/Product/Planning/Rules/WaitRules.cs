@@ -20,8 +20,8 @@ internal static class WaitRules
     /// <summary>The edits without which <see cref="Compressed"/> would reject a study, as instructions.</summary>
     public static IEnumerable<string> EditsToCompress(WrittenScenario text, IEnumerable<StudyVariant> variants)
     {
-        if (variants.Any(one => one.Study.Runbook is not null)) yield return "remove 'recovery'";
-        if (text.Conditions.Any(one => one.Chance is not null)) yield return "remove 'chance'";
+        if (variants.Any(variant => variant.Study.Runbook is not null)) yield return "remove 'recovery'";
+        if (text.Conditions.Any(variant => variant.Chance is not null)) yield return "remove 'chance'";
     }
 
     /// <summary>How to turn compression off. Shorter times do so only if no factor is written.</summary>
@@ -37,7 +37,7 @@ internal static class WaitRules
     {
         if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;
         (SourcePosition at, string wait, string shorter) = scenario.Sets
-            .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(one => one is not null)!.Value;
+            .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(entry => entry is not null)!.Value;
         // The chances of conditions weigh the recoveries' downtimes.
         string alternative = scenario.Chances.All.Count > 0 ? "" : ", or remove 'recovery'";
         throw at.Error($"a recovery runs in real time, but time compression shortens {wait}; "

@@ -19,7 +19,7 @@ internal static class BugText
     public static string Describe(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
-        IEnumerable<string> bySet = faulty.GroupBy(one => StudyArms.SetOf(one.Set)).Select(same => Merged([.. same]));
+        IEnumerable<string> bySet = faulty.GroupBy(variant => StudyArms.SetOf(variant.Set)).Select(same => Merged([.. same]));
         return string.Join(", or ", bySet.Distinct());
     }
 
@@ -28,7 +28,7 @@ internal static class BugText
     {
         WrittenStudy study = variant.Study;
         bool reachesAll = bug.IsInBoth || study.Joiners is not null
-            || study.Strategies.Any(one => one != StrategySetup.Rolling);
+            || study.Strategies.Any(setup => setup != StrategySetup.Rolling);
         return [.. variant.Network.Nodes.Where(node => reachesAll || study.Rollout.Roles.Listed.Contains(node.Role))];
     }
 
@@ -38,7 +38,7 @@ internal static class BugText
         StudyBug[] bugs = BugsOf(faulty);
         string heights = Alternatives.Format(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
         string images = Alternatives.Format(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
-        string[] verifiers = [.. faulty.Zip(bugs, (one, bug) => bug.Conditions.Verifiers(Reached(one, bug)))
+        string[] verifiers = [.. faulty.Zip(bugs, (variant, bug) => bug.Conditions.Verifiers(Reached(variant, bug)))
             .Distinct()];
         return WrittenBugConditions.TextOf([.. bugs.Select(bug => bug.Conditions)])
             + (bugs.Any(bug => bug.From is not null) ? $", from height {heights}" : "")
@@ -61,5 +61,5 @@ internal static class BugText
         return distinct >= Keys.Aggregate(1.0, (product, key) => product * bugs.DistinctBy(key).Count());
     }
 
-    private static StudyBug[] BugsOf(StudyVariant[] faulty) => [.. faulty.Select(one => one.Study.Change.Bug!)];
+    private static StudyBug[] BugsOf(StudyVariant[] faulty) => [.. faulty.Select(variant => variant.Study.Change.Bug!)];
 }

@@ -40,11 +40,11 @@ internal sealed record CompressionLimit(int Factor, string Why)
     /// <summary>The edits after which all these limits allow a factor, as instructions.</summary>
     public static IEnumerable<string> Remedies(IReadOnlyList<CompressionLimit> limits, int factor) =>
     [
-        .. limits.Select(one => one.Needs).OfType<(string Input, SimDuration PerFactor)>()
+        .. limits.Select(limit => limit.Needs).OfType<(string Input, SimDuration PerFactor)>()
             .GroupBy(need => need.Input, need => need.PerFactor)
             .Select(same => Lengthen(same.Key, StudyText.Format(WholeHours(same.Max().Times(factor))))),
-        .. limits.Where(one => one.Needs is null)
-            .Select(one => one.Remedy ?? Invariant($"see that {one.Keeps} at a factor of {factor}"))
+        .. limits.Where(limit => limit.Needs is null)
+            .Select(limit => limit.Remedy ?? Invariant($"see that {limit.Keeps} at a factor of {factor}"))
             .Distinct(),
     ];
 

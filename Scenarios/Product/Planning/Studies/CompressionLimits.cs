@@ -8,10 +8,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The largest compression factor that each of a study's intervals and procedures allows.</summary>
 /// <param name="variant">The study in one set, in real time.</param>
 /// <param name="rollout">The longest rollout of any set.</param>
-/// <param name="leastDowntime">The median below which compression does not take the downtime.</param>
-/// <param name="leastSwapDelay">The same for the swap delay.</param>
+/// <param name="minDowntime">The median below which compression does not take the downtime.</param>
+/// <param name="minSwapDelay">The same for the swap delay.</param>
 internal sealed class CompressionLimits(
-    StudyVariant variant, SimDuration rollout, SimDuration leastDowntime, SimDuration leastSwapDelay)
+    StudyVariant variant, SimDuration rollout, SimDuration minDowntime, SimDuration minSwapDelay)
 {
     private const int Separation = StudyClock.Separation;
 
@@ -22,10 +22,10 @@ internal sealed class CompressionLimits(
 
     /// <summary>The shortest downtime that compression leaves, with the start-up.</summary>
     private SimDuration Downtime =>
-        StudyClock.AtLeast(network.Downtime - network.StartUp, operators.Downtime, leastDowntime) + network.StartUp;
+        StudyClock.AtLeast(network.Downtime - network.StartUp, operators.Downtime, minDowntime) + network.StartUp;
 
     private SimDuration SwapDelay =>
-        StudyClock.AtLeast(network.SwapDelay - network.StartUp, operators.SwapDelay, leastSwapDelay) + network.StartUp;
+        StudyClock.AtLeast(network.SwapDelay - network.StartUp, operators.SwapDelay, minSwapDelay) + network.StartUp;
 
     /// <summary>The study's values of the inputs that compression divides, and that limit its factor.</summary>
     public static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
@@ -54,8 +54,8 @@ internal sealed class CompressionLimits(
             ("restarts-every", study.Restarts is { For: null, Every: var every } ? every : null),
             ("restores-every", study.RestoreRate?.MeanBetween),
         ];
-        foreach ((string input, SimDuration? between) in stops.Where(one => one.Between is not null)
-            .OrderBy(one => one.Between))
+        foreach ((string input, SimDuration? between) in stops.Where(stop => stop.Between is not null)
+            .OrderBy(stop => stop.Between))
         {
             yield return Get(input, ("the time between a node's stops", between!.Value), 100,
                 ("a restart", Downtime + network.LoadState));
@@ -86,7 +86,7 @@ internal sealed class CompressionLimits(
             ("detection", SimDuration.Max(network.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
             ("a restart", Downtime + network.LoadState),
             ("a swap", SwapDelay + network.LoadState),
-        ]).MaxBy(one => one.Item2);
+        ]).MaxBy(entry => entry.Item2);
         if (waves.OneByOne is { WaveLength: var wave })
         {
             yield return Get("soak", ("a wave", wave), Separation, slowest);
@@ -114,7 +114,7 @@ internal sealed class CompressionLimits(
         // Waves that go one by one take the time that they need.
         if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
         long inStep = network.StartUp + waves.CatchUp > SimDuration.Zero ? 1
-            : StudyClock.Median(operators.Downtime).Nanoseconds / leastDowntime.Nanoseconds;
+            : StudyClock.Median(operators.Downtime).Nanoseconds / minDowntime.Nanoseconds;
         return CompressionLimit.Of(long.Max(inStep, waves.Slot.Nanoseconds / batches.Nanoseconds),
             $"a wave ({StudyText.Interval(waves.Slot)})",
             $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts") with

@@ -81,7 +81,7 @@ internal sealed class ExpectedStarts
                 : EventScreen.OfCrashes(spec, Role.Execution, period)),
             (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
         ];
-        screens = [.. all.Where(one => one.Screen is not null).Select(one => (one.Kind, one.Screen!))];
+        screens = [.. all.Where(entry => entry.Screen is not null).Select(entry => (entry.Kind, entry.Screen!))];
     }
 
     /// <summary>When the chain is expected to reach the activation.</summary>
@@ -91,7 +91,7 @@ internal sealed class ExpectedStarts
     public int Nodes => members.Length;
 
     /// <summary>The mean number of node starts per seed, a measure of the cost of a prediction.</summary>
-    public double MeanCount => Nodes + screens.Sum(one => one.Screen.ExpectedEvents);
+    public double MeanCount => Nodes + screens.Sum(entry => entry.Screen.ExpectedEvents);
 
     /// <summary>When governance announces the upgrade; the start of the run if it does not.</summary>
     public static SimTime AnnouncementOf(PlannedRun run) =>
@@ -126,10 +126,10 @@ internal sealed class ExpectedStarts
     /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
     public List<ExpectedStart> Under(ulong seed)
     {
-        KeyedRandom luck = new(seed);
-        KeyedRandom.Purpose pauses = luck.For(Pauses);
+        KeyedRandom random = new(seed);
+        KeyedRandom.Purpose pauses = random.For(Pauses);
         starts.Clear();
-        foreach (Member member in members) starts.Add(member.Joins ? Join(member, luck) : Upgrade(member, luck));
+        foreach (Member member in members) starts.Add(member.Joins ? Join(member, random) : Upgrade(member, random));
         foreach ((CaseKind kind, EventScreen screen) in screens)
         {
             due.Clear();
@@ -156,12 +156,12 @@ internal sealed class ExpectedStarts
         return starts;
     }
 
-    private ExpectedStart Join(Member member, KeyedRandom luck)
+    private ExpectedStart Join(Member member, KeyedRandom random)
     {
         bool isEarly = earlyJoiners >= joiners.Length
-            || NodeSelection.RankOf(luck.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
+            || NodeSelection.RankOf(random.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
         SimTime at = joinTimes[isEarly ? 0 : 1];
-        bool isNew = NodeSelection.IsKept(luck.For(NewJoiners), member.Key, onNewImage);
+        bool isNew = NodeSelection.IsKept(random.For(NewJoiners), member.Key, onNewImage);
         times[member.Node] = (at, isNew ? at : SimTime.Never);
         return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
     }
@@ -170,12 +170,12 @@ internal sealed class ExpectedStarts
     /// Predicts a node's upgrade by a rollout. A node that no rollout reaches gets the new image after it stops at
     /// activation.
     /// </summary>
-    private ExpectedStart Upgrade(Member member, KeyedRandom luck)
+    private ExpectedStart Upgrade(Member member, KeyedRandom random)
     {
         (SimTime installed, SimTime? upgraded) = (SimTime.Never, null);
         foreach ((Rollout rollout, Predicate<KeyedRandom> omits) in member.Rollouts)
         {
-            if (rollout.NeverPerMillion > 0 && omits(luck)) continue;
+            if (rollout.NeverPerMillion > 0 && omits(random)) continue;
             if (rollout.Restarts) upgraded = rollout.From + (Activation - rollout.From).Times(1, 2);
             installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
         }

@@ -33,14 +33,14 @@ internal sealed class OneByOneWaves
     /// <summary>The time allowed for all waves.</summary>
     public SimDuration Length => WaveLength.Times(Sizes.Count);
 
-    /// <param name="of">Selects the execution nodes.</param>
-    public PlannedRollout Rollout(YamlMapping of, SimDuration from)
+    /// <param name="mapping">Selects the execution nodes.</param>
+    public PlannedRollout Rollout(YamlMapping mapping, SimDuration from)
     {
         // Late operators leave their waves and return together, so only an offline limit keeps them apart.
         long? limit = rollout.Late is null ? null : role.LimitFor(Sizes.Max());
         // Beside a limit, only a gate lets the soak time wait for a node. Without one, each wave takes its allowance.
         bool isTimed = limit is not null && role.WaitsForCatchUp && rollout.Gate is null && Sizes.Count > 1;
-        return new PlannedRollout("new", of, from, SimDuration.Zero, limit, rollout.Never, isTimed ? role.Turn : null)
+        return new PlannedRollout("new", mapping, from, SimDuration.Zero, limit, rollout.Never, isTimed ? role.Turn : null)
         {
             Waves = [.. Sizes.Select(size => new Wave.Canaries(size, rollout.Soak))],
             Gate = role.Gate,

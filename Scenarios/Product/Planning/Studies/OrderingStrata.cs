@@ -38,20 +38,20 @@ internal static class OrderingStrata
     {
         if (cause.MinSeeds > written.Count)
             throw cause.At.Error(Invariant($"'min-seeds' can be at most the number of 'seeds', {written.Count}"));
-        int least = !cause.IsByWeight ? written.Count
+        int min = !cause.IsByWeight ? written.Count
             : cause.MinSeeds ?? (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
         (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
-        int most = MaxSearches * screening.Strata.Min(stratum => stratum.Schedules);
-        if (prediction is not null && least > most)
-            throw cause.At.Error(Invariant($"finding {least:N0} seeds in the rarest stratum would take too ")
-                + Invariant($"long; use at most {most:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
-        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocated(written, least, screening, prediction)];
-        return (new SeedStrata(cause, 1, seeds.ToDictionary(one => one.Seed, _ => Stratum.ByOrderings))
+        int max = MaxSearches * screening.Strata.Min(stratum => stratum.Schedules);
+        if (prediction is not null && min > max)
+            throw cause.At.Error(Invariant($"finding {min:N0} seeds in the rarest stratum would take too ")
+                + Invariant($"long; use at most {max:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
+        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocated(written, min, screening, prediction)];
+        return (new SeedStrata(cause, 1, seeds.ToDictionary(entry => entry.Seed, _ => Stratum.ByOrderings))
         {
             Screening = screening,
-            LostNodes = seeds.ToDictionary(one => one.Seed, one => one.Lost),
+            LostNodes = seeds.ToDictionary(entry => entry.Seed, seed => seed.Lost),
             Ordinary = new HashSet<ulong>(cause.IsByWeight && prediction is not null ? written : []),
-        }, [.. seeds.Select(one => one.Seed)]);
+        }, [.. seeds.Select(entry => entry.Seed)]);
     }
 
     /// <summary>
@@ -85,7 +85,7 @@ internal static class OrderingStrata
 
     private static Candidate CandidateOf(Scenario scenario, int index)
     {
-        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], isWatched: false)(scenario.Seeds[0]);
+        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], checksInvariants: false)(scenario.Seeds[0]);
         OrderingArm arm = scenario.ArmMechanisms[index];
         NoGain? reason = !arm.Strategy.HasActivation ? NoGain.NoActivation
             : run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? NoGain.Bug
@@ -109,13 +109,13 @@ internal static class OrderingStrata
     /// file's first ones.
     /// </summary>
     private static IEnumerable<(ulong, NodeRange)> Allocated(
-        IReadOnlyList<ulong> written, int least, OrderingScreening screening, LostNodes? prediction)
+        IReadOnlyList<ulong> written, int min, OrderingScreening screening, LostNodes? prediction)
     {
         int[] own = [.. written.Select(seed => StratumOf(seed, screening, prediction))];
-        int[] lacking = [.. screening.Strata.Select((_, stratum) => least - own.Count(one => one == stratum))];
+        int[] lacking = [.. screening.Strata.Select((_, stratum) => min - own.Count(number => number == stratum))];
         foreach ((int i, ulong seed) in written.Index())
         {
-            ulong[] first = i < least ? FirstOfEach(seed, screening, prediction) : [];
+            ulong[] first = i < min ? FirstOfEach(seed, screening, prediction) : [];
             foreach ((int stratum, ScreenedStratum screened) in screening.Strata.Index())
             {
                 if (stratum == own[i]) yield return (seed, screened.LostNodes);
@@ -136,7 +136,7 @@ internal static class OrderingStrata
             open--;
         }
 
-        return [.. found.Select(one => one!.Value)];
+        return [.. found.Select(number => number!.Value)];
     }
 
     private static int StratumOf(ulong seed, OrderingScreening screening, LostNodes? prediction)

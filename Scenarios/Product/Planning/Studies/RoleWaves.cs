@@ -44,8 +44,8 @@ internal sealed class RoleWaves
         total = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
         long atOnce = limit / heaviest;
         // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
-        int most = rollout.Late is not null || WaitsForCatchUp ? Count : largest;
-        Limit = atOnce < most ? LimitFor(1) : null;
+        int max = rollout.Late is not null || WaitsForCatchUp ? Count : largest;
+        Limit = atOnce < max ? LimitFor(1) : null;
         IsRaised = allowed < heaviest;
         (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
 

@@ -25,16 +25,16 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
         (string Set, (double Least, double Most) Of)[] limits =
             [.. sets.Where(set => SizeIn(set.Study) > 0).Select(set => (set.Set.Name, LimitsIn(set)))];
         return limits.Length == 0 ? common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(InAll)
-            : Variant([.. limits.Select(one => (one.Set, one.Of.Least))])
-                .Concat(Variant([.. limits.Select(one => (one.Set, one.Of.Most))]));
+            : Variant([.. limits.Select(limit => (limit.Set, limit.Of.Least))])
+                .Concat(Variant([.. limits.Select(limit => (limit.Set, limit.Of.Most))]));
     }
 
     /// <summary>A share of 100% stays. Any other value at its limit rules the variant out, which is reported.</summary>
     private IEnumerable<ModelVariant> Variant((string Set, double Factor)[] limits)
     {
-        var isStuck = limits.ToLookup(one => NameOf(one.Factor) is "x1");
+        var isStuck = limits.ToLookup(limit => NameOf(limit.Factor) is "x1");
         if (!isStuck[false].Any()) yield break;
-        double factor = isStuck[false].MinBy(one => Math.Abs(one.Factor - 1)).Factor;
+        double factor = isStuck[false].MinBy(entry => Math.Abs(entry.Factor - 1)).Factor;
         yield return StudyInputs.Variant(NameOf(factor), Yaml.Mapping()) with
         {
             Rewrite = text => !isStuck[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
@@ -66,7 +66,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     private (double, double) LimitsIn(StudyVariant set)
     {
         (double size, double lower) = (SizeIn(set.Study), 1.0 / range.Factor);
-        double UpTo(double most) => Math.Clamp(most / size, 1, range.Factor);
+        double UpTo(double max) => Math.Clamp(max / size, 1, range.Factor);
         return range.Kind switch
         {
             RangeKind.Rate =>
@@ -96,7 +96,7 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
                 Yaml.Mapping((key, Overrides.Study(scaled, set))))))],
         };
 
-        YamlMapping Put(YamlMapping own, YamlMapping before, YamlMapping now) => parts.Aggregate(own, (keys, part) =>
+        YamlMapping Put(YamlMapping mapping, YamlMapping before, YamlMapping now) => parts.Aggregate(mapping, (keys, part) =>
             Times(part.QuantityIn(before), factor) is { } value
                 && FlowText.Format(value) != FlowText.Format(part.ValueIn(now)!)
                 ? part.Put(keys, Yaml.At(text.Study!.At, value))

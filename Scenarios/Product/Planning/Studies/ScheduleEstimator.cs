@@ -37,7 +37,7 @@ internal sealed class ScheduleEstimator
         (set, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
         isUnsafe = starts.ByOrdering(IsUnsafe);
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
-        double affected = upgrade.Images[1].Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion) / 1e9;
+        double affected = upgrade.Images[1].Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
         double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
             / starts.Activation.TotalSeconds;
@@ -76,7 +76,7 @@ internal sealed class ScheduleEstimator
     public static ScheduleEstimate? Estimate(Scenario scenario, int arm, int? schedules = null)
     {
         if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
-        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[arm], isWatched: false)(scenario.Seeds[0]);
+        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[arm], checksInvariants: false)(scenario.Seeds[0]);
         return IsSteady(run) ? new ScheduleEstimator(run).Sample(schedules) : null;
     }
 
@@ -120,7 +120,7 @@ internal sealed class ScheduleEstimator
         [
             .. Enum.GetValues<CaseKind>()
                 .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.Nodes / count))
-                .Where(one => one.Share > 0).OrderByDescending(one => one.Share),
+                .Where(causeShare => causeShare.Share > 0).OrderByDescending(causeShare => causeShare.Share),
         ]);
 
         double Error() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
@@ -133,7 +133,7 @@ internal sealed class ScheduleEstimator
         foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
             if (isUnsafe(start)) exposed.Add(start);
 
-        exposed.Sort((one, other) => (one.Node, one.At, one.Kind).CompareTo((other.Node, other.At, other.Kind)));
+        exposed.Sort((start, other) => (start.Node, start.At, start.Kind).CompareTo((other.Node, other.At, other.Kind)));
         (double total, double correct, int node) = (0, 1, -1);
         foreach (ExpectedStart start in exposed)
         {

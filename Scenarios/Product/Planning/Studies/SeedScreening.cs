@@ -75,10 +75,10 @@ internal static class SeedScreening
             if (i < without) seeds.Add((First(screen, seed, isDue: false), Stratum.WithoutCause));
         }
 
-        foreach ((ParameterSet set, EventScreen? own) in scenario.Sets.Zip(screens))
+        foreach ((ParameterSet set, EventScreen? ownScreen) in scenario.Sets.Zip(screens))
         {
-            if (own is null || Math.Abs(own.ExpectedEvents / screen.ExpectedEvents - 1) > 1e-9
-                || seeds.Exists(one => own.IsDueUnder(one.Seed) != (one.Stratum == Stratum.WithCause)))
+            if (ownScreen is null || Math.Abs(ownScreen.ExpectedEvents / screen.ExpectedEvents - 1) > 1e-9
+                || seeds.Exists(entry => ownScreen.IsDueUnder(entry.Seed) != (entry.Stratum == Stratum.WithCause)))
                 throw set.At.Error($"'rare-cause' screens the seeds once for all sets, but '{set.Name}' has other "
                     + $"{KeyOf(cause)} or other DKG periods than the rest; give all sets the same 'every', "
                     + "'phase' and 'across', or write a second scenario");
@@ -87,9 +87,9 @@ internal static class SeedScreening
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
         return scenario with
         {
-            Seeds = [.. seeds.Select(one => one.Seed).Union(more)],
+            Seeds = [.. seeds.Select(entry => entry.Seed).Union(more)],
             HasBareSeed = false,
-            Strata = new SeedStrata(cause, probability, seeds.ToDictionary(one => one.Seed, one => one.Stratum)),
+            Strata = new SeedStrata(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum)),
             Notes = probability < Common ? scenario.Notes :
             [
                 .. scenario.Notes,
@@ -106,8 +106,8 @@ internal static class SeedScreening
         {
             foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;
             if (strata.Ordinary.Count is > 0 and var own)
-                yield return "Seeds by stratum: " + string.Join(", ", screening.Strata.Select(one =>
-                        Invariant($"{strata.LostNodes.Values.Count(one.LostNodes.Equals)}")))
+                yield return "Seeds by stratum: " + string.Join(", ", screening.Strata.Select(stratum =>
+                        Invariant($"{strata.LostNodes.Values.Count(stratum.LostNodes.Equals)}")))
                     + Invariant($" (the file's {own}, and {strata.BySeed.Count - own} that fill up rare strata).");
             else if (count > 1)
                 yield return Invariant($"Screened seeds: {strata.BySeed.Count / count} in each stratum.");
@@ -122,7 +122,7 @@ internal static class SeedScreening
     /// <summary>The test for whether a seed schedules the rare event; null if the set has no such event.</summary>
     private static EventScreen? ScreenOf(Scenario scenario, ParameterSet set, WrittenRareCause cause)
     {
-        RunSpec spec = Plan.BySeed(scenario, set, isWatched: false)(scenario.Seeds[0]).Spec;
+        RunSpec spec = Plan.BySeed(scenario, set, checksInvariants: false)(scenario.Seeds[0]).Spec;
         Window period = new(scenario.DivergenceWindow!.From, scenario.DivergenceWindow.LastEntry);
         return cause.Event == CaseKind.Restore
             ? EventScreen.OfRestores(spec, cause.Role, period)
@@ -147,10 +147,10 @@ internal static class SeedScreening
         if (probability < MinProbability)
             throw cause.At.Error($"{occurs}, and the limit of screening is "
                 + $"{RareCauseText.Chance(MinProbability)}; {scale}");
-        long most = (long)(MaxDraws * probability / screen.Nodes);
-        if (written.Count > most)
+        long max = (long)(MaxDraws * probability / screen.Nodes);
+        if (written.Count > max)
             throw cause.At.Error(Invariant($"{occurs}, so screening for {written.Count:N0} seeds would take too long; ")
-                + (most > 0 ? Invariant($"use at most {most:N0} seeds, or ") : "") + scale);
+                + (max > 0 ? Invariant($"use at most {max:N0} seeds, or ") : "") + scale);
     }
 
     private static ulong First(EventScreen screen, ulong seed, bool isDue)

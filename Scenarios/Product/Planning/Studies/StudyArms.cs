@@ -25,9 +25,9 @@ internal static class StudyArms
     public static PlannedArm[] List(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
-        bool namesStrategy = variants.Any(one => one.Study.Strategies.Count > 1)
+        bool namesStrategy = variants.Any(variant => variant.Study.Strategies.Count > 1)
             || (!hasSets && text.Sets[0].Levels.Count == 0);
-        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(one => SetOf(one.Set))];
+        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(variant => SetOf(variant.Set))];
         // For compatibility, arm names drop a set name's trailing plus, unless two sets would then collide.
         ILookup<string, string> alike = sets.Select(set => set.Key).ToLookup(name => name.TrimEnd('+'));
         PlannedArm[] arms =
@@ -54,7 +54,7 @@ internal static class StudyArms
     public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
     {
         var lines = SweepLines.Of(arms);
-        WrittenLimit[] expected = [.. text.Expectations.Select(one => Resolved(one.Written!))];
+        WrittenLimit[] expected = [.. text.Expectations.Select(expectation => Resolved(expectation.Written!))];
         WrittenLimit[] limits = [.. text.Limits.Select(Resolved)];
         if (arms.Count == 1 && text.Challenge is [{ At: var challenge }, ..])
             throw challenge.Error("'challenge' needs a verdict to test: at least two sets or strategies");

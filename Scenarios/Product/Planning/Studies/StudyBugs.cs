@@ -29,7 +29,7 @@ internal static class StudyBugs
         [
             ("effect", bug.Effect), DifferenceFormat.Entry(bug.Difference), ("from-height", from),
             ("below-height", last + 1),
-            .. bug.Conditions.Keys.Entries.Select(one => (one.Key.Text, (object?)one.Value)),
+            .. bug.Conditions.Keys.Entries.Select(entry => (entry.Key.Text, (object?)entry.Value)),
         ]);
         if (!bug.IsInBoth) return faulty;
         return faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) };
@@ -48,8 +48,8 @@ internal static class StudyBugs
 
         if (bug.Memory == 0) yield break;
         SimDuration memory = variant.Network.TargetView.Times(bug.Memory);
-        (string name, SimDuration? shortest) = Intervals(variant).Where(one => one.Length > SimDuration.Zero)
-            .MinBy(one => one.Length);
+        (string name, SimDuration? shortest) = Intervals(variant).Where(entry => entry.Length > SimDuration.Zero)
+            .MinBy(entry => entry.Length);
         yield return (shortest!.Value.Nanoseconds / memory.Times(Separation).Nanoseconds,
             $"{name} ({StudyText.Interval(StudySchedule.Seconds(shortest.Value))})",
             Invariant($"{Separation} times as long as the bug's memory ({StudyText.Span(memory)})"));
@@ -62,7 +62,7 @@ internal static class StudyBugs
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;
         int nodes = network.Nodes.Count(node => node.Role == Role.Execution);
-        bool hasWaves = study.Strategies.Any(one => one.RollsOutExecution);
+        bool hasWaves = study.Strategies.Any(setup => setup.RollsOutExecution);
         return
         [
             hasWaves ? ("the time between two upgrades of execution nodes", variant.Waves.Length.Times(1, nodes))

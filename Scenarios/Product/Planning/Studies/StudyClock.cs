@@ -34,7 +34,7 @@ internal sealed class StudyClock
     private static readonly SimDuration Uncompressed = SimDuration.FromSeconds(366 * 86_400);
 
     /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
-    private readonly SimDuration leastDowntime, leastSwapDelay;
+    private readonly SimDuration minDowntime, minSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
     private readonly (int Factor, SourcePosition At)? written;
@@ -52,32 +52,32 @@ internal sealed class StudyClock
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
         (this.variants, written) = (variants, text.Study!.Compression);
-        (leastDowntime, leastSwapDelay) =
+        (minDowntime, minSwapDelay) =
             (Min(InputList.FindByName("downtime")!), Min(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
-        rollout = variants.Max(one => one.Waves.Length);
+        rollout = variants.Max(variant => variant.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
         string? timed = InjectedFaults.FirstIn(text) is { } trouble ? trouble
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
-                || text.Conditions.Any(one => one.LiveChanges.Count > 0) ? SetConfigFormat.Name
-            : variants.Any(one => one.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
+                || text.Conditions.Any(variant => variant.LiveChanges.Count > 0) ? SetConfigFormat.Name
+            : variants.Any(variant => variant.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
         if (timed is not null && written is ( > 1, var at))
             throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
-        bool isLong = variants.Any(one => one.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
-        foreach (StudyVariant one in variants) StudyProcedures.ValidateCompression(one.Study, written?.Factor, isLong);
+        bool isLong = variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
+        foreach (StudyVariant variant in variants) StudyProcedures.ValidateCompression(variant.Study, written?.Factor, isLong);
         CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
-            .Select(one => CompressionLimit.Of(one.Factor, one.Subject, one.Predicate))];
+            .Select(entry => CompressionLimit.Of(entry.Factor, entry.Subject, entry.Predicate))];
         CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
-        if (written is var (factor, place) && ofBugs.MinBy(one => one.Factor) is { } strictest
+        if (written is var (factor, position) && ofBugs.MinBy(compressionLimit => compressionLimit.Factor) is { } strictest
             && factor > strictest.Factor)
-            throw place.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
-                + SmallerFactor(limits.Min(one => one.Factor)));
+            throw position.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
+                + SmallerFactor(limits.Min(compressionLimit => compressionLimit.Factor)));
         if (timed is not null)
             limits = [new(1, $"'{timed}' cannot be compressed") { Remedy = $"remove '{timed}'" }, .. limits];
         (CompressionLimit, bool)? ofLongWaits =
             StudyOutages.Longest(variants) >= ShortestReal ? WithLongOutages(limits) : WithOldBackups(limits);
-        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(one => one.Factor)!, false);
+        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(compressionLimit => compressionLimit.Factor)!, false);
         HasLongTimes = HasRealDurations || ofLongWaits is not null;
         Factor = written?.Factor ?? (HasLongTimes ? limit.Factor : 1);
         RestoreTail = BackupAges.Followed(variants, rollout, Factor);
@@ -105,8 +105,8 @@ internal sealed class StudyClock
     /// <summary>The time compression; null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
-        ShortensDowntimes = variants.Select(one => OperatorsOf(one.Study)).Any(operators =>
-            Median(operators.Downtime) > leastDowntime || Median(operators.SwapDelay) > leastSwapDelay),
+        ShortensDowntimes = variants.Select(variant => OperatorsOf(variant.Study)).Any(operators =>
+            Median(operators.Downtime) > minDowntime || Median(operators.SwapDelay) > minSwapDelay),
         ExceedsRule = Factor > limit.Factor,
     };
 
@@ -122,8 +122,8 @@ internal sealed class StudyClock
     /// times.</summary>
     public string Downtimes(StudyVariant variant)
     {
-        if (variants.Any(one => one.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
-        if (variants.Any(one => one.Study.IsRealAroundHeight))
+        if (variants.Any(studyVariant => studyVariant.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
+        if (variants.Any(studyVariant => studyVariant.Study.IsRealAroundHeight))
             return "Downtimes and the verifiers' restarts around the height are not compressed.";
         OperatorSpec simulated = OperatorsOf(Compressed(variant));
         (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
@@ -138,17 +138,17 @@ internal sealed class StudyClock
             if (Factor > limit.Factor)
                 yield return Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows ")
                     + Invariant($"{limit.Factor}; remove the key to use that factor");
-            if (written is null && variants.Max(one => one.Study.Rollout.Late?.By) is { } late
+            if (written is null && variants.Max(variant => variant.Study.Rollout.Late?.By) is { } late
                 && Simulated(late) > ShortestReal.Times(2))
                 yield return $"each run simulates {StudyText.Interval(Simulated(late))} until the late operators "
                     + $"return, which is slow, as {limit.Why}; {RemedyForLateness(late)}";
             if (SlowedByOneSet() is { } slow) yield return slow;
-            if (Factor > 1 && variants.Any(one => one.Study is { Runbook: not null, Change.Bug: not null }))
+            if (Factor > 1 && variants.Any(variant => variant.Study is { Runbook: not null, Change.Bug: not null }))
                 yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
                     + "and more outages wait for the bug's fix; write a smaller 'time-compression' to measure them";
-            if (IsOutOfScale(one => one.Downtime, leastDowntime) || IsOutOfScale(one => one.SwapDelay, leastSwapDelay))
-                yield return $"time compression shortens no downtime below {StudyText.Span(leastDowntime)} and no swap "
-                    + $"delay below {StudyText.Span(leastSwapDelay)}, so the sets' different 'operators' are not to "
+            if (IsOutOfScale(spec => spec.Downtime, minDowntime) || IsOutOfScale(spec => spec.SwapDelay, minSwapDelay))
+                yield return $"time compression shortens no downtime below {StudyText.Span(minDowntime)} and no swap "
+                    + $"delay below {StudyText.Span(minSwapDelay)}, so the sets' different 'operators' are not to "
                     + "scale; write a smaller 'time-compression' to compare them";
         }
     }
@@ -171,7 +171,7 @@ internal sealed class StudyClock
     public RealClock RealClockOf(StudyVariant variant)
     {
         (OperatorSpec real, OperatorSpec simulated) = (OperatorsOf(variant.Real.Study), OperatorsOf(variant.Study));
-        return new RealClock(Factor, Ratio(one => one.Downtime), Ratio(one => one.SwapDelay));
+        return new RealClock(Factor, Ratio(spec => spec.Downtime), Ratio(spec => spec.SwapDelay));
 
         double Ratio(Func<OperatorSpec, Quantiles> delay) => Median(delay(simulated)) is { Nanoseconds: > 0 } time
             ? Median(delay(real)).TotalSeconds / time.TotalSeconds
@@ -217,14 +217,14 @@ internal sealed class StudyClock
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
         WrittenStudy shortened = StudyFormat.Key.Read(InputList.InStudies
-            .Where(one => one.Field.CompressedDownTo is not null)
+            .Where(path => path.Field.CompressedDownTo is not null)
             .Aggregate(study.Keys, Shortened).Find(StudyFormat.Key.Key)!);
         var intervals = CompressionLimits.Intervals(variant)
-            .Where(one => !KeepsRollout || one.Input.Names[0] is not CompressionLimit.Rollout);
-        WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, one) =>
-            InputPath.Scaled(one.Value, Simulated) is var value && one.Input.Field.Shape.Takes(value)
-                ? one.Input.Put(keys, Yaml.At(study.At, value))
-                : throw TooLarge($"only {FlowText.Format(value)} for {one.Input.Field.CompressedAs}"))
+            .Where(entry => !KeepsRollout || entry.Input.Names[0] is not CompressionLimit.Rollout);
+        WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, entry) =>
+            InputPath.Scaled(entry.Value, Simulated) is var value && entry.Input.Field.Shape.Takes(value)
+                ? entry.Input.Put(keys, Yaml.At(study.At, value))
+                : throw TooLarge($"only {FlowText.Format(value)} for {entry.Input.Field.CompressedAs}"))
             .Find(StudyFormat.Key.Key)!);
         divided = divided with
         {
@@ -236,12 +236,12 @@ internal sealed class StudyClock
         if (waves.OneByOne is not null) return divided;
         if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
         SimDuration over = divided.Rollout.Over!.Value.Time;
-        SimDuration least = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.Network.StartUp)
+        SimDuration min = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.Network.StartUp)
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
-        if (least > over.Times(101, 100))
-            throw TooLarge($"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(least)}");
-        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, least), study.At) } };
+        if (min > over.Times(101, 100))
+            throw TooLarge($"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(min)}");
+        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, min), study.At) } };
     }
 
     public static SimDuration Milliseconds(SimDuration time) =>
@@ -253,9 +253,9 @@ internal sealed class StudyClock
     /// Whether compression distorts the ratios between the parameter sets' operator delays. It does if their medians
     /// differ and the shortest would fall below <c>least</c>.
     /// </summary>
-    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration least) =>
-        Factor > 1 && variants.Select(one => Median(time(OperatorsOf(one.Study)))).Distinct().ToArray()
-            is { Length: > 1 } times && Simulated(times.Min()) < least;
+    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration min) =>
+        Factor > 1 && variants.Select(variant => Median(time(OperatorsOf(variant.Study)))).Distinct().ToArray()
+            is { Length: > 1 } times && Simulated(times.Min()) < min;
 
     public static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
@@ -263,11 +263,11 @@ internal sealed class StudyClock
     /// <summary>
     /// Scales a delay so that its distribution's median falls to <c>least</c>; never lengthens the delay.
     /// </summary>
-    public static SimDuration AtLeast(SimDuration time, Quantiles of, SimDuration least) =>
-        Median(of) > least ? time.Times(least.Nanoseconds, Median(of).Nanoseconds) : time;
+    public static SimDuration AtLeast(SimDuration time, Quantiles quantiles, SimDuration min) =>
+        Median(quantiles) > min ? time.Times(min.Nanoseconds, Median(quantiles).Nanoseconds) : time;
 
     private IEnumerable<CompressionLimit> Limits(StudyVariant variant) =>
-        new CompressionLimits(variant, rollout, leastDowntime, leastSwapDelay).All();
+        new CompressionLimits(variant, rollout, minDowntime, minSwapDelay).All();
 
     /// <summary>The limit if the longest time offline calls for compression, and whether the rollout is kept.</summary>
     /// <exception cref="ScenarioException">Other keys would leave over an hour offline to simulate.</exception>
@@ -278,37 +278,37 @@ internal sealed class StudyClock
             ("the longest time offline", longest), Separation, ("detection", DivergenceWindow.FollowUp));
         CompressionLimit[] blocks = [.. variants.Select(StudyOutages.OneBlock).OfType<CompressionLimit>()];
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit[] binding = [.. limits.Where(one => !(isIncidental && one.LimitsRollout))];
-        int wanted = blocks.Append(enough).Min(one => one.Factor);
+        CompressionLimit[] binding = [.. limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))];
+        int wanted = blocks.Append(enough).Min(block => block.Factor);
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
-        if (written is null && binding.Where(one => one.Factor < needed).MinBy(one => one.Factor) is { } strictest)
+        if (written is null && binding.Where(candidate => candidate.Factor < needed).MinBy(candidate => candidate.Factor) is { } strictest)
         {
             IEnumerable<string> remedies =
-                CompressionLimit.Remedies([.. binding.Where(one => one.Factor < wanted)], wanted)
+                CompressionLimit.Remedies([.. binding.Where(candidate => candidate.Factor < wanted)], wanted)
                     .Concat(editsToCompress);
             int allowed = editsToCompress.Any() ? 1 : strictest.Factor;
-            throw variants.First(one => one.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
+            throw variants.First(variant => variant.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
                 $"{StudyText.Interval(longest)} offline is slow to simulate without time compression, and "
                 + $"{strictest.Why}. To compress it, {string.Join(", and ", remedies)}. To wait for long runs "
                 + Invariant($"instead, write 'time-compression: {allowed}'"));
         }
 
-        CompressionLimit own = binding.Append(enough).MinBy(one => one.Factor)!;
-        CompressionLimit usual = limits.MinBy(one => one.Factor)!;
+        CompressionLimit compressionLimit = binding.Append(enough).MinBy(candidate => candidate.Factor)!;
+        CompressionLimit usual = limits.MinBy(candidate => candidate.Factor)!;
         bool keepsRollout = isIncidental
-            && limits.Any(one => one.LimitsRollout && one.Factor < (written?.Factor ?? own.Factor));
-        return (keepsRollout || !HasRealDurations ? own : usual, keepsRollout);
+            && limits.Any(candidate => candidate.LimitsRollout && candidate.Factor < (written?.Factor ?? compressionLimit.Factor));
+        return (keepsRollout || !HasRealDurations ? compressionLimit : usual, keepsRollout);
     }
 
     /// <summary>The same if only more compression lets the runs hold some backups' age; otherwise null.</summary>
     private (CompressionLimit, bool)? WithOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit own = limits.Where(one => !(isIncidental && one.LimitsRollout)).MinBy(one => one.Factor)
+        CompressionLimit compressionLimit = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout)).MinBy(candidate => candidate.Factor)
             ?? limits[0];
-        int usual = limits.Min(one => one.Factor);
-        if (!BackupAges.AreHeldOnlyAt(own.Factor, HasRealDurations ? usual : 1, variants, rollout)) return null;
-        return (own, isIncidental && usual < (written?.Factor ?? own.Factor));
+        int usual = limits.Min(candidate => candidate.Factor);
+        if (!BackupAges.AreHeldOnlyAt(compressionLimit.Factor, HasRealDurations ? usual : 1, variants, rollout)) return null;
+        return (compressionLimit, isIncidental && usual < (written?.Factor ?? compressionLimit.Factor));
     }
 
     /// <summary>How to shorten runs that wait long for late operators.</summary>
@@ -318,7 +318,7 @@ internal sealed class StudyClock
         if (limit.Needs is null || editsToCompress.Any()) return $"write {Shorter}";
         int wanted = (int)(late.Nanoseconds / ShortestReal.Nanoseconds);
         if (!limit.LimitsRollout) return $"{CompressionLimit.Remedies([limit], wanted).Single()}, or write {Shorter}";
-        return variants.All(one => one.Study.GoesOneByOne) ? $"write a longer 'soak' or {Shorter}"
+        return variants.All(variant => variant.Study.GoesOneByOne) ? $"write a longer 'soak' or {Shorter}"
             : $"write the rollout's real length, such as 'over: 2d', or {Shorter}";
     }
 
@@ -326,8 +326,8 @@ internal sealed class StudyClock
     private string? SlowedByOneSet()
     {
         if (written is not null || KeepsRollout || Simulated(rollout) <= ShortestReal.Times(2)) return null;
-        (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(one => one.Overrides.Count == 0)
-            .Select(one => (one.Set.Name, Limits(one).MinBy(own => own.Factor)!)).OrderBy(one => one.Item2.Factor)];
+        (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(variant => variant.Overrides.Count == 0)
+            .Select(variant => (variant.Set.Name, Limits(variant).MinBy(compressionLimit => compressionLimit.Factor)!)).OrderBy(entry => entry.Item2.Factor)];
         ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
         if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
         return $"each run simulates over {StudyText.Span(StudySchedule.Seconds(Simulated(rollout)))}, which is slow: "
@@ -340,16 +340,16 @@ internal sealed class StudyClock
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
     private YamlMapping Shortened(YamlMapping keys, InputPath delay) =>
         delay.ValueIn(keys) is { } node and not YamlScalar { Text: Field.None }
-        && Distributions.OfLongDurations.Read(node) is var time && Min(delay) is var least && Median(time) > least
+        && Distributions.OfLongDurations.Read(node) is var time && Min(delay) is var min && Median(time) > min
             ? delay.Put(keys, InputPath.Scaled(node,
-                one => Milliseconds(SimDuration.Max(Simulated(one), AtLeast(one, time, least)))))
+                duration => Milliseconds(SimDuration.Max(Simulated(duration), AtLeast(duration, time, min)))))
             : keys;
 
     /// <summary>A delay's minimum median. Downtimes stay if outages, or the pause at the height, count in real time.
     /// </summary>
     private SimDuration Min(InputPath delay) =>
         delay.Field.CompressedDownTo > SimDuration.Zero
-            && variants.Any(one => one.Study.Runbook is not null || one.Study.IsRealAroundHeight)
+            && variants.Any(variant => variant.Study.Runbook is not null || variant.Study.IsRealAroundHeight)
             ? Uncompressed
             : delay.Field.CompressedDownTo!.Value;
 
@@ -357,11 +357,11 @@ internal sealed class StudyClock
         Invariant($"a factor of {Factor} leaves {left}; {SmallerFactor(limit.Factor)}"));
 
     /// <summary>The advice on a factor that is too large. A long time offline may be refused without one.</summary>
-    private string SmallerFactor(int most)
+    private string SmallerFactor(int max)
     {
-        bool hasWait = variants.Any(one => one.Study.Rollout.Late is not null || one.Study.Restarts?.For is not null);
+        bool hasWait = variants.Any(variant => variant.Study.Rollout.Late is not null || variant.Study.Restarts?.For is not null);
         if (hasWait && editsToCompress.Any()) return "write 'time-compression: 1'";
-        return Invariant($"write at most {most}")
+        return Invariant($"write at most {max}")
             + (StudyOutages.Longest(variants) < ShortestReal ? ", or remove 'time-compression'" : "");
     }
 }

@@ -49,15 +49,15 @@ internal static class StudyDefaults
             [expanded, .. KeyPath.Values(expanded, "sets").Concat(KeyPath.Values(expanded, "grid.strategies"))];
         string[] changed =
         [
-            .. from one in All
-               where one.IsWaiting && !IsWritten(text, one.StudyPath ?? one.Path)
-               let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, one.Path)))
+            .. from studyDefault in All
+               where studyDefault.IsWaiting && !IsWritten(text, studyDefault.StudyPath ?? studyDefault.Path)
+               let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, studyDefault.Path)))
                where planned.Length > 0
-               let usual = Texts(KeyPath.Values(profile.Model, one.Path)).FirstOrDefault(one.Otherwise)
+               let usual = Texts(KeyPath.Values(profile.Model, studyDefault.Path)).FirstOrDefault(studyDefault.Otherwise)
                // Time compression scales a study's own keys in the expansion.
-               let values = one.StudyPath is null ? planned.Except([usual]) : [one.InStudy]
+               let values = studyDefault.StudyPath is null ? planned.Except([usual]) : [studyDefault.InStudy]
                where values.Any()
-               select $"{NameOf(one)} {Range([.. values])}" + (usual is Required ? "" : $" ({usual})"),
+               select $"{NameOf(studyDefault)} {Range([.. values])}" + (usual is Required ? "" : $" ({usual})"),
         ];
         if (changed.Length > 0)
             yield return $"Defaults that a study changes, with the usual ones in parentheses: "
@@ -68,8 +68,8 @@ internal static class StudyDefaults
         || text.Sets.All(set => KeyPath.Values(set.Sections, path).Any());
 
     /// <summary>The key, with its section if it means little without.</summary>
-    private static string NameOf(StudyDefault one) =>
-        one.Path.Split('.') is [.., var section, "views"] ? $"{section}.views" : one.Path.Split('.')[^1];
+    private static string NameOf(StudyDefault studyDefault) =>
+        studyDefault.Path.Split('.') is [.., var section, "views"] ? $"{section}.views" : studyDefault.Path.Split('.')[^1];
 
     private static string[] Texts(IEnumerable<YamlNode> values) => [.. values.Select(FlowText.Inner).Distinct()];
 

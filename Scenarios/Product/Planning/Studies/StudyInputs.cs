@@ -34,9 +34,9 @@ internal sealed class StudyInputs
     {
         if (text.Study is null) return [];
         List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
-        StudyVariant variant = sets.First(one => set is null || ReferenceEquals(one.Set, set));
+        StudyVariant variant = sets.First(studyVariant => set is null || ReferenceEquals(studyVariant.Set, set));
         return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
-            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(one => one.Name.Text), one => one.Name.Text)];
+            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text), assumption => assumption.Name.Text)];
     }
 
     /// <summary>Returns the scenario with one input changed.</summary>
@@ -48,13 +48,13 @@ internal sealed class StudyInputs
         if (set is not null && input.Study is not null)
         {
             WrittenSet changed = set.With(Overrides.Merged(set.Sections, input.Keys));
-            return text with { Sets = [.. text.Sets.Select(one => ReferenceEquals(one, set) ? changed : one)] };
+            return text with { Sets = [.. text.Sets.Select(writtenSet => ReferenceEquals(writtenSet, set) ? changed : writtenSet)] };
         }
 
         return text with { Source = Over(text.Source!, input.Keys), Model = Over(text.Model, input.Model) };
 
-        static YamlMapping Over(YamlMapping own, YamlMapping keys) =>
-            own.With((YamlMapping)ScenarioFormat.Section.Merge(own, keys));
+        static YamlMapping Over(YamlMapping mapping, YamlMapping keys) =>
+            mapping.With((YamlMapping)ScenarioFormat.Section.Merge(mapping, keys));
     }
 
     /// <summary>The variant that overrides these keys of a scenario.</summary>
@@ -66,11 +66,11 @@ internal sealed class StudyInputs
     /// <param name="sets">The sets that the variants must reach.</param>
     private IEnumerable<Assumption> All(IReadOnlyList<StudyVariant> sets)
     {
-        foreach (InputPath input in InputList.InStudies.Where(one => one.Field.Range is not null)
-            .OrderBy(one => one.Field.Range!.Order))
+        foreach (InputPath input in InputList.InStudies.Where(path => path.Field.Range is not null)
+            .OrderBy(path => path.Field.Range!.Order))
         {
             SensitivityRange range = input.Field.Range!;
-            if (text.Assumed.SelectMany(one => one.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
+            if (text.Assumed.SelectMany(assumption => assumption.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
             Assumption common = Varied(range.Name, range.Label, input.Path, levels ?? []);
@@ -149,10 +149,10 @@ internal sealed class StudyInputs
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
         (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
-        SimDuration most = SimDuration.Min(oldest.Times(factor), BackupAges.HeldUncompressed(variant.Waves.Length));
+        SimDuration max = SimDuration.Min(oldest.Times(factor), BackupAges.HeldUncompressed(variant.Waves.Length));
         yield return Range(Part(youngest, factor), Part(oldest, factor));
-        if (most > oldest)
-            yield return Range(StudyClock.Milliseconds(youngest.Times(most.Nanoseconds, oldest.Nanoseconds)), most);
+        if (max > oldest)
+            yield return Range(StudyClock.Milliseconds(youngest.Times(max.Nanoseconds, oldest.Nanoseconds)), max);
 
         static Level Range(SimDuration from, SimDuration to) => from == to ? Time(to) : new Level(
             $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Format(from)}..{StudyText.Format(to)}");

@@ -47,21 +47,21 @@ internal sealed class StudyNetwork
         WrittenPipeline merged = PipelineOf(set, null);
         PipelineSpec = merged.Spec;
         HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
-            .Any(one => OwnSwitchesFormat.ReaderOf(one) is Role.Collection or Role.Execution);
+            .Any(entry => OwnSwitchesFormat.ReaderOf(entry) is Role.Collection or Role.Execution);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(null, set, study);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
         [
             .. text.Conditions.Where(ChangesCosts)
-                .SelectMany(one => CostsIn(one, Overrides.Under(set, one), study)),
+                .SelectMany(variant => CostsIn(variant, Overrides.Under(set, variant), study)),
             .. inBaseCase,
         ];
-        LoadState = costs.Max(one => Long(one.Pipeline.LoadTime(one.Work)));
-        LoadsAtStart = costs.Any(one => one.Pipeline.Execution.Ledger is LedgerPlace.InProcess);
+        LoadState = costs.Max(cost => Long(cost.Pipeline.LoadTime(cost.Work)));
+        LoadsAtStart = costs.Any(cost => cost.Pipeline.Execution.Ledger is LedgerPlace.InProcess);
         if (study.Restores is not null && !OldPlanning.RestoresWithoutLoading)
-            serviceLoad = costs.Max(one => Long(one.Work.LoadState));
+            serviceLoad = costs.Max(cost => Long(cost.Work.LoadState));
         Reload = inBaseCase[0].Work.LoadState;
-        Ledgers = [.. inBaseCase.Select(one => one.Pipeline.Execution.Ledger).Distinct()];
-        ExecutionPerView = costs.Max(one => ExecutionTime(one.Pipeline.Workload, one.Work, TargetView));
+        Ledgers = [.. inBaseCase.Select(entry => entry.Pipeline.Execution.Ledger).Distinct()];
+        ExecutionPerView = costs.Max(cost => ExecutionTime(cost.Pipeline.Workload, cost.Work, TargetView));
         StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
         (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
@@ -156,7 +156,7 @@ internal sealed class StudyNetwork
     /// <summary>How many nodes of a role the profile has; null if it gives no counts.</summary>
     public int? CountInProfile(Role role) => profile.Model.Find(ModelFormat.Nodes.Key) is { } nodes
         && NodesFormat.Shape.Read(nodes) is { List: null, Counts: var counts }
-            ? counts.Where(one => one.Role == role).Sum(one => one.Count)
+            ? counts.Where(count => count.Role == role).Sum(entry => entry.Count)
             : null;
 
     /// <summary>The 99th percentile of a duration, rounded up to milliseconds.</summary>
@@ -209,13 +209,13 @@ internal sealed class StudyNetwork
         string costs = ModelFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
-                profile.Model.Find(costs), .. profile.Calibrations.Select(one => one.Layer), text.Model.Find(costs),
+                profile.Model.Find(costs), .. profile.Calibrations.Select(calibration => calibration.Layer), text.Model.Find(costs),
                 condition?.Model.Find(costs), set.Processing,
             ]);
         WrittenPipeline written = PipelineOf(set, condition);
         IEnumerable<PipelineSpec> specs = written.NodeSwitches.Select(entry => entry.Switches)
             .Append(study.Change.Costs.Switches ?? Yaml.Mapping())
-            .Select(own => OwnSwitchesFormat.Over(written.Spec, own, Role.Execution)).Prepend(written.Spec);
+            .Select(mapping => OwnSwitchesFormat.Over(written.Spec, mapping, Role.Execution)).Prepend(written.Spec);
         ProcessingSpec[] times = [processing, study.Change.Costs.Processing?.Over(processing) ?? processing];
         return [.. specs.SelectMany(_ => times, (spec, work) => (spec, work))];
     }
@@ -239,10 +239,10 @@ internal sealed class StudyNetwork
             && (text.Model.Find(ModelFormat.Nodes.Key) is null
                 || CountOf(Role.Collection) >= CountInProfile(Role.Collection));
         bool hasLoad = KeyPath.Values(profile.Model, "pipeline.workload.rate").Any();
-        YamlNode? own = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
+        YamlNode? node = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
             ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
         YamlNode?[] lower = StudyMigration.Pipeline(
-            study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [own];
+            study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [node];
         return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.Model.Find(ModelFormat.Pipeline.Key)]);
     }
 
@@ -250,21 +250,21 @@ internal sealed class StudyNetwork
     private IEnumerable<NodeSpec> JoinersOf(Role role, PipelineSpec pipeline, StudyJoiners? joiners)
     {
         NodeSpec[] staked = [.. Nodes.Where(node => node.Role == role && node.Weight > 0)];
-        (int least, string why) = MemberRules.Needs(pipeline).Where(need => need.Role == role)
+        (int min, string why) = MemberRules.Needs(pipeline).Where(need => need.Role == role)
             .Select(need => (need.Least, need.Why)).Single();
         string name = NodesFormat.NameOf(role);
-        if (staked.Length < least)
+        if (staked.Length < min)
             throw (text.Model.Find(ModelFormat.Nodes.Key) ?? text.Profile).At.Error(
-                $"an upgrade study needs at least {Words.Count(least, $"{name} node")}, as {why}; "
+                $"an upgrade study needs at least {Words.Count(min, $"{name} node")}, as {why}; "
                 + FormattableString.Invariant($"'nodes' has {staked.Length}"));
         if (joiners is null) return [];
         int wanted = int.Max(1,
             (int)((staked.Length * joiners.Share + StudyFormat.Everything / 2) / StudyFormat.Everything));
-        int count = int.Min(wanted, staked.Length - least);
+        int count = int.Min(wanted, staked.Length - min);
         if (count < wanted)
             notes.Add(new Note($"joiners {name}",
                 FormattableString.Invariant($"{count} of the {name} nodes join instead of {wanted}: the first ")
-                + FormattableString.Invariant($"epoch needs {least}; add {name} nodes under 'nodes'")));
+                + FormattableString.Invariant($"epoch needs {min}; add {name} nodes under 'nodes'")));
         return staked.OrderByDescending(node => node.Weight).TakeLast(count);
     }
 }

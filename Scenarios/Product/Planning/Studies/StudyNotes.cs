@@ -11,9 +11,9 @@ internal static class StudyNotes
     /// <summary>The notes on a study, deduplicated across its variants.</summary>
     public static IEnumerable<string> Describe(IReadOnlyList<UncompressedStudy> variants) =>
     [
-        .. variants[0].Clock.Notes, .. Once(variants, one => [.. one.Network.Notes, .. one.Waves.Notes]),
+        .. variants[0].Clock.Notes, .. Once(variants, study => [.. study.Network.Notes, .. study.Waves.Notes]),
         .. variants[0].Period.Notes,
-        .. Once(variants, one => [.. FewAffectedChunks(one), .. NeverReady(one), .. StudyOutages.Notes(one)]),
+        .. Once(variants, study => [.. FewAffectedChunks(study), .. NeverReady(study), .. StudyOutages.Notes(study)]),
         .. WeakSafeguards([.. variants[0].All]),
     ];
 
@@ -21,10 +21,10 @@ internal static class StudyNotes
     public static PlanCaveat[] Caveats(IReadOnlyList<UncompressedStudy> variants)
     {
         IEnumerable<PlanCaveat> CaveatsOf(string cause, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
-            PlanCaveats.Once(cause, variants, one => one.Variant.Set.Name, notes);
+            PlanCaveats.Once(cause, variants, study => study.Variant.Set.Name, notes);
         return
         [
-            .. CaveatsOf("short-window", one => one.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
+            .. CaveatsOf("short-window", study => study.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
             .. CaveatsOf("few-affected-chunks", FewAffectedChunks), .. CaveatsOf("never-ready", NeverReady),
             .. CaveatsOf("time-offline", StudyOutages.Notes),
         ];
@@ -34,12 +34,12 @@ internal static class StudyNotes
     /// differ.</summary>
     public static IEnumerable<string> Incomparable(IEnumerable<PlannedRun> runs)
     {
-        Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(one => one.Name)
-            .Where(one => one is { Variant: null, Arms.Count: > 0 })];
-        string[] names = [.. studies.Where(one => studies.Any(other =>
-                (one.Question == other.Question || one.Nodes.SequenceEqual(other.Nodes))
-                && Observed(one) != Observed(other)))
-            .Select(one => one.Name)];
+        Scenario[] studies = [.. runs.Select(run => run.Scenario).DistinctBy(scenario => scenario.Name)
+            .Where(scenario => scenario is { Variant: null, Arms.Count: > 0 })];
+        string[] names = [.. studies.Where(scenario => studies.Any(other =>
+                (scenario.Question == other.Question || scenario.Nodes.SequenceEqual(other.Nodes))
+                && Observed(scenario) != Observed(other)))
+            .Select(scenario => scenario.Name)];
         if (names.Length > 0)
             yield return $"the rates of {Words.List(names)} are not comparable, as their divergence windows or time "
                 + "compression differ; for a paired comparison, write one scenario with 'sets', as 'flowsim new "
@@ -50,24 +50,24 @@ internal static class StudyNotes
     }
 
     private static IEnumerable<string> Once(IReadOnlyList<UncompressedStudy> all, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
-        PlanNotes.Once(all, one => one.Variant.Set.Name, notes);
+        PlanNotes.Once(all, study => study.Variant.Set.Name, notes);
 
     /// <summary>Warns about safeguards that change the runs, but cannot protect them in any set.</summary>
     private static IEnumerable<string> WeakSafeguards(WrittenStudy[] studies)
     {
         bool IsWeak(Func<WrittenStudy, bool> has, Func<WrittenStudy, bool> works) =>
             studies.Any(has) && !studies.Where(has).Any(works);
-        if (IsWeak(one => one.Rollout.Canary is not null,
-            one => !one.Strategies.Contains(StrategySetup.Hcu) || one.Strategies.Any(own => own.RollsOutExecution)))
+        if (IsWeak(study => study.Rollout.Canary is not null,
+            study => !study.Strategies.Contains(StrategySetup.Hcu) || study.Strategies.Any(setup => setup.RollsOutExecution)))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
-        if (IsWeak(one => one.Rollout.Soak > SimDuration.Zero, one => one.HasWaves))
+        if (IsWeak(study => study.Rollout.Soak > SimDuration.Zero, study => study.HasWaves))
             yield return "'soak' only delays the activation, as this study has no waves";
-        if (IsWeak(one => one is { HasWaves: true, Rollout: { Gate: not null, Canary: null } },
-            one => one.GoesOneByOne || one.Rollout.Due.Count > 1))
+        if (IsWeak(study => study is { HasWaves: true, Rollout: { Gate: not null, Canary: null } },
+            study => study.GoesOneByOne || study.Rollout.Due.Count > 1))
             yield return "'gate' holds back the next wave, and this study has at most one";
-        else if (IsWeak(one => one.HasWaves && one.Rollout.Gate == RolloutGate.OwnResult,
-            one => one.HasWavesOf(Role.Execution)))
+        else if (IsWeak(study => study.HasWaves && study.Rollout.Gate == RolloutGate.OwnResult,
+            study => study.HasWavesOf(Role.Execution)))
             yield return "'gate: own-result' compares only execution nodes in waves, and this study has none, so it "
                 + "acts as 'gate: true'";
     }

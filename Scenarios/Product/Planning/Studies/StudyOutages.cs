@@ -22,7 +22,7 @@ internal static class StudyOutages
 
     /// <summary>The longest time offline; zero without one.</summary>
     public static SimDuration Longest(IEnumerable<StudyVariant> variants) =>
-        variants.Max(one => one.Study.Restarts?.For) ?? SimDuration.Zero;
+        variants.Max(variant => variant.Study.Restarts?.For) ?? SimDuration.Zero;
 
     /// <summary>Rejects restarts that are incomplete, or that seed screening cannot predict.</summary>
     public static void RejectConflicts(WrittenStudy study)
@@ -44,7 +44,7 @@ internal static class StudyOutages
         (_, WrittenStudy study, StudyNetwork network) = variant;
         bool upgradesScripts = network.PipelineSpec.Workload.ScriptsPerMillion > 0
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
-        return study.Strategies.All(one => one == StrategySetup.Hcu) && !upgradesScripts
+        return study.Strategies.All(setup => setup == StrategySetup.Hcu) && !upgradesScripts
             && (study.Restores is null || !OldPlanning.CutsBackups)
             && study is { Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
             && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
@@ -99,11 +99,11 @@ internal static class StudyOutages
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
     public static string? Assumption(PerSet<StudyVariant> all)
     {
-        static bool HasOutage(StudyVariant one) => one.Study.Restarts is { IsOrdinary: false };
-        if (all.Text(one => HasOutage(one) ? Whom(one.Study.Restarts!) : null) is not { } whom) return null;
+        static bool HasOutage(StudyVariant variant) => variant.Study.Restarts is { IsOrdinary: false };
+        if (all.Text(variant => HasOutage(variant) ? Whom(variant.Study.Restarts!) : null) is not { } whom) return null;
         PerSet<StudyVariant> sets = all.Where(HasOutage);
-        string what = sets.Time(one => one.Study.Restarts!.For) is { } time ? $"An outage of {time}" : "A restart";
-        return $"{what} takes {whom} offline {sets.Text(one => When(one.Study.Restarts!))}.";
+        string what = sets.Time(variant => variant.Study.Restarts!.For) is { } time ? $"An outage of {time}" : "A restart";
+        return $"{what} takes {whom} offline {sets.Text(variant => When(variant.Study.Restarts!))}.";
     }
 
     /// <summary>Warns of outages that are not meant, stall the network, seldom span the activation, or are rounded.
@@ -140,8 +140,8 @@ internal static class StudyOutages
     public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
     {
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
-        StudyRestarts[] restarts = [.. all.Select(one => one.Restarts!)];
-        bool differInTimeAlone = restarts.DistinctBy(one => one.For).Count() > 1
+        StudyRestarts[] restarts = [.. all.Select(study => study.Restarts!)];
+        bool differInTimeAlone = restarts.DistinctBy(studyRestarts => studyRestarts.For).Count() > 1
             && restarts.DistinctBy(Whom).Count() == 1;
         return differInTimeAlone ? [ExposureMetrics.Risk.Metric.Name, WindowMetrics.Halted.Name] : null;
     }
@@ -156,13 +156,13 @@ internal static class StudyOutages
     private static int Selected(StudyVariant variant, Role role)
     {
         int all = variant.Network.CountOf(role);
-        if (variant.Study.Restarts?.Nodes is not ({ } choice, _)) return all;
-        if (choice.Role is { } other && other != role) return 0;
-        int matching = choice.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
+        if (variant.Study.Restarts?.Nodes is not ({ } selector, _)) return all;
+        if (selector.Role is { } other && other != role) return 0;
+        int matching = selector.Names is not { } names ? all : variant.Network.Nodes.Count(node =>
             node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)));
-        long? ofShare = choice.SharePerMillion * (choice.Role is null ? variant.Network.Nodes.Count : matching)
+        long? ofShare = selector.SharePerMillion * (selector.Role is null ? variant.Network.Nodes.Count : matching)
             / StudyFormat.Everything;
-        return (int)long.Min(matching, choice.Count ?? ofShare ?? matching);
+        return (int)long.Min(matching, selector.Count ?? ofShare ?? matching);
     }
 
     private static string When(StudyRestarts restarts) => restarts.Every is { } every
@@ -171,12 +171,12 @@ internal static class StudyOutages
 
     private static string Whom(StudyRestarts restarts)
     {
-        if (restarts.Nodes is not ({ } choice, { } text)) return "every node";
-        if (choice.Cluster is not null) return SelectorPhrase.Describe(choice);
-        if (choice is not { Names: null, Region: null, Operator: null, Except: [], Group: null })
+        if (restarts.Nodes is not ({ } selector, { } text)) return "every node";
+        if (selector.Cluster is not null) return SelectorPhrase.Describe(selector);
+        if (selector is not { Names: null, Region: null, Operator: null, Except: [], Group: null })
             return $"the nodes {Reading.FlowText.Format(text)}";
-        string node = choice.Role is { } role ? $"{NodesFormat.NameOf(role)} node" : "node";
-        return choice switch
+        string node = selector.Role is { } role ? $"{NodesFormat.NameOf(role)} node" : "node";
+        return selector switch
         {
             { Count: { } count } => Words.Count((int)count, node),
             { SharePerMillion: { } share } => $"{Reading.Scalars.Percent.TextOf(share)} of the {node}s",

@@ -27,14 +27,14 @@ internal static class StudyRules
         if (!cruise.Enabled)
             throw at.Error($"{Why}, which only cruise control maintains; write 'cruise-ctl-enabled: true'");
         SimDuration target = read.Set.Epoch.TargetView;
-        SimDuration least = SimDuration.Max(ShortestView, cruise.MinViewDuration);
-        if (cruise.MaxViewDuration < least)
+        SimDuration min = SimDuration.Max(ShortestView, cruise.MinViewDuration);
+        if (cruise.MaxViewDuration < min)
             throw at.Error($"{Why}, which views cannot meet here; write a 'cruise-ctl-max-view-duration' "
-                + (target < least ? "and a 'target-view-time' of " : "of at least ")
-                + StudyText.Format(SimDuration.Max(target, least)));
+                + (target < min ? "and a 'target-view-time' of " : "of at least ")
+                + StudyText.Format(SimDuration.Max(target, min)));
         if (!CanHold(cruise, target))
             throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
-                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(least)} and at "
+                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(min)} and at "
                 + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Format(cruise.MaxViewDuration)}");
     }
 }

@@ -9,18 +9,18 @@ internal sealed partial class StudySchedule
     public SimDuration Overtime => variants.Max(StudyOutages.Overtime);
 
     /// <summary>How long runs wait for the last restarted or restored node to load its state and catch up.</summary>
-    public SimDuration Reloading => Seconds(variants.Max(one =>
-        one.Network.LoadRestored - (LoadsAtRandom(one) ? SimDuration.Zero : one.Network.LoadState)).Times(5, 4));
+    public SimDuration Reloading => Seconds(variants.Max(variant =>
+        variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState)).Times(5, 4));
 
     /// <summary>Whether a random restart makes a node load its state for longer than runs follow a window.</summary>
-    public bool HasLongRestarts => variants.Any(one => LoadsAtRandom(one) && one.Study.RestartsEvery is not null);
+    public bool HasLongRestarts => variants.Any(variant => LoadsAtRandom(variant) && variant.Study.RestartsEvery is not null);
 
     /// <summary>Until when runs wait for nodes that went offline before a time.</summary>
     /// <remarks>A single outage ends at the activation, so its node mostly returns while the window is open.</remarks>
-    public SimDuration WithOvertime(SimDuration until) => variants.Max(one =>
-        one.Study.Restarts is { Every: null } && !OldPlanning.AddsOvertimeAlways
-            ? SimDuration.Max(until, Activated(one) + StudyOutages.Overtime(one))
-            : until + StudyOutages.Overtime(one));
+    public SimDuration WithOvertime(SimDuration until) => variants.Max(variant =>
+        variant.Study.Restarts is { Every: null } && !OldPlanning.AddsOvertimeAlways
+            ? SimDuration.Max(until, Activated(variant) + StudyOutages.Overtime(variant))
+            : until + StudyOutages.Overtime(variant));
 
     /// <summary>The earliest end of a run whose window closes at a time.</summary>
     public SimDuration EndAfter(SimDuration until) =>

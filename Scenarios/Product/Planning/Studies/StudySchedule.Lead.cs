@@ -19,8 +19,8 @@ internal sealed partial class StudySchedule
     {
         SimDuration dkg = TimeOf(3 * dkgPhaseViews);
         // How long before the rollout's end a node that computes results may first have the new image.
-        SimDuration early = SimDuration.Max(variants.Max(one => one.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
-        if (OldPlanning.CutsBackups || variants.Any(one => one.Study.Strategies.Any(own => own.RollsOutExecution)))
+        SimDuration early = SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
+        if (OldPlanning.CutsBackups || variants.Any(variant => variant.Study.Strategies.Any(strategySetup => strategySetup.RollsOutExecution)))
             early = SimDuration.Max(early, LongestRollout);
         SimDuration history =
             Seconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead) + early - LongestRollout));
@@ -29,7 +29,7 @@ internal sealed partial class StudySchedule
             return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
         long earlier = Whole(ViewsIn(setup + transition));
         SimDuration afterEarlier = TimeOf(earlier) + seal;
-        if (Crossing(one => one.Waves.Length) is not { } crossing)
+        if (Crossing(variant => variant.Waves.Length) is not { } crossing)
             return new Lead(setup, earlier, 0, Seconds(afterEarlier));
         SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
         long crossed = Whole(ViewsIn(
@@ -45,13 +45,13 @@ internal sealed partial class StudySchedule
     private Lead ProportionalLead(SimDuration rollout)
     {
         SimDuration history = BackupLead + SimDuration.Max(
-            SimDuration.Zero, SimDuration.Max(variants.Max(one => one.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
+            SimDuration.Zero, SimDuration.Max(variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
                 clock.Real(Reach)) - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
         if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
         SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
         until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * dkgPhaseViews) : transition));
-        SimDuration crossing = Crossing(one => one.Real.Waves.Length) ?? rollout;
+        SimDuration crossing = Crossing(variant => variant.Real.Waves.Length) ?? rollout;
         return new Lead(setup, EpochUntil(until - seal),
             EpochUntil(until + canaryLead + clock.Exact(rollout - crossing.Times(1, 2))), until);
 
@@ -62,7 +62,7 @@ internal sealed partial class StudySchedule
     private Lead WithOutages(Lead usual)
     {
         SimDuration history = usual.Until + canaryLead + LongestRollout - seal - seal;
-        long views = Whole(ViewsIn(variants.Max(one => StudyOutages.HeadStart(one, history))));
+        long views = Whole(ViewsIn(variants.Max(variant => StudyOutages.HeadStart(variant, history))));
         return new Lead(usual.FirstSetup + TimeOf(views), Longer(usual.EarlierEpoch), Longer(usual.CrossedEpoch),
             usual.Until + TimeOf(views));
 
@@ -76,10 +76,10 @@ internal sealed partial class StudySchedule
     {
         if (WrittenJoinLead() is not var (before, at)) return usual;
         Lead shortest = ShortestLead();
-        SimDuration least = Seconds(clock.Real(shortest.Until - shortest.FirstSetup + waves));
-        if (before < least)
+        SimDuration min = Seconds(clock.Real(shortest.Until - shortest.FirstSetup + waves));
+        if (before < min)
             throw at.Error($"{StudyText.Format(before)} is too short, as the joiners' epoch transition and the longest "
-                + $"rollout come before the activation; write 'before: {StudyText.Format(least)}' or more");
+                + $"rollout come before the activation; write 'before: {StudyText.Format(min)}' or more");
 
         SimDuration ahead = clock.Exact(before) - waves;
         SimDuration until = SimDuration.Max(usual.Until, Seconds(Scaled(12) + ahead));
@@ -92,13 +92,13 @@ internal sealed partial class StudySchedule
     /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
     private (SimDuration Time, SourcePosition At)? WrittenJoinLead()
     {
-        WrittenStudy[] joined = [.. variants.Where(one => one.Network.Joiners.Count > 0).Select(one => one.Real.Study)];
-        if (joined.Select(one => one.Joiners!.Before).LastOrDefault(one => one is not null) is not { } before)
+        WrittenStudy[] joined = [.. variants.Where(variant => variant.Network.Joiners.Count > 0).Select(variant => variant.Real.Study)];
+        if (joined.Select(study => study.Joiners!.Before).LastOrDefault(entry => entry is not null) is not { } before)
             return null;
-        if (joined.Any(one => one.Joiners!.Before?.Time != before.Time))
+        if (joined.Any(study => study.Joiners!.Before?.Time != before.Time))
             throw before.At.Error("'before' cannot differ between sets or conditions, as they share one schedule; "
                 + "write it only in the scenario's 'upgrade-study'");
-        if (joined.Any(one => one.Rollout.Phase is RolloutPhase.Staking or RolloutPhase.Dkg))
+        if (joined.Any(study => study.Rollout.Phase is RolloutPhase.Staking or RolloutPhase.Dkg))
             throw before.At.Error("nodes join in the epoch's setup phase, whose time follows from the rollout's "
                 + "'phase'; remove 'before'");
         return before;

@@ -48,7 +48,7 @@ internal static class StudySporks
 
     public static IEnumerable<AssumptionRow> Assumptions(PerSet<StudyVariant> all)
     {
-        if (all.Time(one => one.Study.HasSpork ? one.Study.SporkPreparation : null) is not { } time) yield break;
+        if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time) yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
             .Wording($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
         yield return "Every node starts the new software from the spork's root, and clients keep sending.";
@@ -58,10 +58,10 @@ internal static class StudySporks
     /// <summary>What a reader needs beyond the <see cref="Assumptions"/>.</summary>
     public static IEnumerable<string> Details(UncompressedStudy real)
     {
-        WrittenStudy[] sporked = [.. real.All.Where(one => one.HasSpork)];
+        WrittenStudy[] sporked = [.. real.All.Where(study => study.HasSpork)];
         if (sporked.Length == 0) yield break;
         yield return "A spork has no waves. It starts a new epoch, and discards all backups.";
-        if (sporked.Any(one => one.Joiners is not null))
+        if (sporked.Any(study => study.Joiners is not null))
             yield return "Nodes that join before a spork have the old image, and later ones start from its root.";
     }
 }

@@ -43,7 +43,7 @@ internal static class StudyText
             (drain.RestartsOnChange, $"execution node restarts {Changed}", $"execution nodes restart {Changed}"),
             (drain.MissedChanges, $"operator is unaware {Changed}", $"operators are unaware {Changed}"),
         ];
-        return all.Where(hazard => hazard.Count > 0).Select(some => Words.Count(some.Count, some.One, some.Many));
+        return all.Where(hazard => hazard.Count > 0).Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
     }
 
     public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>

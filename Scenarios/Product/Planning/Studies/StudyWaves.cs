@@ -17,7 +17,7 @@ internal sealed class StudyWaves
     private readonly WrittenStudy study;
     private readonly StudyRollout rollout;
     private readonly StudyNetwork network;
-    private readonly WrittenProcedure? own;
+    private readonly WrittenProcedure? writtenProcedure;
     private readonly Dictionary<Role, RoleWaves> roles;
 
     /// <summary>The slot of verification nodes that come first or last; null if they do not.</summary>
@@ -30,7 +30,7 @@ internal sealed class StudyWaves
     /// <summary>Plans each role's waves.</summary>
     public StudyWaves(WrittenStudy study, StudyNetwork network)
     {
-        (this.study, rollout, this.network, own) = (study, study.Rollout, network, study.OwnWaves);
+        (this.study, rollout, this.network, writtenProcedure) = (study, study.Rollout, network, study.OwnWaves);
         roles = RolesFormat.All.ToDictionary(role => role, role => Plan(role, rollout));
         RoleWaves[] upgraded = [.. rollout.Roles.Listed.Select(role => roles[role])];
         Batches = upgraded.Max(role => role.Batches);
@@ -51,7 +51,7 @@ internal sealed class StudyWaves
             // An implied wait refuses no file, so the waves take the time that it needs.
             IsLengthened = study.HasWaves && Over < slowest.MinSlot.Times(rollout.Due.Count);
             if (IsLengthened) Over = slowest.MinSlot.Times(rollout.Due.Count);
-            if (own?.Within > Over) Over = own.Within.Value;
+            if (writtenProcedure?.Within > Over) Over = writtenProcedure.Within.Value;
             Length = Over + rollout.Soak.Times(rollout.Due.Count);
         }
 
@@ -175,7 +175,7 @@ internal sealed class StudyWaves
 
     private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)
     {
-        if (own is not null && strategy.RollsOutExecution) return [RolloutOf(own, strategy, from)];
+        if (writtenProcedure is not null && strategy.RollsOutExecution) return [RolloutOf(writtenProcedure, strategy, from)];
         Role[] inWaves = [.. rollout.RolesInWaves(strategy)];
         if (OneByOne is null) return inWaves.Select(role => RolloutOf(roles[role], from, Slot, rollout.Soak));
         return inWaves.Intersect(Alongside).Select(role => RolloutOf(roles[role], from, Slot, SimDuration.Zero))

@@ -16,7 +16,7 @@ internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Sim
     public StudyWaves Waves => Variant.Real.Waves;
 
     /// <summary>The study's settings in every set, including this one.</summary>
-    public IEnumerable<WrittenStudy> All => Simulated.Variants.Select(one => one.Real.Study);
+    public IEnumerable<WrittenStudy> All => Simulated.Variants.Select(variant => variant.Real.Study);
 
     public SimDuration WavesFrom => StudySchedule.Seconds(Clock.Real(Simulated.TimesOf(Variant).WavesFrom));
 

@@ -19,7 +19,7 @@ internal sealed class ActivationConflicts
 {
     private const string SealingHalts = "and sealing halts unless two others remain";
 
-    private readonly RunbookRequest order;
+    private readonly RunbookRequest request;
     private readonly FleetSchedule plan;
     private readonly SnapshotVersions snapshot;
 
@@ -29,33 +29,33 @@ internal sealed class ActivationConflicts
     /// <summary>The latest beacon once governance has done its part of the plan.</summary>
     private readonly ServiceEvent.VersionBeacon beacon;
 
-    private ActivationConflicts(RunbookRequest order, SnapshotVersions snapshot)
+    private ActivationConflicts(RunbookRequest request, SnapshotVersions snapshot)
     {
-        (this.order, plan, this.snapshot) = (order, order.Plan, snapshot);
+        (this.request, plan, this.snapshot) = (request, request.Plan, snapshot);
         if (plan.Boundary is { } version && snapshot.Height is { } head)
-            planned = new PlannedBoundary(order, snapshot, version, new Height(head));
+            planned = new PlannedBoundary(request, snapshot, version, new Height(head));
         beacon = planned?.Beacon ?? new ServiceEvent.VersionBeacon(snapshot.Boundaries, 0);
     }
 
-    private IEnumerable<NodeSpec> Executors => order.Inventory.NodesOf(Role.Execution);
+    private IEnumerable<NodeSpec> Executors => request.Inventory.NodesOf(Role.Execution);
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
-    public static IReadOnlyList<ActivationConflict> FindAll(RunbookRequest order) => order.Versions is { } snapshot
-        ? [.. new ActivationConflicts(order, snapshot).All().OrderByDescending(conflict => conflict.Blocks)]
+    public static IReadOnlyList<ActivationConflict> FindAll(RunbookRequest request) => request.Versions is { } snapshot
+        ? [.. new ActivationConflicts(request, snapshot).All().OrderByDescending(conflict => conflict.Blocks)]
         : [];
 
     private IEnumerable<ActivationConflict> All()
     {
         SemanticVersion[] installed = [.. Executors.Except(plan.KeptNewer.Select(kept => kept.Node))
-            .Select(node => BuildOf(node, order.Inventory.To))];
+            .Select(node => BuildOf(node, request.Inventory.To))];
         SemanticVersion[] reverted = [.. plan.Nodes(StepKind.Revert).Intersect(Executors)
             .Select(node => BuildOf(node, plan.Previous))];
         SemanticVersion[] current = [.. Executors.Except(plan.Nodes(StepKind.Revert))
-            .Select(node => BuildOf(node, order.Inventory.Current(node))), .. reverted];
+            .Select(node => BuildOf(node, request.Inventory.Current(node))), .. reverted];
 
         // Nodes that revert are meant to stop at a boundary that lies ahead.
         Stop? ofPlan = StopOf(installed.Concat(reverted.Where(build => StopOf(build) is { BlocksAhead: null })).Min()
-            ?? order.Inventory.To);
+            ?? request.Inventory.To);
         IEnumerable<Stop> ofCurrent = current.Order().Select(StopOf).OfType<Stop>().DistinctBy(stop => stop.Height)
             .Where(stop => stop.Height != ofPlan?.Height);
         ActivationConflict?[] found =
@@ -71,7 +71,7 @@ internal sealed class ActivationConflicts
     private ActivationConflict OfInstalledBuild(Stop stop, bool isOnExecutors)
     {
         string fact = stop.Fact;
-        if (order.Strategy is BySpork)
+        if (request.Strategy is BySpork)
             return new($"{fact} Execution nodes stop if the new network announces it again.");
         if (!isOnExecutors) return new($"{fact} Install it on no execution node.");
         if (stop.BlocksAhead is not { } blocks)
@@ -96,7 +96,7 @@ internal sealed class ActivationConflicts
                 + $"{snapshot.BoundaryList}. The beacon would be invalid: no node would learn of the plan's boundary, "
                 + "and every block's system transaction would fail, which also prepares the next epoch. Have "
                 + "governance delete or change the other boundary first.", Blocks: !boundary.IsEstimated);
-        if (boundary.Existing?.WithoutBuild().CompareTo(order.Inventory.To) > 0)
+        if (boundary.Existing?.WithoutBuild().CompareTo(request.Inventory.To) > 0)
             return new($"{subject} and so replaces the boundary of a newer release, {boundary.Existing}. Choose "
                 + "another height, unless that upgrade is cancelled.");
         return null;
@@ -111,13 +111,13 @@ internal sealed class ActivationConflicts
                 + "Check the versions in the node list.");
 
         // No old build runs after a spork.
-        if (order.Strategy is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(order.At)) return null;
+        if (request.Strategy is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(request.At)) return null;
         string outcome = $"{fact} Execution nodes on that build stop there, {When(blocks)}, {SealingHalts}.";
         if (planned is not null)
             return new(Invariant($"{outcome} That is {(planned.IsEstimated ? "about " : "")}")
                 + Invariant($"{planned.Height.Value - stop.Height.Value:N0} blocks before the plan's height. Plan the ")
                 + "upgrade for that boundary's height and time, or have governance delete it.");
-        return new(order.Strategy is BySpork
+        return new(request.Strategy is BySpork
             ? $"{outcome} Have governance delete that boundary, or spork earlier."
             : $"{outcome} If the boundary marks a change of execution results, nodes that are upgraded before it "
                 + "diverge. Use --strategy hcu for that height, or have governance delete the boundary.");
@@ -128,7 +128,7 @@ internal sealed class ActivationConflicts
         ulong views = upgrade.ActivationView.Value - snapshot.View;
         string fact = Invariant($"Protocol version {upgrade.Version} is already set to activate at view ")
             + Invariant($"{upgrade.ActivationView.Value}, {When(views)}.");
-        if (order.Strategy is BySpork && SecondsOf(views) > snapshot.SecondsUntil(order.At))
+        if (request.Strategy is BySpork && SecondsOf(views) > snapshot.SecondsUntil(request.At))
             return new($"{fact} A spork's root has no pending version, so that activation will not take place. Begin "
                 + "only if the root has that version, or governance will set it again.");
         return new($"{fact} Nodes whose build does not support it exit there, whatever this runbook's checks say, "
@@ -137,7 +137,7 @@ internal sealed class ActivationConflicts
     }
 
     private SemanticVersion BuildOf(NodeSpec node, SemanticVersion version) =>
-        NodeImage.Reported(version, order.Inventory.FlavourOf(node));
+        NodeImage.Reported(version, request.Inventory.FlavourOf(node));
 
     /// <summary>Where an execution node with a build stops; null if it does not.</summary>
     private Stop? StopOf(SemanticVersion build)
@@ -148,13 +148,13 @@ internal sealed class ActivationConflicts
             height.Value > snapshot.Height ? height.Value - snapshot.Height : null);
     }
 
-    private double SecondsOf(ulong views) => order.ChainLengths.SecondsOf(views);
+    private double SecondsOf(ulong views) => request.ChainLengths.SecondsOf(views);
 
     /// <summary>When the chain is a number of views or blocks past the snapshot.</summary>
     private string When(ulong views)
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";
-        return SecondsOf(views) - snapshot.SecondsUntil(order.At) is { } late
+        return SecondsOf(views) - snapshot.SecondsUntil(request.At) is { } late
             ? $"{after} ({Words.Time(Math.Abs(late))} {(late < 0 ? "before" : "after")} the upgrade's time)"
             : after;
     }

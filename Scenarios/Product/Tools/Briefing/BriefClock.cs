@@ -38,13 +38,13 @@ internal sealed record BriefClock(int Factor)
     }
 
     /// <summary>Gives a scenario its median downtime, and declares the compression.</summary>
-    public RunbookScenario WithDowntime(RunbookScenario rehearsal, SimDuration real)
+    public RunbookScenario WithDowntime(RunbookScenario scenario, SimDuration real)
     {
-        if (Factor == 1 && real == RestartTimes.DefaultDowntime) return rehearsal;
+        if (Factor == 1 && real == RestartTimes.DefaultDowntime) return scenario;
         YamlMapping operators = Yaml.Mapping(("downtime", RestartTimes.Distribution(Downtime(real))));
-        return rehearsal with
+        return scenario with
         {
-            Upgrade = rehearsal.Upgrade.With("operators", operators),
+            Upgrade = scenario.Upgrade.With("operators", operators),
             Compression = Factor == 1 ? null : new(Factor) { ShortensDowntimes = true, RealDowntime = real },
         };
     }

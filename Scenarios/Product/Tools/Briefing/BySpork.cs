@@ -31,32 +31,32 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
     ];
 
     /// <summary>No node runs during the wait, so it needs no compression.</summary>
-    internal override BriefClock ClockFor(RunbookRequest order) => BriefClock.RealTime;
+    internal override BriefClock ClockFor(RunbookRequest request) => BriefClock.RealTime;
 
     public override string WithManyExecutionNodes =>
         "Check the version and root snapshot of each before you start the first.";
 
-    public override string Introduce(RunbookRequest order) =>
-        $"All nodes stop, and start again with {order.Inventory.To} on an empty database once the new root snapshot "
+    public override string Introduce(RunbookRequest request) =>
+        $"All nodes stop, and start again with {request.Inventory.To} on an empty database once the new root snapshot "
             + "is ready.";
 
-    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest order) => Everybody(order.Window, order.Window);
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) => Everybody(request.Window, request.Window);
 
-    internal override FleetSchedule PlanFor(RunbookRequest order)
+    internal override FleetSchedule PlanFor(RunbookRequest request)
     {
-        Inventory inventory = order.Inventory;
+        Inventory inventory = request.Inventory;
         return new FleetSchedule(inventory, inventory.Replaced, inventory is { IsDone: true, IsDowngrade: false } ? []
-            : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, order.Window)])
+            : [new PlanStep(StepKind.Spork, inventory.Nodes, inventory.To, SimDuration.Zero, request.Window)])
         {
             IsDowngrade = inventory.IsDowngrade,
         };
     }
 
-    public override IReadOnlyList<OperatorTask> Day(RunbookRequest order) =>
+    public override IReadOnlyList<OperatorTask> Day(RunbookRequest request) =>
     [
-        .. PlanFor(order).Steps.Select(step => OperatorTask.Of(step, "All nodes",
+        .. PlanFor(request).Steps.Select(step => OperatorTask.Of(step, "All nodes",
             $"Follow Flow's guide with {step.Version}, but copy the node's data before you clear it. See '{Question}'",
-            $"Stop {order.Clock.Text(step.From)}. The snapshot is expected {order.Clock.Text(step.Until)}",
+            $"Stop {request.Clock.Text(step.From)}. The snapshot is expected {request.Clock.Text(step.Until)}",
             Worked)),
     ];
 
@@ -72,21 +72,21 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
         ],
     };
 
-    public override string CallOff(RunbookRequest order) =>
+    public override string CallOff(RunbookRequest request) =>
         "If the root snapshot is not ready, and only before any node has started from it. The old chain can resume "
             + "only from its databases, which Flow's guide empties. Have operators copy them first.";
 
-    public override string InsteadOfFaulty(RunbookRequest order) => "Wait for a fixed release.";
+    public override string InsteadOfFaulty(RunbookRequest request) => "Wait for a fixed release.";
 
-    public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest order)
+    public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
     {
-        if (PlanFor(order).Steps is not [var step]) return [];
+        if (PlanFor(request).Steps is not [var step]) return [];
         UpgradePlan upgrade = new("spork")
         {
             Options = Yaml.Mapping(("image", RunbookScenario.ImageOf(step.Version)),
                 ("at", RunbookScenario.Text(Start + step.From)), ("preparation", RunbookScenario.Text(step.Until - step.From))),
         };
-        var planned = RunbookScenario.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(order) + Rest);
+        var planned = RunbookScenario.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(request) + Rest);
         return
         [
             planned,

@@ -11,12 +11,12 @@ internal static class ChangeSteps
 {
     public const string Question = "What if the upgrade is moved or cancelled?";
 
-    public static SheetPart Part(RunbookRequest order, FleetSchedule plan) =>
+    public static SheetPart Part(RunbookRequest request, FleetSchedule plan) =>
         new(Question, "Follow the plan until the coordinator says that the change is sealed, or that no boundary will "
             + "be set. Then act before the chain reaches the old height, or an earlier new one.")
-        { Steps = [.. Steps(order, plan)] };
+        { Steps = [.. Steps(request, plan)] };
 
-    private static IEnumerable<SheetStep> Steps(RunbookRequest order, FleetSchedule plan)
+    private static IEnumerable<SheetStep> Steps(RunbookRequest request, FleetSchedule plan)
     {
         string[] early = [.. plan.Inventory.NodesOf(Role.Verification).Except(plan.Inventory.Older)
             .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
@@ -27,9 +27,9 @@ internal static class ChangeSteps
             $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "
                 + $"If you have already upgraded a node, return it to {plan.Previous}."
                 + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : "")
-                + $" {StopText.Condition(order.RestartRule, Role.Verification)}",
+                + $" {StopText.Condition(request.RestartRule, Role.Verification)}",
             null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
-        if (order.Timing.Drains)
+        if (request.Timing.Drains)
         {
             yield return new("Move the stop", Actor.Execution, "Send this only on the coordinator's word, and without a "
                     + Invariant($"restart. If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),

@@ -20,37 +20,37 @@ internal static class CommonSteps
     /// <summary>What a consensus node logs as it exits (flow-go, cmd/consensus/main.go).</summary>
     public const string KeyMissing = "failed to find a valid beacon key";
 
-    public static SheetPart Preparation(RunbookRequest order) => new("How to prepare?", "") { Steps = [.. Before(order)] };
+    public static SheetPart Preparation(RunbookRequest request) => new("How to prepare?", "") { Steps = [.. Before(request)] };
 
-    public static SheetPart AfterRestart(RunbookRequest order) => new("What follows every restart?",
+    public static SheetPart AfterRestart(RunbookRequest request) => new("What follows every restart?",
         "Take the first two steps whenever another step restarts a node.")
     {
         Steps =
         [
             new("Restore the live settings", Actor.Owner, "Skip this if the node had none.", "sh settings.sh",
                 "RESTORED.", "Repeat it once the node has started. If it still fails, call."),
-            new(Checking, Actor.Owner, $"Report the output to the coordinator.{Idle(order)}", NodeScripts.State,
-                "HEALTHY, with the version that you started.", WhileStarting(order.Strategy)
+            new(Checking, Actor.Owner, $"Report the output to the coordinator.{Idle(request)}", NodeScripts.State,
+                "HEALTHY, with the version that you started.", WhileStarting(request.Strategy)
                     + $" If a consensus node exits with '{KeyMissing}', call, and go to '{WithoutKey}'."),
-            StartWithoutKey(order.RestartRule),
+            StartWithoutKey(request.RestartRule),
         ],
     };
 
     /// <summary>Whether the preparation stops the execution and verification nodes to copy their data.</summary>
     /// <remarks>A downgrade cannot wait a day, and might back up a diverged state.</remarks>
-    public static bool BacksUp(RunbookRequest order) =>
-        order is { HasNodeSteps: true, Plan: { IsDowngrade: false, Steps.Count: > 0 } };
+    public static bool BacksUp(RunbookRequest request) =>
+        request is { HasNodeSteps: true, Plan: { IsDowngrade: false, Steps.Count: > 0 } };
 
-    private static string WhileStarting(StrategyRunbook playbook) => playbook is ByHeight
+    private static string WhileStarting(StrategyRunbook strategy) => strategy is ByHeight
         ? "Repeat it while the node starts, or during the planned pause. Then see the table."
         : "Repeat it while the node starts. Then see the next table.";
 
     /// <summary>A sentence on the nodes whose work the script cannot see, with a leading space; empty for none.
     /// </summary>
-    private static string Idle(RunbookRequest order)
+    private static string Idle(RunbookRequest request)
     {
-        bool isAlone = order.RestartRule.Count(Role.Consensus) == 1;
-        string[] idle = [.. order.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
+        bool isAlone = request.RestartRule.Count(Role.Consensus) == 1;
+        string[] idle = [.. request.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
         return idle.Length == 0 ? ""
             : $" In every check of {Words.List(idle, idle.Length)}, add '{NodeScripts.ChainOnly}' to the command: a "
                 + $"node of weight 0{(isAlone ? ", or the only consensus node," : "")} sends no votes or approvals.";
@@ -70,47 +70,47 @@ internal static class CommonSteps
             + (StopText.Keys(rule) is [_, ..] keys ? $"{keys} If fewer would, it waits for that epoch." : ""),
         "Stop no other consensus node, and call governance: finalization needs the keys of about half the nodes.");
 
-    private static IEnumerable<SheetStep> Before(RunbookRequest order)
+    private static IEnumerable<SheetStep> Before(RunbookRequest request)
     {
-        if (order.Plan.Steps.Count == 0)
+        if (request.Plan.Steps.Count == 0)
         {
-            yield return FetchTool(order);
+            yield return FetchTool(request);
             yield break;
         }
 
-        bool startsAtHeight = order is { Strategy: ByHeight, Drains: false };
+        bool startsAtHeight = request is { Strategy: ByHeight, Drains: false };
         string automatic = startsAtHeight ? "" : ", and turn automatic upgrades off";
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
         yield return new("Configure the node", Actor.All,
-            $"Download {order.Inventory.To}{automatic}. Keep the current image, and install curl and awk. Add "
+            $"Download {request.Inventory.To}{automatic}. Keep the current image, and install curl and awk. Add "
                 + $"{NodeScripts.AdminFlag} to all later starts. Keep 'localhost' in Docker too: anyone who reaches "
                 + $"that port can stop the node. Give verification nodes {NodeScripts.LogFlag} too, as a quieter log "
                 + "hides chunk faults.", null,
             "Before the node's time in the plan, a crash or reboot would start the current version.",
             "Correct that first.");
-        yield return FetchTool(order);
+        yield return FetchTool(request);
         yield return new("Save the live settings", Actor.All,
             "A restart erases them. Use a folder per node, and save again after any set-config. The file also has "
                 + "defaults, so delete the lines that the release or new flags should change.", NodeScripts.Settings,
             "SAVED.", "A node that runs without --admin-addr has none. For any other node, call.");
-        if (BacksUp(order))
+        if (BacksUp(request))
         {
-            yield return CallBackup(order.RestartRule);
+            yield return CallBackup(request.RestartRule);
             yield return Backup;
         }
 
-        if (order.Plan.IsDowngrade) yield return FindBackup(order.Plan);
+        if (request.Plan.IsDowngrade) yield return FindBackup(request.Plan);
 
         // The backup's restart may be what first opens an admin port.
         yield return new(Watching, Actor.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}. The script "
                 + "sees no transactions, so each time also send a few of your own, through an access node on "
-                + $"{order.Inventory.To} if there is one.", NodeScripts.State,
+                + $"{request.Inventory.To} if there is one.", NodeScripts.State,
             "HEALTHY, and those transactions are sealed.", "If STALLED, STUCK or an unsealed transaction lasts 2 min"
-                + (order.Strategy is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
+                + (request.Strategy is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
     }
 
-    private static SheetStep FetchTool(RunbookRequest order) => NodeScripts.FetchTool("consensus and execution operators",
-        $"your node's version and for {order.Inventory.To}", "Do not begin: a repair would have to wait for it.");
+    private static SheetStep FetchTool(RunbookRequest request) => NodeScripts.FetchTool("consensus and execution operators",
+        $"your node's version and for {request.Inventory.To}", "Do not begin: a repair would have to wait for it.");
 
     private static SheetStep CallBackup(RestartRule rule) => new("Call each backup", Actor.Coordinator,
         $"{StopText.Condition(rule, Role.Execution)} {StopText.Condition(rule, Role.Verification)} So first have the "

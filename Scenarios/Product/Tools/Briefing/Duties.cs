@@ -8,21 +8,21 @@ internal static class Duties
     /// <summary>The number of header rows in the runbook's task table.</summary>
     public const int Heads = 4;
 
-    public static IReadOnlyList<IReadOnlyList<string>> List(RunbookRequest order)
+    public static IReadOnlyList<IReadOnlyList<string>> List(RunbookRequest request)
     {
-        IReadOnlyList<OperatorTask> chores = order.Strategy.Day(order);
-        NodeSpec[][] members = [.. chores.Select(chore => MembersOf(chore, order))];
+        IReadOnlyList<OperatorTask> tasks = request.Strategy.Day(request);
+        NodeSpec[][] members = [.. tasks.Select(task => MembersOf(task, request))];
         return
         [
-            ["Operator", .. chores.Select(chore => chore.Nodes)],
-            ["Action", .. chores.Select(chore => chore.What)],
-            [order.At is null ? "When" : "When (UTC)", .. chores.Select(chore => chore.When)],
-            ["Success check", .. chores.Select(chore => chore.Worked)],
+            ["Operator", .. tasks.Select(task => task.Nodes)],
+            ["Action", .. tasks.Select(task => task.What)],
+            [request.At is null ? "When" : "When (UTC)", .. tasks.Select(task => task.When)],
+            ["Success check", .. tasks.Select(task => task.Worked)],
             .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct()
                 .Order(StringComparer.OrdinalIgnoreCase).Select(IReadOnlyList<string> (name) =>
                 [
                     name,
-                    .. chores.Zip(members, (chore, nodes) => Cell(chore, order.Inventory,
+                    .. tasks.Zip(members, (task, nodes) => Cell(task, request.Inventory,
                         [.. nodes.Where(node => node.Operator == name)])),
                 ]),
         ];
@@ -32,18 +32,18 @@ internal static class Duties
     /// A task's nodes. Tasks of a user-defined <c>StrategyRunbook</c> list none, so they get all outdated nodes of their
     /// roles.
     /// </summary>
-    private static NodeSpec[] MembersOf(OperatorTask chore, RunbookRequest order) =>
-        [.. chore.Step?.Nodes ?? order.Inventory.Older.Where(node => chore.Roles.Contains(node.Role))];
+    private static NodeSpec[] MembersOf(OperatorTask task, RunbookRequest request) =>
+        [.. task.Step?.Nodes ?? request.Inventory.Older.Where(node => task.Roles.Contains(node.Role))];
 
-    private static string Cell(OperatorTask chore, Inventory inventory, NodeSpec[] own) => string.Join("; ",
-        from role in chore.Roles
-        let nodes = own.Where(node => node.Role == role).ToArray()
+    private static string Cell(OperatorTask task, Inventory inventory, NodeSpec[] ownNodes) => string.Join("; ",
+        from role in task.Roles
+        let nodes = ownNodes.Where(node => node.Role == role).ToArray()
         where nodes.Length > 0
-        let limit = chore.Step?.Limits.FirstOrDefault(one => one.Nodes.Contains(nodes[0]))
+        let limit = task.Step?.Limits.FirstOrDefault(operatorLimit => operatorLimit.Nodes.Contains(nodes[0]))
         select string.Join(", ", nodes.GroupBy(inventory.FlavourOf)
                 .OrderBy(build => build.Key, StringComparer.Ordinal)
                 .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
-                    : $" (tag v{chore.Step?.Version ?? inventory.To}{build.Key})")))
+                    : $" (tag v{task.Step?.Version ?? inventory.To}{build.Key})")))
             + (limit is null ? ""
                 : FormattableString.Invariant($" (at most {limit.MaxOffline} offline at a time)")));
 }

@@ -9,9 +9,9 @@ internal static class EarlyNodes
 
     /// <summary>The steps, each at the latest time at which it may begin.</summary>
     /// <param name="deadline">When all nodes must be back, relative to the height.</param>
-    public static PlanStep[] Reverts(RunbookRequest order, SemanticVersion previous, SimDuration deadline)
+    public static PlanStep[] Reverts(RunbookRequest request, SemanticVersion previous, SimDuration deadline)
     {
-        (RestartBatches Batches, SimDuration Length)[] steps = [.. Executors(order), .. Verifiers(order)];
+        (RestartBatches Batches, SimDuration Length)[] steps = [.. Executors(request), .. Verifiers(request)];
         return [.. steps.Select((step, index) =>
         {
             SimDuration at = steps[index..].Aggregate(deadline, (time, later) => time - later.Length);
@@ -25,21 +25,21 @@ internal static class EarlyNodes
 
     /// <summary>Two early execution nodes can cause an execution fork, so they do not take turns. Only the two nodes
     /// that a seal needs stay online, and the next batch allows for loading the state.</summary>
-    private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest order)
+    private static IEnumerable<(RestartBatches, SimDuration)> Executors(RunbookRequest request)
     {
-        int size = Math.Max(1, order.RestartRule.Count(Role.Execution) - 2);
-        NodeSpec[][] batches = [.. Select(order, Role.Execution).Chunk(size)];
-        SimDuration loading = RollingTimes.Minutes(Planning.StudyNetwork.Long(order.Processing.LoadState));
+        int size = Math.Max(1, request.RestartRule.Count(Role.Execution) - 2);
+        NodeSpec[][] batches = [.. Select(request, Role.Execution).Chunk(size)];
+        SimDuration loading = RollingTimes.Minutes(Planning.StudyNetwork.Long(request.Processing.LoadState));
         return batches.Select((nodes, index) =>
             (new RestartBatches(nodes, size), index + 1 < batches.Length ? Slot + loading : Slot));
     }
 
     /// <summary>Verification nodes revert only if there are enough of them to be a chunk's only verifiers.</summary>
-    private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest order) =>
-        from batches in RestartBatches.Split(Select(order, Role.Verification), order.RestartRule)
+    private static IEnumerable<(RestartBatches, SimDuration)> Verifiers(RunbookRequest request) =>
+        from batches in RestartBatches.Split(Select(request, Role.Verification), request.RestartRule)
         where batches.Nodes.Count >= Preparations.PerChunk
         select (batches, RollingTimes.Minutes(batches.LengthWith(RestartTimes.DefaultDowntime)));
 
-    private static IEnumerable<NodeSpec> Select(RunbookRequest order, Role role) =>
-        order.Inventory.NodesOf(role).Except(order.Inventory.Older);
+    private static IEnumerable<NodeSpec> Select(RunbookRequest request, Role role) =>
+        request.Inventory.NodesOf(role).Except(request.Inventory.Older);
 }

@@ -24,33 +24,33 @@ internal static class EmergencyCases
     ];
 
     /// <summary>How the runs seal, and how to find out whether the network does too.</summary>
-    public static string Note(RunbookRequest order) =>
-        $"Assumed: {(order.EmergencySealing is true ? "one" : "no")} consensus node runs with "
+    public static string Note(RunbookRequest request) =>
+        $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
             + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
             + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
 
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
-    public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest order)
+    public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
     {
-        if (order is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
-        RunbookScenario worst = order.Strategy.Rehearsals(order with { ChunksAffected = StudyFormat.Everything })[0];
+        if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
+        RunbookScenario worst = request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
         RunbookScenario[] all =
         [
-            order.Strategy.Rehearsals(order)[0], worst,
-            worst with { Upgrade = ByHeight.TooEarly(order, worst.Upgrade, order.Inventory.NodesOf(Role.Execution)) },
+            request.Strategy.Rehearsals(request)[0], worst,
+            worst with { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
         ];
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
-        all = [.. all.Zip(Cases, (one, called) =>
-            one with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
-        return all.Skip(1).Concat(all.Where(_ => order.EmergencySealing is null).Select(one =>
-            one with { Name = one.Name + On, If = $"{one.If}, with emergency sealing", HasEmergencySealing = true }));
+        all = [.. all.Zip(Cases, (scenario, called) =>
+            scenario with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
+        return all.Skip(1).Concat(all.Where(_ => request.EmergencySealing is null).Select(scenario =>
+            scenario with { Name = scenario.Name + On, If = $"{scenario.If}, with emergency sealing", HasEmergencySealing = true }));
     }
 
     /// <summary>The runbook's section; empty without runs.</summary>
     /// <param name="outcomes">All simulated scenarios, by name.</param>
-    public static IEnumerable<SheetPart> Part(RunbookRequest order, IReadOnlyDictionary<string, RunbookResult> outcomes)
+    public static IEnumerable<SheetPart> Part(RunbookRequest request, IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
-        bool isOn = order.EmergencySealing is true;
+        bool isOn = request.EmergencySealing is true;
         if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned
             || outcomes.GetValueOrDefault(isOn ? Early : Early + On) is not { } early) yield break;
         string unknown = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
@@ -63,13 +63,13 @@ internal static class EmergencyCases
             [
                 ["Case", "Emergency sealing", "Runs that halted", "Sealing down for (median)",
                     "Unverified seals (most in a run)", "Runs with an incorrect seal"],
-                .. from one in Cases
+                .. from entry in Cases
                    from ending in (string[])["", On]
-                   let outcome = outcomes.GetValueOrDefault(one.Name + ending)
+                   let outcome = outcomes.GetValueOrDefault(entry.Name + ending)
                    where outcome is not null
                    select (string[])
                    [
-                       one.If, isOn || ending is On ? "on" : "off",
+                       entry.If, isOn || ending is On ? "on" : "off",
                        Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
                        outcome.HalfText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
                        Invariant($"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),

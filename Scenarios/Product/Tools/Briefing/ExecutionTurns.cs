@@ -19,13 +19,13 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     /// </summary>
     public static NodeSpec[] InOrder(IEnumerable<NodeSpec> nodes) =>
     [
-        .. nodes.GroupBy(node => node.Operator).SelectMany(own => own.Index())
-            .OrderBy(one => one.Index).Select(one => one.Item),
+        .. nodes.GroupBy(node => node.Operator).SelectMany(group => group.Index())
+            .OrderBy(entry => entry.Index).Select(entry => entry.Item),
     ];
 
     /// <summary>The nodes of each turn.</summary>
     public NodeSpec[][] Split(IEnumerable<NodeSpec> nodes) =>
-        [.. nodes.Index().GroupBy(one => Math.Min(one.Index, Alone), one => one.Item).Select(turn => turn.ToArray())];
+        [.. nodes.Index().GroupBy(entry => Math.Min(entry.Index, Alone), entry => entry.Item).Select(turn => turn.ToArray())];
 
     public ExecutionTurns Compressed(BriefClock clock) => this with
     {
@@ -38,13 +38,13 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     {
         foreach ((int turn, NodeSpec[] members) in Split(nodes).Index())
         {
-            PlannedRollout own = new(image, UpgradePlan.Named(members.Select(one => one.Name)), from, SimDuration.Zero)
+            PlannedRollout rollout = new(image, UpgradePlan.Named(members.Select(node => node.Name)), from, SimDuration.Zero)
             {
                 AwaitsPrevious = turn > 0,
                 Waves = [new Upgrades.Wave.Rest(SimDuration.Zero)],
                 WaitsForCatchUp = true,
             };
-            yield return Plan?.Applied(own with { From = from + Length.Times(turn), WaveTime = Restart }) ?? own;
+            yield return Plan?.Applied(rollout with { From = from + Length.Times(turn), WaveTime = Restart }) ?? rollout;
         }
     }
 }

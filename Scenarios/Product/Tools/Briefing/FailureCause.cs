@@ -21,14 +21,14 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
     /// </summary>
-    public static IReadOnlyList<FailureCause> FindAll(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
+    public static IReadOnlyList<FailureCause> FindAll(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
     {
         ILookup<Cause?, (RunbookScenario, Measurement)> stopped = outcomes
             .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Scenario, Run: run))
-            .ToLookup(one => CauseOf(one.Run, order));
+            .ToLookup(entry => CauseOf(entry.Run, request));
         return
         [
-            .. Cause.All.Reverse().Where(cause => cause.Threatens(order.Strategy) || stopped.Contains(cause))
+            .. Cause.All.Reverse().Where(cause => cause.Threatens(request.Strategy) || stopped.Contains(cause))
                 .Select(cause => new FailureCause(cause, [.. stopped[cause]])),
         ];
     }
@@ -39,41 +39,41 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
 
     /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
     /// none.</summary>
-    public RunbookScenario? Trial(RunbookRequest order) => Repeated(order) is { } rehearsal
-        ? rehearsal.Variant(Cause.Name,
-            (rehearsal.If.Length == 0 ? "If" : $"{rehearsal.If}, and") + " operators follow the recovery steps",
-            rehearsal.Upgrade.With(RunbookFormat.Key,
+    public RunbookScenario? Trial(RunbookRequest request) => Repeated(request) is { } scenario
+        ? scenario.Variant(Cause.Name,
+            (scenario.If.Length == 0 ? "If" : $"{scenario.If}, and") + " operators follow the recovery steps",
+            scenario.Upgrade.With(RunbookFormat.Key,
                 Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
-                    ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(order)))))
+                    ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(request)))))
         : null;
 
     /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
     /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
-    public IReadOnlyList<string> Row(RunbookRequest order, RunbookResult? trial) =>
-        [Cause.Seen(order), $"{Found()} {Tried(order, trial)}".Trim()];
+    public IReadOnlyList<string> Row(RunbookRequest request, RunbookResult? trial) =>
+        [Cause.Seen(request), $"{Found()} {Tried(request, trial)}".Trim()];
 
     /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
-    private static Cause? CauseOf(Measurement run, RunbookRequest order)
+    private static Cause? CauseOf(Measurement run, RunbookRequest request)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (RunbookResult.IsStuck(run) || (order.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
+        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
         return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
     }
 
     /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
     /// </remarks>
-    private RunbookScenario? Repeated(RunbookRequest order)
+    private RunbookScenario? Repeated(RunbookRequest request)
     {
-        if (Stopped is [var (rehearsal, run), ..]) return rehearsal with { Seed = run.Key.Seed };
-        if (Cause is not FaultyVersion || order.Strategy is not NodeByNode) return null;
-        return order.Strategy.Rehearsals(order).First(one => one.Name is NodeByNode.Bug) with { Seed = 1 };
+        if (Stopped is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
+        if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
+        return request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.Bug) with { Seed = 1 };
     }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>
     private string Found()
     {
         if (Stopped.Count == 0) return "In no run.";
-        string[] when = [.. Stopped.GroupBy(one => one.Rehearsal.If).Select(alike =>
+        string[] when = [.. Stopped.GroupBy(entry => entry.Rehearsal.If).Select(alike =>
             $"{Words.Count(alike.Count(), "run")} "
                 + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
         return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
@@ -84,7 +84,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         ? trial.HalfText(DivergenceMetrics.SealingLost)
         : trial.LongestSealingStall;
 
-    private string Tried(RunbookRequest order, RunbookResult? trial)
+    private string Tried(RunbookRequest request, RunbookResult? trial)
     {
         if (trial is not { Runs: [var tried] }) return "";
         string harm = Harm.IncorrectSeal.IsIn(tried) ? " An incorrect result was sealed." : "";
@@ -93,7 +93,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         {
             string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
             return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
-                + Reloading(order, tried) + harm;
+                + Reloading(request, tried) + harm;
         }
 
         // Simulated operators always replace an outdated image, and that counts as no recovery.
@@ -115,10 +115,10 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         _ => "all nodes recovered without a halt.",
     };
 
-    private static string Reloading(RunbookRequest order, Measurement tried)
+    private static string Reloading(RunbookRequest request, Measurement tried)
     {
         if (tried[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
-        SimDuration time = order.LoadState ?? StudyClock.Median(order.Processing.LoadState);
+        SimDuration time = request.LoadState ?? StudyClock.Median(request.Processing.LoadState);
         return $" Each rolled-back node loaded its state for {Words.Time(time)}.";
     }
 }

@@ -28,7 +28,7 @@ internal sealed record PlanStep(
     StepKind Kind, IReadOnlyList<NodeSpec> Nodes, SemanticVersion Version, SimDuration From, SimDuration Until)
 {
     public IReadOnlyList<Role> Roles =>
-        [.. NodesFormat.Roles.Select(one => one.Role).Where(role => Nodes.Any(node => node.Role == role))];
+        [.. NodesFormat.Roles.Select(entry => entry.Role).Where(role => Nodes.Any(node => node.Role == role))];
 
     /// <summary>The roles that restart batch by batch, across all operators.</summary>
     public IReadOnlyList<RestartBatches> Batches { get; init; } = [];
@@ -81,7 +81,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
         .Aggregate(SimDuration.Zero, SimDuration.Max);
 
     /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
-    public string Abandoned => string.Join(" or ", Inventory.Newer.Select(one => one.Version).Order()
+    public string Abandoned => string.Join(" or ", Inventory.Newer.Select(entry => entry.Version).Order()
         .Select(version => version.ToString()).Distinct());
 
     /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
@@ -130,7 +130,7 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
     public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
-        Inventory.Newer.Where(one => !Steps.Any(step => step.Nodes.Contains(one.Node)));
+        Inventory.Newer.Where(entry => !Steps.Any(step => step.Nodes.Contains(entry.Node)));
 
     public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
         Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
@@ -174,8 +174,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
             .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
 
-        PlannedRollout Rollout(NodeSpec[] some, long? limit) =>
-            new(RunbookScenario.ImageOf(step.Version), Choice(some), moment + step.From, step.Until - step.From, limit)
+        PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
+            new(RunbookScenario.ImageOf(step.Version), Choice(selectedNodes), moment + step.From, step.Until - step.From, limit)
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 

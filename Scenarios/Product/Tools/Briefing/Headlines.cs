@@ -17,14 +17,14 @@ internal static class Headlines
     /// <summary>How long sealing is delayed under each of the operators' choices.</summary>
     /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
     /// <param name="halts">The probability of a halt; 0 if there is no estimate.</param>
-    public static string DowntimeOf(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes, double halts)
+    public static string DowntimeOf(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes, double halts)
     {
-        if (order.Factor > 1)
+        if (request.Factor > 1)
             return $"Compressed runs give no median. Longest stall of sealing: {outcomes[0].LongestSealingStall}.";
-        string[] delays = [.. outcomes.Where((one, i) => i == 0 || one.Scenario.Choice.Length > 0).Select(Delay)];
+        string[] delays = [.. outcomes.Where((result, i) => i == 0 || result.Scenario.Choice.Length > 0).Select(Delay)];
         double added = halts * ProcedureStudy.Outage.TotalSeconds;
         return $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")})."
-            + (order.Strategy is ByHeight ? $" {Expiry(order)}" : "")
+            + (request.Strategy is ByHeight ? $" {Expiry(request)}" : "")
             + (halts == 0 ? "" : $" A halt is assumed to last {Words.Time(ProcedureStudy.Outage)}, which at this risk "
                 + $"is {(added < 1 ? "less than 1 s" : Words.Time(added))} per upgrade.");
 
@@ -33,8 +33,8 @@ internal static class Headlines
     }
 
     /// <summary>A sentence on how long sealing may pause while finalization stays live.</summary>
-    public static string Expiry(RunbookRequest order) => FormattableString.Invariant(
-        $"After about {order.Lengths.SecondsOf(Access.AccessSpec.FlowGo.GreatestAge) / 60:0} min without a seal, ")
+    public static string Expiry(RunbookRequest request) => FormattableString.Invariant(
+        $"After about {request.Lengths.SecondsOf(Access.AccessSpec.FlowGo.GreatestAge) / 60:0} min without a seal, ")
         + "transactions that refer to the latest sealed block are refused.";
 
     /// <summary>The nodes that already run the release, and what they do; empty if there are none.</summary>

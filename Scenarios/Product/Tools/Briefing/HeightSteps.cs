@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>The steps of an HCU, in chronological order.</summary>
 /// <remarks>The log lines are in flow-go's stop_control.go. Flow's guide runs nodes at --loglevel ERROR, which hides
 /// them.</remarks>
-internal sealed class HeightSteps(RunbookRequest order)
+internal sealed class HeightSteps(RunbookRequest request)
 {
     /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
     private const int MaxLag = 25;
@@ -21,10 +21,10 @@ internal sealed class HeightSteps(RunbookRequest order)
     /// <summary>When they are checked for the last time. That leaves time to set a lost one.</summary>
     private static readonly SimDuration StopsChecked = SimDuration.Zero - SimDuration.FromSeconds(600);
 
-    private readonly FleetSchedule plan = order.Plan;
-    private readonly SemanticVersion target = order.Inventory.To;
+    private readonly FleetSchedule plan = request.Plan;
+    private readonly SemanticVersion target = request.Inventory.To;
     private readonly Upgrades.Drain waits = VerifierTiming.DrainTimes;
-    private readonly bool drains = order.Timing.Drains;
+    private readonly bool drains = request.Timing.Drains;
 
     public SheetPart Upgrade => new("How to upgrade?",
         $"RESTART is your command that stops the node and starts {target}.")
@@ -35,7 +35,7 @@ internal sealed class HeightSteps(RunbookRequest order)
     [
         new("What if the plan slips?", "Take these steps only if another step sends you here.")
         { Steps = drains ? [Bypass] : [LateDrain, GiveSignal, Bypass] },
-        ChangeSteps.Part(order, plan),
+        ChangeSteps.Part(request, plan),
         new("How to restore or add a node?", "") { Steps = [.. Restores()] },
     ];
 
@@ -54,7 +54,7 @@ internal sealed class HeightSteps(RunbookRequest order)
             + "and you find no cause, have the verification nodes restart anyway.");
 
     private SheetStep Bypass => new(OldVerifiers, Actor.Coordinator,
-        "Give the signal. " + (RepairSteps.OffersEmergency(order)
+        "Give the signal. " + (RepairSteps.OffersEmergency(request)
             ? $"Wait until the last old block is sealed, and two execution nodes on {target} have executed the height. "
                 + $"Then have the consensus operator who stands by {RepairSteps.Emergency} (see the repairs)."
             : "Emergency sealing then seals the blocks that old verifiers reject, unverified."),
@@ -71,7 +71,7 @@ internal sealed class HeightSteps(RunbookRequest order)
     {
         if (drains)
         {
-            yield return new("Set the stop", Actor.Execution, $"Send this by {order.Clock.Time(StopsSet)}, and report.",
+            yield return new("Set the stop", Actor.Execution, $"Send this by {request.Clock.Time(StopsSet)}, and report.",
                 NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
         }
 
@@ -92,7 +92,7 @@ internal sealed class HeightSteps(RunbookRequest order)
     {
         if (plan.Steps.Any(step => step.IsScripted))
         {
-            string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(order))}";
+            string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(request))}";
             yield return new("Start the restart script", Actor.Verification,
                 "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
                     + "when the old version is down, and when the new one is up.",
@@ -102,7 +102,7 @@ internal sealed class HeightSteps(RunbookRequest order)
 
         string lag = NodeScripts.Watching(Invariant($"lag {MaxLag}"));
         yield return new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
-                + (RepairSteps.OffersEmergency(order) ? " Name a consensus operator who stands by." : ""), lag,
+                + (RepairSteps.OffersEmergency(request) ? " Name a consensus operator who stands by." : ""), lag,
             Invariant($"A lag of at most {MaxLag} blocks, and all reports."),
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
                 + "lag, or if fewer than two execution nodes are ready."
@@ -110,7 +110,7 @@ internal sealed class HeightSteps(RunbookRequest order)
         yield return drains
             ? new("Check the stop", Actor.Execution, "A restart erases the stop. Unless this height was moved or "
                     + "cancelled, send it again after any restart before the height, and as a last check "
-                    + $"{order.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
+                    + $"{request.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
                 $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "
                     + UntilSignal(plan))
             : new("Watch the lag", Actor.Coordinator, "Repeat this until the height.", lag,
@@ -134,7 +134,7 @@ internal sealed class HeightSteps(RunbookRequest order)
         yield return new("Finish the upgrade", Actor.All,
             $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
             $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
-            RepairSteps.AfterLastCheck(order));
+            RepairSteps.AfterLastCheck(request));
     }
 
     private IEnumerable<SheetStep> Restores()
@@ -151,7 +151,7 @@ internal sealed class HeightSteps(RunbookRequest order)
     }
 
     /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
-    private string Height(long lead) => (order.Height, lead) switch
+    private string Height(long lead) => (request.Height, lead) switch
     {
         ({ } known, _) => Invariant($"{Math.Max(1, known - lead)}"),
         (_, 0) => "HEIGHT",

@@ -19,7 +19,7 @@ internal sealed record NodeImage(SemanticVersion? Version, string Flavour, strin
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
         string tag = pinned.Success ? pinned.Groups[1].Value : text;
         string flavour = SemanticVersion.BuildSuffixes
-            .FirstOrDefault(one => tag.EndsWith(one, StringComparison.OrdinalIgnoreCase)) ?? "";
+            .FirstOrDefault(suffix => tag.EndsWith(suffix, StringComparison.OrdinalIgnoreCase)) ?? "";
         return new NodeImage(ImageFormat.VersionIn(tag[..^flavour.Length]), flavour,
             pinned.Success ? pinned.Groups[2].Value.ToLowerInvariant() : null);
     }

@@ -103,7 +103,7 @@ internal static class NodeScripts
         "A list of commands.", otherwise);
 
     /// <summary>The scripts that a runbook's steps call.</summary>
-    public static string[] CalledBy(RunbookRequest order) => order.Strategy is ByHeight ? [Check, Watch] : [Check];
+    public static string[] CalledBy(RunbookRequest request) => request.Strategy is ByHeight ? [Check, Watch] : [Check];
 
     /// <summary>A script's text. It includes what it sources, so that operators can copy it alone.</summary>
     public static string TextOf(string name) => InputFile.BuiltIn("Briefing", name).Text.Replace(

@@ -14,10 +14,10 @@ internal sealed class PlannedBoundary
 
     /// <param name="version">The version that the plan's boundary requires.</param>
     /// <param name="head">The height of the snapshot's newest block.</param>
-    public PlannedBoundary(RunbookRequest order, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
     {
-        IsEstimated = order.Height is null;
-        Height = order.Height is { } given ? new Height((ulong)given) : Estimate(order, snapshot, version, head);
+        IsEstimated = request.Height is null;
+        Height = request.Height is { } given ? new Height((ulong)given) : Estimate(request, snapshot, version, head);
         Existing = snapshot.Boundaries.Where(boundary => boundary.Height == Height)
             .Select(boundary => SemanticVersion.Parse(boundary.Version)).FirstOrDefault();
 
@@ -49,17 +49,17 @@ internal sealed class PlannedBoundary
 
     /// <summary>The height of a boundary with the plan's version at about the upgrade's time, which is taken to be the
     /// plan's own. Otherwise the height of that time or, without a time, the first that governance can set.</summary>
-    private static Height Estimate(RunbookRequest order, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
     {
-        double? lead = snapshot.SecondsUntil(order.At);
+        double? lead = snapshot.SecondsUntil(request.At);
         foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > head))
         {
-            double seconds = order.ChainLengths.SecondsOf(boundary.Height.Value - head.Value);
+            double seconds = request.ChainLengths.SecondsOf(boundary.Height.Value - head.Value);
             bool isOnTime = lead is null || Math.Abs(seconds - lead.Value) <= RoundingSeconds + (DriftShare * seconds);
             if (isOnTime && version.CompareTo(SemanticVersion.Parse(boundary.Version)) == 0) return boundary.Height;
         }
 
         return new Height(head.Value
-            + (lead is null ? ByHeight.Frozen : order.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
+            + (lead is null ? ByHeight.Frozen : request.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
     }
 }

@@ -27,8 +27,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public VerifierTiming Best => field ??= BestAt(Shares);
 
     /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
-    public IEnumerable<VerifierTiming> Rivals => Eligible.Where(one => one != Best && !Regrets(one, Shares)
-        .Any(theirs => Regrets(Best, Shares).All(own => Estimate.OfMean(Minus(theirs, own), "s")!.Low > 0)));
+    public IEnumerable<VerifierTiming> Rivals => Eligible.Where(timing => timing != Best && !Regrets(timing, Shares)
+        .Any(theirs => Regrets(Best, Shares).All(values => Estimate.OfMean(Minus(theirs, values), "s")!.Low > 0)));
 
     /// <summary>The runbook's section that compares the procedures.</summary>
     public SheetPart Part => new("Why this procedure?",
@@ -40,10 +40,10 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                 $"Expected downtime, and halt risk, {(Share < 1 ? "for this release" : "if every chunk changes")}",
                 .. StressCondition.All.Select(stress => stress.Heading),
             ],
-            .. Timings.Select(IReadOnlyList<string> (one) =>
+            .. Timings.Select(IReadOnlyList<string> (timing) =>
             [
-                $"{one.Name}{(one == Best ? " (this plan)" : "")}: verifiers restart {one.Text}",
-                .. RunsWith(one).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
+                $"{timing.Name}{(timing == Best ? " (this plan)" : "")}: verifiers restart {timing.Text}",
+                .. RunsWith(timing).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
                     + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
                     + string.Concat(cell.Symptoms
                         .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
@@ -80,7 +80,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
 
     private IEnumerable<VerifierTiming> Eligible => Cells.All(cell => cell.Unverified == 0) ? Timings
-        : Timings.GroupBy(one => RunsWith(one).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
+        : Timings.GroupBy(timing => RunsWith(timing).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
 
     /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
     public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
@@ -95,16 +95,16 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
     private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
 
-    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(one => MaxRegret(one, shares))!;
+    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(timing => MaxRegret(timing, shares))!;
 
-    private double MaxRegret(VerifierTiming one, double[] shares) => Regrets(one, shares).Max(Enumerable.Average);
+    private double MaxRegret(VerifierTiming timing, double[] shares) => Regrets(timing, shares).Max(Enumerable.Average);
 
     /// <summary>A procedure's regret in each run, for each share, length of a halt and condition.</summary>
     private IEnumerable<double[]> Regrets(VerifierTiming timing, double[] shares) =>
         from share in shares
         from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
-        from own in RunsWith(timing)
-        select Minus(own.Downtimes(share, outage), Cells.Where(cell => cell.Stress == own.Stress)
+        from runs in RunsWith(timing)
+        select Minus(runs.Downtimes(share, outage), Cells.Where(cell => cell.Stress == runs.Stress)
             .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
 
     private string Lead()
@@ -129,11 +129,11 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         from cell in RunsWith(Best)
         from symptom in cell.Symptoms
         where !symptom.IsConsequence
-        let spared = Cells.Where(rival => rival.Stress == cell.Stress && !rival.Has(symptom.Kind))
+        let unaffected = Cells.Where(rival => rival.Stress == cell.Stress && !rival.Has(symptom.Kind))
             .Select(rival => $"'{rival.Timing.Name}'").ToArray()
-        group (cell.Stress, Symptom: symptom, Spared: spared) by symptom.Kind into same
+        group (cell.Stress, Symptom: symptom, Spared: unaffected) by symptom.Kind into same
         orderby same.Key
-        let worst = same.MaxBy(one => (one.Spared.Length > 0, one.Symptom.Each.Count, one.Symptom.Worst.Size?.Value))
+        let worst = same.MaxBy(entry => (entry.Spared.Length > 0, entry.Symptom.Each.Count, entry.Symptom.Worst.Size?.Value))
         select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Stress.Where}"
             + (worst.Spared.Length > 0 ? $", unlike with {Words.List(worst.Spared)}." : ", as with every procedure.");
 
@@ -141,7 +141,7 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     {
         yield return Lead();
         foreach (string sentence in SymptomsOfBest()) yield return sentence;
-        if (Rivals.Select(one => $"'{one.Name}'").ToArray() is [_, ..] open)
+        if (Rivals.Select(timing => $"'{timing.Name}'").ToArray() is [_, ..] open)
             yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
         if (Shares.Length > 1)
         {
@@ -152,8 +152,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
 
         if (Shares.Length > 1 || !Cells.All(cell => cell.IsEstimated)) yield break;
         double[] others = [.. HaltRiskResult.Shares.Where(share => BestAt(share) != Best)];
-        foreach (double share in others.Where(one => one < Share).TakeLast(1)
-            .Concat(others.Where(one => one > Share).Take(1)))
+        foreach (double share in others.Where(value => value < Share).TakeLast(1)
+            .Concat(others.Where(value => value > Share).Take(1)))
         {
             yield return $"At {Percent((long)Math.Round(share * StudyFormat.Everything))} of chunks, the choice would "
                 + $"be '{BestAt(share).Name}'.";

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Briefing;
 /// <summary>Builds the scenarios in which <c>flowsim brief</c> compares HCU procedures.</summary>
 /// <remarks>The scenarios keep the user's execution nodes, verification nodes and chunk rate. The other roles hardly
 /// affect the results and are reduced.</remarks>
-internal sealed class ProcedureStudy(RunbookRequest order)
+internal sealed class ProcedureStudy(RunbookRequest request)
 {
     /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
     public const string Careful = "careful", Staged = "staged", Restoring = "restores-and-joins";
@@ -42,7 +42,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
     /// <summary>The time after the last restart in which a halt shows. Emergency sealing needs it twice.</summary>
     private static readonly SimDuration Rest = SimDuration.FromSeconds(120);
 
-    private readonly NodeSpec[] restarting = [.. order.Plan.Restarting(Role.Verification).Where(one => one.Weight > 0)];
+    private readonly NodeSpec[] restarting = [.. request.Plan.Restarting(Role.Verification).Where(node => node.Weight > 0)];
 
     /// <summary>How many verification nodes already run the release, and keep it.</summary>
     private int Early => Staked(Role.Verification) - restarting.Length;
@@ -50,9 +50,9 @@ internal sealed class ProcedureStudy(RunbookRequest order)
     /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
     /// share, so an unknown release then changes every chunk.</summary>
     private long Affected =>
-        order.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.Everything : order.ChunksAffected;
+        request.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.Everything : request.ChunksAffected;
 
-    private bool ChoosesForAnyShare => order is { IsShareKnown: false, Chosen: null };
+    private bool ChoosesForAnyShare => request is { IsShareKnown: false, Chosen: null };
 
     private double Share => (double)Affected / StudyFormat.Everything;
 
@@ -60,7 +60,7 @@ internal sealed class ProcedureStudy(RunbookRequest order)
     /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
-        IReadOnlyList<VerifierTiming> timings = order.Chosen is { } own ? [own] : VerifierTiming.Candidates(order);
+        IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
             [.. from timing in timings from strain in StressCondition.All.Skip(1) select (timing, strain)];
         YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
@@ -70,11 +70,11 @@ internal sealed class ProcedureStudy(RunbookRequest order)
             .. timings.Select(timing => new ProcedureRuns(timing, StressCondition.Healthy,
                 [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
             .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Stress, done.Runs)),
-        ], order.IsShareKnown)
-        { MaxShare = (double)order.MostAffected / StudyFormat.Everything };
-        if (order.Chosen is not null) return compared;
+        ], request.IsShareKnown)
+        { MaxShare = (double)request.MostAffected / StudyFormat.Everything };
+        if (request.Chosen is not null) return compared;
         if (ChoosesForAnyShare && Share < 1 && !compared.Cells.All(cell => cell.IsEstimated))
-            return new ProcedureStudy(order with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
+            return new ProcedureStudy(request with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
         return simulate([.. scenarios, Precautions(compared.Best)]) is [.., var stressed]
             ? compared with { Precautions = stressed.Result }
             : null;
@@ -86,16 +86,16 @@ internal sealed class ProcedureStudy(RunbookRequest order)
     {
         (SimDuration height, SimDuration delay) = (Lead + timing.Before, stress.Late ?? SimDuration.Zero);
         int late = stress.Late is null ? 0 : restarting.CountBy(node => node.Operator)
-            .Select(own => own.Value).DefaultIfEmpty().Max();
+            .Select(pair => pair.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
         PlannedChange change = new(version, HeightAt(height), Share)
         {
             SwapsVerifiers = true,
-            ChangesSystemChunk = order.ChangesSystemChunk,
+            ChangesSystemChunk = request.ChangesSystemChunk,
         };
         UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
             .With("operators", ByHeight.Scripts.With(Mapping(("downtime", stress.Downtime))))
-            .With(HaltRiskFormat.Key.Key, order.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
+            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word) with
         {
             Drain = !timing.Drains ? null
                 : Mapping(("window", timing.After), ("absent-verifiers", late), ("absent-for", stress.Late)),
@@ -108,11 +108,11 @@ internal sealed class ProcedureStudy(RunbookRequest order)
             ],
         };
         SimDuration length = height + timing.After + delay + (stress.Downtime ?? SimDuration.Zero)
-            + Rest.Times(order.EmergencySealing is true ? 2 : 1);
+            + Rest.Times(request.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
         return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
-            Math.Max(MinSeeds, order.Seeds)).With(Mapping(
-                ("protocol", Mapping(("staking-views", order.Lengths.StakingViews), ("governance", plan.Governance))),
+            Math.Max(MinSeeds, request.Seeds)).With(Mapping(
+                ("protocol", Mapping(("staking-views", request.Lengths.StakingViews), ("governance", plan.Governance))),
                 ("upgrade", plan.Written(images, "new", RunbookScenario.Text)),
                 ("faults", stress == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
                 ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
@@ -123,28 +123,28 @@ internal sealed class ProcedureStudy(RunbookRequest order)
 
     /// <summary>The study of all procedures on a healthy network.</summary>
     private YamlMapping Healthy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
-        "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, order.Seeds)).With(Mapping(
+        "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, request.Seeds)).With(Mapping(
             ("decides", List(DivergenceMetrics.SealingLost.Name)),
             (StudyFormat.Key.Key, Study(Affected, Diagnosis).With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
-                (HaltRiskFormat.Key.Key, order.ChangesSystemChunk ? null : HaltRiskFormat.Word)))),
+                (HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word)))),
             ("sets", timings.Select(timing => Set(timing.Name, timing.Written.With("early",
                 Early > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 
     private YamlMapping Study(long affected, SimDuration diagnosis) => Mapping(
-        ("strategies", List(order.Strategy.Name)),
+        ("strategies", List(request.Strategy.Name)),
         ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
-            (ImageFormat.SystemChunk.Key, order.ChangesSystemChunk))),
+            (ImageFormat.SystemChunk.Key, request.ChangesSystemChunk))),
         ("verifiers", "by-operator"), ("early", Early > 0 ? Mapping(("verification", Early)) : null),
         ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
 
     /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
     private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
-        Math.Clamp(MinSeeds, order.FewerSeeds, order.Seeds)).With(Mapping(
+        Math.Clamp(MinSeeds, request.FewerSeeds, request.Seeds)).With(Mapping(
             // Restores this frequent would leave no node to seal if each loaded its state for minutes.
             ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.Diverged.Name)),
-            (StudyFormat.Key.Key, Study(Math.Max(order.ChunksAffected, 10_000), FailureCause.Diagnosis)
+            (StudyFormat.Key.Key, Study(Math.Max(request.ChunksAffected, 10_000), FailureCause.Diagnosis)
                 .With("restarts", Mapping(("every", Stress))).With(best.Written)),
             ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
                 Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),
@@ -157,16 +157,16 @@ internal sealed class ProcedureStudy(RunbookRequest order)
         { NotBefore = from < Lead ? null : HeightAt(from) },
     ];
 
-    private long HeightAt(SimDuration time) => (long)order.Lengths.ViewsIn((long)time.TotalSeconds);
+    private long HeightAt(SimDuration time) => (long)request.Lengths.ViewsIn((long)time.TotalSeconds);
 
-    private int Staked(Role role) => order.Inventory.NodesOf(role).Count(node => node.Weight > 0);
+    private int Staked(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
 
     private YamlMapping Scenario(string name, string question, int seeds) => Mapping(("name", name),
-        ("question", Quoted(question)), ("profile", order.Profile),
-        ("nodes", Mapping(("consensus", 5), ("collection", order.Clusters), ("execution", Staked(Role.Execution)),
+        ("question", Quoted(question)), ("profile", request.Profile),
+        ("nodes", Mapping(("consensus", 5), ("collection", request.Clusters), ("execution", Staked(Role.Execution)),
             ("verification", Staked(Role.Verification)), ("access", 1))),
-        ("pipeline", Mapping(("clusters", order.Clusters), ("workload", Mapping(("rate", order.TransactionRate))),
+        ("pipeline", Mapping(("clusters", request.Clusters), ("workload", Mapping(("rate", request.TransactionRate))),
             ("switches", Mapping(("ledger", "service"),
-                ("emergency-sealing", order.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
+                ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
         ("seeds", FormattableString.Invariant($"1..{seeds}")));
 }

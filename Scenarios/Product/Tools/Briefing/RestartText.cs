@@ -44,11 +44,11 @@ internal static class RestartText
     }
 
     /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
-    public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest order)
+    public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest request)
     {
-        if (order.Strategy is not NodeByNode || order.Plan.End <= order.Window) yield break;
-        yield return ("The window is too short", $"The schedule takes {RollingText.Exact(order.Plan.End)}, not "
-            + $"{RollingText.Exact(order.Window)}. Keep every wait and every limit all the same.");
+        if (request.Strategy is not NodeByNode || request.Plan.End <= request.Window) yield break;
+        yield return ("The window is too short", $"The schedule takes {RollingText.Exact(request.Plan.End)}, not "
+            + $"{RollingText.Exact(request.Window)}. Keep every wait and every limit all the same.");
     }
 
     /// <summary>A fault may show only minutes after a node's first check; empty if neither role restarts.</summary>

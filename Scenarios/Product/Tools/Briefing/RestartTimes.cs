@@ -15,13 +15,13 @@ internal sealed class RestartTimes
     private readonly SimDuration loading, reloading, busyPerView, view;
 
     /// <param name="slower">How much longer than in the profile a block takes to execute.</param>
-    public RestartTimes(RunbookRequest order, SimDuration slower = default)
+    public RestartTimes(RunbookRequest request, SimDuration slower = default)
     {
-        ProcessingSpec work = order.Processing;
-        loading = order.LoadState ?? StudyNetwork.Long(work.ReachLedger);
-        reloading = order.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
-        view = order.Lengths.ViewTime;
-        busyPerView = StudyNetwork.ExecutionTime(order.PipelineSpec.Workload, work, view) + slower;
+        ProcessingSpec work = request.Processing;
+        loading = request.LoadState ?? StudyNetwork.Long(work.ReachLedger);
+        reloading = request.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
+        view = request.Lengths.ViewTime;
+        busyPerView = StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, work, view) + slower;
     }
 
     /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node makes up for that.

@@ -19,33 +19,33 @@ internal static class RollingDowngrade
 
     /// <summary>Execution nodes return one at a time only until sealing can do without the faulty version. While two
     /// still run it, they can cause an execution fork, so the rest then return together.</summary>
-    public static ExecutionTurns Turns(RunbookRequest order, IEnumerable<NodeSpec> returning)
+    public static ExecutionTurns Turns(RunbookRequest request, IEnumerable<NodeSpec> returning)
     {
-        int trusted = order.Inventory.NodesOf(Role.Execution).Except(returning).Count(node => node.Weight > 0);
-        SimDuration restart = RollingTimes.Minutes(new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime));
+        int trusted = request.Inventory.NodesOf(Role.Execution).Except(returning).Count(node => node.Weight > 0);
+        SimDuration restart = RollingTimes.Minutes(new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime));
         return new ExecutionTurns(restart, Plan: null) { Alone = Math.Max(0, ReceiptsPerSeal - trusted) };
     }
 
     /// <param name="plan">The schedule, in simulated time.</param>
     public static IEnumerable<RunbookScenario> Variants(
-        RunbookRequest order, RunbookScenario planned, FleetSchedule plan, SimDuration start)
+        RunbookRequest request, RunbookScenario planned, FleetSchedule plan, SimDuration start)
     {
         YamlList repair = List(Mapping(("when", "node-failure"), ("diagnosis", "0s"), ("steps", List(
             Mapping(("act", "install"), ("image", RunbookScenario.ImageOf(plan.Inventory.To))),
             Mapping(("act", "roll-back"))))));
-        SimDuration reload = RollingTimes.Minutes(new RestartTimes(order).Reload);
+        SimDuration reload = RollingTimes.Minutes(new RestartTimes(request).Reload);
         UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.DefaultBugShare));
         yield return planned.Variant(NodeByNode.Bug, $"If {plan.Previous} executes 1 chunk in 500 differently",
             faulty.With(RunbookFormat.Key, repair), reload);
 
         NodeSpec? node = plan.InTurns?.Nodes
-            .LastOrDefault(one => plan.Inventory.Current(one).CompareTo(plan.Previous) == 0);
+            .LastOrDefault(candidate => plan.Inventory.Current(candidate).CompareTo(plan.Previous) == 0);
         if (node is null) yield break;
         UpgradePlan struck = WithBug(planned.Upgrade, ("chance", 1), ("from-height", DivergedAt),
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
-        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(one => one.Weight > 0) - 1 > ReceiptsPerSeal;
+        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0) - 1 > ReceiptsPerSeal;
         // With a spare node, the loading overlaps the other nodes' turns.
         if (!hasSpare) rollback += reload;
         UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };

@@ -11,7 +11,7 @@ internal static class RollingSteps
     private const string CheckAll = "Check every execution node";
 
     /// <summary>The steps of one turn of an upgrade.</summary>
-    public static IEnumerable<SheetStep> OfUpgrade(RunbookRequest order, RollingPlan rolling)
+    public static IEnumerable<SheetStep> OfUpgrade(RunbookRequest request, RollingPlan rolling)
     {
         yield return new(CheckAll, Actor.Execution,
             "Do so before the first turn and at the end of every turn, whatever the node's version. Report the output.",
@@ -22,7 +22,7 @@ internal static class RollingSteps
             $"Wait for a node that is LAGGING. If {CommonSteps.NoProgress}, and for anything else, stop the restarts "
                 + $"of all roles. {StallSteps.GoThere}");
         yield return new("Restart and soak", Actor.Owner,
-            $"Restart with {order.Inventory.To}. Let the node run until the end of its turn, and for at least "
+            $"Restart with {request.Inventory.To}. Let the node run until the end of its turn, and for at least "
                 + $"{RollingText.Exact(rolling.Soak)} after its first HEALTHY.", NodeScripts.State,
             "HEALTHY by the time in the table.",
             "If it is only late, all later times move by as much. If it exits or prints DIVERGED, call at once.");
@@ -44,33 +44,33 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which a downgrade begins.</summary>
-    public static SheetPart BeforeDowngrade(RunbookRequest order)
+    public static SheetPart BeforeDowngrade(RunbookRequest request)
     {
-        if (order.HasNodeSteps)
+        if (request.HasNodeSteps)
         {
-            return BeforeLeaving(order, Reinstalling(order.Inventory.To), ReleaseCheck(order),
-                Decision(order.Plan.Abandoned, order.Inventory.To));
+            return BeforeLeaving(request, Reinstalling(request.Inventory.To), ReleaseCheck(request),
+                Decision(request.Plan.Abandoned, request.Inventory.To));
         }
 
         // A spork's runbook has no preparation, which otherwise fetches the tool.
-        return BeforeLeaving(order, "The new chain inherits any incorrect results in its root state.",
-            NodeScripts.FetchTool(Actor.Execution, "your node's version", "Call."), ReleaseCheck(order),
+        return BeforeLeaving(request, "The new chain inherits any incorrect results in its root state.",
+            NodeScripts.FetchTool(Actor.Execution, "your node's version", "Call."), ReleaseCheck(request),
             new("Choose the root state", Actor.Coordinator, "Extract it only from a node that matches the last seal.",
                 null, "The node prints HEALTHY or STALLED, or the tool finds no mismatch up to that seal.",
                 "Take another node."));
     }
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
-    public static SheetPart BeforeRevert(RunbookRequest order) => BeforeLeaving(order, Reinstalling(order.Plan.Previous),
-        Decision(order.Inventory.To.ToString(), order.Plan.Previous),
-        new("Revert", Actor.Execution, $"Restart with {order.Plan.Previous}, as 'Who does what?' says. "
-                + StopText.Condition(order.RestartRule, Role.Execution),
+    public static SheetPart BeforeRevert(RunbookRequest request) => BeforeLeaving(request, Reinstalling(request.Plan.Previous),
+        Decision(request.Inventory.To.ToString(), request.Plan.Previous),
+        new("Revert", Actor.Execution, $"Restart with {request.Plan.Previous}, as 'Who does what?' says. "
+                + StopText.Condition(request.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
 
     private static string Reinstalling(SemanticVersion target) =>
         $"Reinstalling {target} repairs no diverged node. Do not overwrite your backups.";
 
-    private static SheetPart BeforeLeaving(RunbookRequest order, string why, params SheetStep[] next) =>
+    private static SheetPart BeforeLeaving(RunbookRequest request, string why, params SheetStep[] next) =>
         new(CompareFirst, why)
         {
             Steps =
@@ -79,7 +79,7 @@ internal static class RollingSteps
                     "HEALTHY.",
                     $"If the node lacks --admin-addr or keeps exiting, first take the step '{NodeScripts.Fetching}'. "
                         + "Then stop the node on the coordinator's word, one working node at a time. "
-                        + $"{StopText.Condition(order.RestartRule, Role.Execution)} Report the output of "
+                        + $"{StopText.Condition(request.RestartRule, Role.Execution)} Report the output of "
                         + $"'{RepairSteps.FindMismatch}'. A mismatch counts as DIVERGED. "
                         + $"Without one, restart with {NodeScripts.AdminFlag}, and check again."),
                 .. next,
@@ -87,15 +87,15 @@ internal static class RollingSteps
         };
 
     /// <summary>What the simulation assumes of a downgrade, and no snapshot has shown.</summary>
-    private static SheetStep ReleaseCheck(RunbookRequest order)
+    private static SheetStep ReleaseCheck(RunbookRequest request)
     {
-        string protocol = order.Versions?.Protocol is { } known
+        string protocol = request.Versions?.Protocol is { } known
             ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
-        string boundary = order.Versions?.Boundaries.Count > 0 ? ""
+        string boundary = request.Versions?.Boundaries.Count > 0 ? ""
             : " It is not below the version boundary, which --snapshot checks.";
-        string fits = order.HasNodeSteps ? $"It supports {protocol}, and can open the data of {order.Plan.Abandoned}."
-            : $"It can start from a root snapshot and root state that come from {order.Plan.Abandoned}.";
-        return new("Check the older version", Actor.Coordinator, $"Ask the maintainers of {order.Inventory.To}.", null,
+        string fits = request.HasNodeSteps ? $"It supports {protocol}, and can open the data of {request.Plan.Abandoned}."
+            : $"It can start from a root snapshot and root state that come from {request.Plan.Abandoned}.";
+        return new("Check the older version", Actor.Coordinator, $"Ask the maintainers of {request.Inventory.To}.", null,
             fits + boundary, "Do not downgrade.");
     }
 

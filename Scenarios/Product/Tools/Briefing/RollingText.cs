@@ -10,20 +10,20 @@ internal static class RollingText
     public const string Order = "In which order do execution nodes restart?";
 
     /// <summary>Which bugs the soak finds in the window.</summary>
-    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest order, RollingTimes times)
+    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest request, RollingTimes times)
     {
-        string window = Exact(order.Window);
+        string window = Exact(request.Window);
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
         string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
             + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
             + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
             + "bug can halt the network, or get an incorrect result sealed.";
         string missed = times.Wanted is { } wanted && wanted != times.Plan
-            ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(order.BugShare!.Value)} of "
+            ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(request.BugShare!.Value)} of "
                 + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
             : "";
         yield return ("Which bugs the plan finds", missed + finds);
-        if (Unprotected(order.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
+        if (Unprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
     }
 
     /// <summary>A share, rounded up to two digits, so that it promises no more than is found.</summary>
@@ -44,11 +44,11 @@ internal static class RollingText
     }
 
     /// <summary>The section with every execution node's turn.</summary>
-    public static SheetPart Turns(RunbookRequest order, FleetSchedule plan, PlanStep step)
+    public static SheetPart Turns(RunbookRequest request, FleetSchedule plan, PlanStep step)
     {
         ExecutionTurns turns = step.Turns!;
-        string unit = order.At is null ? "time after the start" : "UTC";
-        string Time(SimDuration at) => order.At is null ? Exact(at) : order.Clock.Time(at);
+        string unit = request.At is null ? "time after the start" : "UTC";
+        string Time(SimDuration at) => request.At is null ? Exact(at) : request.Clock.Time(at);
         IReadOnlyList<string> Row(NodeSpec node, int turn)
         {
             SimDuration from = turns.Length.Times(turn);
@@ -65,8 +65,8 @@ internal static class RollingText
                 .. turns.Split(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
         };
         return turns.Plan is { } rolling
-            ? part with { Steps = [.. RollingSteps.OfUpgrade(order, rolling)] }
-            : part with { Steps = [.. RollingSteps.OfDowngrade(plan, order.RestartRule)] };
+            ? part with { Steps = [.. RollingSteps.OfUpgrade(request, rolling)] }
+            : part with { Steps = [.. RollingSteps.OfDowngrade(plan, request.RestartRule)] };
     }
 
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>

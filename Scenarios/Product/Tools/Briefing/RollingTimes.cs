@@ -14,17 +14,17 @@ internal sealed class RollingTimes
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
 
     private readonly int executors;
-    private readonly SimDuration restart, leastForVerifiers;
+    private readonly SimDuration restart, minForVerifiers;
 
     /// <param name="executors">How many execution nodes restart; at least one.</param>
-    /// <param name="leastForVerifiers">The time that the verification nodes' batches need; zero without any.</param>
-    public RollingTimes(RunbookRequest order, int executors, SimDuration leastForVerifiers)
+    /// <param name="minForVerifiers">The time that the verification nodes' batches need; zero without any.</param>
+    public RollingTimes(RunbookRequest request, int executors, SimDuration minForVerifiers)
     {
-        (this.executors, this.leastForVerifiers) = (executors, Minutes(leastForVerifiers));
-        restart = Minutes(new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime));
-        ChunksPerSecond = (1 / order.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(order);
-        Wanted = order.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
-        Plan = Wanted is not null && LengthOf(Wanted) <= order.Window ? Wanted : LongestIn(order.Window);
+        (this.executors, this.minForVerifiers) = (executors, Minutes(minForVerifiers));
+        restart = Minutes(new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime));
+        ChunksPerSecond = (1 / request.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(request);
+        Wanted = request.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
+        Plan = Wanted is not null && LengthOf(Wanted) <= request.Window ? Wanted : LongestIn(request.Window);
     }
 
     public double ChunksPerSecond { get; }
@@ -43,14 +43,14 @@ internal sealed class RollingTimes
     public SimDuration LengthOf(RollingPlan plan)
     {
         SimDuration turns = (restart + plan.Soak).Times(executors);
-        if (leastForVerifiers == SimDuration.Zero) return turns;
-        return turns + SimDuration.Max(leastForVerifiers, Minutes(turns.Times(1, VerifierDivisor)));
+        if (minForVerifiers == SimDuration.Zero) return turns;
+        return turns + SimDuration.Max(minForVerifiers, Minutes(turns.Times(1, VerifierDivisor)));
     }
 
     /// <summary>The collections that the load yields, but at most one per block. That holds for mainnet's single
     /// cluster, whatever the profile has, and too low a rate only lengthens the soak.</summary>
-    private static double CollectionsPerSecond(RunbookRequest order) =>
-        Math.Min(ScheduleEstimator.Collections(order.PipelineSpec), 1 / order.Lengths.ViewTime.TotalSeconds);
+    private static double CollectionsPerSecond(RunbookRequest request) =>
+        Math.Min(ScheduleEstimator.Collections(request.PipelineSpec), 1 / request.Lengths.ViewTime.TotalSeconds);
 
     private RollingPlan LongestIn(SimDuration window)
     {

@@ -9,23 +9,23 @@ namespace FlowSim.Scenarios.Briefing;
 
 /// <summary>The runbook's sections on the disruption, on diverged nodes and on the plan's variants.</summary>
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first.</param>
-internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes)
+internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
     /// <summary>Whether time is compressed. Only stalls then have a real length, and delays do not.</summary>
-    private readonly bool isCompressed = order.Factor > 1;
+    private readonly bool isCompressed = request.Factor > 1;
 
     public SheetPart[] All => isCompressed ? [Wrong(), Hangs()] : [Pause(), Wrong(), Hangs()];
 
     /// <summary>What a rolling plan did under each simulated bug; empty for other strategies.</summary>
-    public string UnderBugs => order.Strategy is not NodeByNode ? "" : string.Join(' ', outcomes
-        .Where(one => one.Scenario.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
+    public string UnderBugs => request.Strategy is not NodeByNode ? "" : string.Join(' ', outcomes
+        .Where(result => result.Scenario.Name.EndsWith(NodeByNode.Bug, StringComparison.Ordinal)).Select(UnderBug));
 
     private RunbookResult Planned => outcomes[0];
 
     private string UnderBug(RunbookResult outcome)
     {
         int harmed = outcome.Runs.Count(run => RunbookResult.HasHalted(run) || Harm.IncorrectSeal.IsIn(run));
-        string stopped = NodeByNode.TimesOf(order) is null ? ""
+        string stopped = NodeByNode.TimesOf(request) is null ? ""
             : $" Operators stopped the rollout in {OfRuns(outcome.Stopped, outcome)}.";
         return $"{outcome.Scenario.If}, the network halted or sealed an incorrect result in "
             + $"{OfRuns(harmed, outcome)}.{stopped}";
@@ -37,9 +37,9 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     private SheetPart WrongBeforeDowngrade()
     {
         IEnumerable<string> endings = outcomes
-            .Where(one => one.Scenario.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
-            .Select(one => $" {one.Scenario.If}, it recovers in {OfRuns(one.Runs.Count - one.EndDiverged, one)}.");
-        return new SheetPart("Does a node diverge?", $"Any execution node that ran {order.Plan.Abandoned} may have "
+            .Where(result => result.Scenario.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
+            .Select(result => $" {result.Scenario.If}, it recovers in {OfRuns(result.Runs.Count - result.EndDiverged, result)}.");
+        return new SheetPart("Does a node diverge?", $"Any execution node that ran {request.Plan.Abandoned} may have "
             + $"diverged already, or may before its restart.{string.Concat(endings)}")
         { IsSimulated = true };
     }
@@ -87,7 +87,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     /// </summary>
     private SheetPart Wrong()
     {
-        if (order.IsRollingDowngrade) return WrongBeforeDowngrade();
+        if (request.IsRollingDowngrade) return WrongBeforeDowngrade();
         RunbookResult? where = outcomes.FirstOrDefault(outcome => outcome.Wrong.Count > 0);
         string runs = Words.Count(Planned.Runs.Count, "run");
         string answer = where == Planned
@@ -142,12 +142,12 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         RunbookResult[] others = [.. outcomes.Skip(1)];
         RunbookResult[] stuck = [.. others.Where(other => Share(other) > Share(Planned))];
         RunbookResult late = others.MaxBy(other => (!Normal(other).IsOver, Normal(other).Seconds))!;
-        List<string> turns = [.. stuck.Select(one => $"{one.Scenario.If}, "
-            + (one.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
+        List<string> turns = [.. stuck.Select(result => $"{result.Scenario.If}, "
+            + (result.Runs.Where(RunbookResult.IsStuck).All(run => Cause.Of(run) is OutdatedNodes)
                 ? "the network still waits for stopped nodes at the end of "
-                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(one.Halts)}.")];
+                : "finalization or sealing halts in ") + $"{HaltRisk.Runs(result.Halts)}.")];
         turns.AddRange(VariantSymptoms());
-        if (order.Strategy is NodeByNode && !isCompressed) turns.AddRange(Overruns());
+        if (request.Strategy is NodeByNode && !isCompressed) turns.AddRange(Overruns());
         if (!isCompressed && !stuck.Contains(late) && IsLonger(Normal(late), Normal(Planned)))
             turns.Add($"{late.Scenario.If}, " + (Normal(late).IsOver
                 ? $"the network is back to normal after {BackAfter(late)} instead of {BackAfter(Planned)}."
@@ -179,13 +179,13 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>
     private IEnumerable<string> VariantSymptoms() => outcomes
         .Where(variant =>
-            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(one => one.Kind), one => one.Kind).Any())
+            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(symptom => symptom.Kind), symptom => symptom.Kind).Any())
         .Select(variant => SymptomSentences.Under(variant.Scenario.If, variant.OtherSymptoms));
 
     /// <summary>A sentence for each variant whose rollout exceeds the schedule by a quarter.</summary>
     private IEnumerable<string> Overruns()
     {
-        SimDuration planned = order.Plan.End;
+        SimDuration planned = request.Plan.End;
         foreach (RunbookResult variant in outcomes.Skip(1))
         {
             if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
@@ -194,7 +194,7 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
         }
     }
 
-    private string[] IfActivating(string cell) => order.Strategy is ByProtocolVersion ? [cell] : [];
+    private string[] IfActivating(string cell) => request.Strategy is ByProtocolVersion ? [cell] : [];
 
     private string[] DelayHeadings => isCompressed ? ["Longest stall of sealing"]
         : ["Execution delayed for (median)", "Back to normal after (median)"];
@@ -211,6 +211,6 @@ internal sealed class RunSections(RunbookRequest order, IReadOnlyList<RunbookRes
     private static (bool IsOver, double Seconds) Normal(RunbookResult outcome) =>
         outcome.Normal is { } half ? (half.Censoring == CensoringKind.None, half.Value) : (true, 0);
 
-    private static bool IsLonger((bool IsOver, double Seconds) one, (bool IsOver, double Seconds) other) =>
-        one.IsOver == other.IsOver ? one.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
+    private static bool IsLonger((bool IsOver, double Seconds) entry, (bool IsOver, double Seconds) other) =>
+        entry.IsOver == other.IsOver ? entry.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
 }

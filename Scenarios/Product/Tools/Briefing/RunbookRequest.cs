@@ -122,8 +122,8 @@ internal sealed record RunbookRequest(
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
     public RunbookRequest Checked()
     {
-        RunbookRequest order = this with { Strategy = Strategy.For(Inventory) };
-        return order.Plan.Steps.Count > 0 || Strategy.HasDeadline ? order : throw new ScenarioException(
+        RunbookRequest request = this with { Strategy = Strategy.For(Inventory) };
+        return request.Plan.Steps.Count > 0 || Strategy.HasDeadline ? request : throw new ScenarioException(
             $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
     }
 
@@ -189,7 +189,7 @@ internal sealed record RunbookRequest(
 
     /// <summary>The profile's processing times.</summary>
     internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
-        [NamedProfile.Model.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(one => one.Layer)]);
+        [NamedProfile.Model.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(calibration => calibration.Layer)]);
 
     private YamlMapping Pipeline => (YamlMapping)NamedProfile.Model.Find(ModelFormat.Pipeline.Key)!;
 

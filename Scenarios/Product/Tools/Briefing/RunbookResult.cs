@@ -21,7 +21,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
 
     /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
     internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Detect(Runs)
-        .Select(shared => shared with { Each = [.. shared.Each.Where(one => !IsCountedAsStuck(one))] })
+        .Select(shared => shared with { Each = [.. shared.Each.Where(symptom => !IsCountedAsStuck(symptom))] })
         .Where(shared => shared.Each.Count > 0 && !shared.IsImplied);
 
     /// <summary>The rate of runs that did not recover.</summary>
@@ -87,7 +87,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     internal static bool IsUnverified(Measurement run) => HealthIndicators.Compute(run).UnverifiedSeals > 0;
 
     private static bool IsStopped(Measurement run) =>
-        RecordedTimeline.Of(run.Course)?.Events.Exists(one => one.Kind is TimelineEventKind.WaveReviewed) is true;
+        RecordedTimeline.Of(run.Course)?.Events.Exists(entry => entry.Kind is TimelineEventKind.WaveReviewed) is true;
 
     private static CensoredValue? NormalOf(Measurement run) => RunStalls.CollectionOutages(run)
         .Select(CensoredValue? (stall) => stall.Length.Seconds).Prepend(run.Find(DivergenceMetrics.NormalAfter.Name))

@@ -62,28 +62,28 @@ internal sealed record RunbookScenario(string Name, string If)
     /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="nodes">The node list's path, relative to the scenario file.</param>
-    public static string FileOf(RunbookRequest order, string command, string nodes, IReadOnlyList<RunbookScenario> rehearsals) =>
-        BlockText.OfCommand(command, Advice, rehearsals.Select(rehearsal => rehearsal.Scenario(order, nodes)),
+    public static string FileOf(RunbookRequest request, string command, string nodes, IReadOnlyList<RunbookScenario> scenarios) =>
+        BlockText.OfCommand(command, Advice, scenarios.Select(scenario => scenario.Scenario(request, nodes)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 
-    private YamlMapping Scenario(RunbookRequest order, string nodes) => Mapping(("name", Name),
+    private YamlMapping Scenario(RunbookRequest request, string nodes) => Mapping(("name", Name),
         ("question", Yaml.Quoted(
-            $"What is the impact of the change to {order.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
-        ("profile", order.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", order.OwnNetwork),
-        ("pipeline", Mapping(("clusters", order.Clusters == 1 ? 1 : null), ("switches", Mapping(
-            ("ledger", HasLedgerService && order.LoadState is null ? "service" : "in-process"),
-            ("emergency-sealing", order.EmergencySealing ?? HasEmergencySealing ? EmergencyCases.OneNode : null))))),
-        ("processing", order.LoadState is { } time ? (Costs as YamlMapping ?? Mapping()).With("load-state", time)
+            $"What is the impact of the change to {request.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
+        ("profile", request.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", request.OwnNetwork),
+        ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", Mapping(
+            ("ledger", HasLedgerService && request.LoadState is null ? "service" : "in-process"),
+            ("emergency-sealing", request.EmergencySealing ?? HasEmergencySealing ? EmergencyCases.OneNode : null))))),
+        ("processing", request.LoadState is { } time ? (Costs as YamlMapping ?? Mapping()).With("load-state", time)
             : Costs),
-        ("faults", Faults), ("state", Compression is null ? order.FirstState(Length) : null),
+        ("faults", Faults), ("state", Compression is null ? request.FirstState(Length) : null),
         (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
-        ("protocol", Mapping(("staking-views", Word($"{order.Lengths.StakingViews}") with
+        ("protocol", Mapping(("staking-views", Word($"{request.Lengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
         }), ("governance", Upgrade.Governance))),
-        ("upgrade", UpgradeOf(order.Plan, order.IsRollingDowngrade)),
-        ("seeds", Seed is { } one ? List(one)
-            : FormattableString.Invariant($"1..{(If.Length == 0 ? order.Seeds : order.FewerSeeds)}")),
+        ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
+        ("seeds", Seed is { } number ? List(number)
+            : FormattableString.Invariant($"1..{(If.Length == 0 ? request.Seeds : request.FewerSeeds)}")),
         ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
 
     /// <summary>

@@ -12,7 +12,7 @@ internal static class StallSteps
     public const string Comparing = "Compare the unsealed results";
     public const string NoTransactions = "Blocks are sealed, but new transactions are not.";
 
-    public static SheetPart[] Parts(RunbookRequest order, IReadOnlyList<RunbookResult> outcomes) =>
+    public static SheetPart[] Parts(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes) =>
     [
         new(Question, "Change no software until the coordinator has chosen a repair.")
         {
@@ -39,11 +39,11 @@ internal static class StallSteps
                     $"A consensus node exits with '{CommonSteps.KeyMissing}'.",
                     $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
                 ],
-                .. NotVoting(order), .. NotCollecting(order),
-                .. FailureCause.FindAll(order, outcomes)
-                    .Select(one => (string[])[one.Cause.Seen(order), one.Cause.Remedy(order)]),
+                .. NotVoting(request), .. NotCollecting(request),
+                .. FailureCause.FindAll(request, outcomes)
+                    .Select(failureCause => (string[])[failureCause.Cause.Seen(request), failureCause.Cause.Remedy(request)]),
                 [
-                    "Anything else", $"Call {order.Contact ?? BriefSheet.Blank}, who may order all nodes to "
+                    "Anything else", $"Call {request.Contact ?? BriefSheet.Blank}, who may order all nodes to "
                         + $"{RepairSteps.Names(IncidentCause.Unknown)}. If two repairs fail, "
                         + $"{RepairSteps.Names(IncidentCause.RepairFailed)}.",
                 ],
@@ -54,46 +54,46 @@ internal static class StallSteps
             + "'Repair in turn'. If offline nodes or missing keys rule out a step's stops, the coordinator announces "
             + "a stall, and has one node stop at a time. Use the 'util' of the version that the node ran last. "
             + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")
-        { Steps = [.. RepairSteps.For(order)] },
+        { Steps = [.. RepairSteps.For(request)] },
     ];
 
     /// <summary>The row for a version on which consensus nodes do not vote; none unless the plan installs one.
     /// </summary>
-    private static IEnumerable<string[]> NotVoting(RunbookRequest order)
+    private static IEnumerable<string[]> NotVoting(RunbookRequest request)
     {
-        if (order.Plan.Restarting(Role.Consensus).Count == 0) yield break;
-        string before = Before(order);
+        if (request.Plan.Restarting(Role.Consensus).Count == 0) yield break;
+        string before = Before(request);
         yield return
         [
-            $"A consensus node on {order.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
+            $"A consensus node on {request.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
                 + "nodes restarted, and none has exited.",
             $"Stop the rollout. Return each node that does not vote to {before}. After a halt, return every "
-                + $"{(order.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {before}. If they still "
+                + $"{(request.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {before}. If they still "
                 + "do not vote, check their network, clock and weight.",
         ];
     }
 
     /// <summary>The row for a version that loses transactions before they reach a block; none unless the plan restarts
     /// a role on their way.</summary>
-    private static IEnumerable<string[]> NotCollecting(RunbookRequest order)
+    private static IEnumerable<string[]> NotCollecting(RunbookRequest request)
     {
         Role[] roles = [.. ((Role[])[Role.Access, Role.Collection, Role.Consensus])
-            .Where(role => order.Plan.Restarting(role).Count > 0)];
+            .Where(role => request.Plan.Restarting(role).Count > 0)];
         if (roles.Length == 0) yield break;
         string nodes = $"{Words.List([.. roles.Select(NodesFormat.NameOf)])} nodes";
-        string back = $"Stop the rollout. Return the restarted {nodes} to {Before(order)}, one at a time"
+        string back = $"Stop the rollout. Return the restarted {nodes} to {Before(request)}, one at a time"
             + $"{(roles.Length > 1 ? " and in that order" : "")}, until transactions are sealed."
-            + (roles.Contains(Role.Consensus) ? StopText.Keys(order.RestartRule) : "");
+            + (roles.Contains(Role.Consensus) ? StopText.Keys(request.RestartRule) : "");
         yield return
         [
             NoTransactions,
-            order.Strategy is ByHeight or AfterHeight
+            request.Strategy is ByHeight or AfterHeight
                 ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
-                : !order.Plan.IsDowngrade ? back
+                : !request.Plan.IsDowngrade ? back
                 : $"If that began before the downgrade, continue with the {nodes}. If it began later: {back}",
         ];
     }
 
     /// <summary>The version to which a rollout's nodes return.</summary>
-    private static string Before(RunbookRequest order) => order.Plan.IsDowngrade ? order.Plan.Abandoned : order.AfterRepair;
+    private static string Before(RunbookRequest request) => request.Plan.IsDowngrade ? request.Plan.Abandoned : request.AfterRepair;
 }

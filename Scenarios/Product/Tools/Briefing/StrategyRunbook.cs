@@ -53,7 +53,7 @@ internal abstract class StrategyRunbook(string name, string moment)
     public abstract string WithManyExecutionNodes { get; }
 
     /// <summary>An introduction to the procedure for first-time operators.</summary>
-    public abstract string Introduce(RunbookRequest order);
+    public abstract string Introduce(RunbookRequest request);
 
     /// <summary>Roles whose outdated nodes stop, or reject other nodes' work.</summary>
     public virtual IReadOnlyList<Role> Needed => AllRoles;
@@ -67,27 +67,27 @@ internal abstract class StrategyRunbook(string name, string moment)
     public virtual bool HasDeadline => false;
 
     /// <summary>The simulated time of the upgrade's reference moment, such as the upgrade height.</summary>
-    public virtual SimDuration MomentIn(RunbookRequest order) => Start;
+    public virtual SimDuration MomentIn(RunbookRequest request) => Start;
 
     /// <summary>
     /// How long after the upgrade's reference time nodes are still being upgraded, so that the runbook applies.
     /// </summary>
-    public virtual SimDuration OpenFor(RunbookRequest order) => SimDuration.Zero;
+    public virtual SimDuration OpenFor(RunbookRequest request) => SimDuration.Zero;
 
     /// <summary>The restart window of each role that is upgraded.</summary>
-    public abstract IReadOnlyList<RestartWindow> Duties(RunbookRequest order);
+    public abstract IReadOnlyList<RestartWindow> Duties(RunbookRequest request);
 
     /// <summary>The operator tasks on upgrade day.</summary>
-    public abstract IReadOnlyList<OperatorTask> Day(RunbookRequest order);
+    public abstract IReadOnlyList<OperatorTask> Day(RunbookRequest request);
 
     /// <summary>The deadline and grounds for cancelling, and the consequences for upgraded nodes.</summary>
-    public abstract string CallOff(RunbookRequest order);
+    public abstract string CallOff(RunbookRequest request);
 
     /// <summary>What operators install if the new version has a bug.</summary>
-    public abstract string InsteadOfFaulty(RunbookRequest order);
+    public abstract string InsteadOfFaulty(RunbookRequest request);
 
     /// <summary>The scenarios to simulate: the upgrade as planned, then variants that each change one thing.</summary>
-    public abstract IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest order);
+    public abstract IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request);
 
     /// <summary>
     /// The playbook to follow, given the nodes' current versions. An HCU returns another playbook if its execution and
@@ -99,34 +99,34 @@ internal abstract class StrategyRunbook(string name, string moment)
     /// Which node starts which version, and when. By default, outdated nodes restart in their role's window.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
-    internal virtual FleetSchedule PlanFor(RunbookRequest order) => new(order.Inventory, order.Inventory.CommonVersion,
+    internal virtual FleetSchedule PlanFor(RunbookRequest request) => new(request.Inventory, request.Inventory.CommonVersion,
     [
-        .. Duties(order).Where(duty => duty.From != duty.Until).SelectMany(duty =>
-            Restarts(order, order.Inventory.Older.Where(node => node.Role == duty.Role), duty.From, duty.Until)),
+        .. Duties(request).Where(window => window.From != window.Until).SelectMany(window =>
+            Restarts(request, request.Inventory.Older.Where(node => node.Role == window.Role), window.From, window.Until)),
     ]);
 
     /// <summary>How the playbook compresses its scenarios; null for a user's playbook, which gets
     /// <see cref="RunbookRequest.Rehearsed"/> instead.</summary>
-    internal virtual BriefClock? ClockFor(RunbookRequest order) => null;
+    internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 
     /// <summary>
     /// The plan step in which the given nodes restart with the target version at random times, so that each operator
     /// can limit only its own. Empty if there are no nodes.
     /// </summary>
     private protected static IEnumerable<PlanStep> Restarts(
-        RunbookRequest order, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
+        RunbookRequest request, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
     {
         if (nodes.ToArray() is not { Length: > 0 } all) yield break;
-        RestartRule rule = order.RestartRule;
-        yield return new PlanStep(StepKind.Restart, all, order.Inventory.To, begin, end)
+        RestartRule rule = request.RestartRule;
+        yield return new PlanStep(StepKind.Restart, all, request.Inventory.To, begin, end)
         {
             Limits =
             [
                 .. from ofRole in all.Where(RestartRule.Covers).GroupBy(node => node.Role)
-                   let most = rule.MaxTogether(ofRole.Key)
-                   from own in ofRole.GroupBy(node => node.Operator)
-                   where own.Count() > most
-                   select new OperatorLimit([.. own], most),
+                   let max = rule.MaxTogether(ofRole.Key)
+                   from ownGroup in ofRole.GroupBy(node => node.Operator)
+                   where ownGroup.Count() > max
+                   select new OperatorLimit([.. ownGroup], max),
             ],
         };
     }
@@ -134,29 +134,29 @@ internal abstract class StrategyRunbook(string name, string moment)
     /// <summary>The plan step in which the given nodes restart by the <see cref="RestartRule"/>. It exceeds the period
     /// if its batches need longer. Empty if there are no nodes.</summary>
     private protected static IEnumerable<PlanStep> InBatches(
-        RunbookRequest order, IEnumerable<NodeSpec> nodes, SimDuration period, SimDuration medianDowntime)
+        RunbookRequest request, IEnumerable<NodeSpec> nodes, SimDuration period, SimDuration medianDowntime)
     {
         if (nodes.ToArray() is not { Length: > 0 } all) yield break;
-        RestartBatches[] batches = RestartBatches.Split(all, order.RestartRule);
+        RestartBatches[] batches = RestartBatches.Split(all, request.RestartRule);
         SimDuration end = batches.Select(role => RollingTimes.Minutes(role.LengthWith(medianDowntime)))
             .Aggregate(period, SimDuration.Max);
-        yield return new(StepKind.Restart, all, order.Inventory.To, SimDuration.Zero, end) { Batches = batches };
+        yield return new(StepKind.Restart, all, request.Inventory.To, SimDuration.Zero, end) { Batches = batches };
     }
 
     /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>
-    protected static long ViewAt(RunbookRequest order, SimDuration at) =>
-        (long)order.Lengths.ViewsIn((long)at.TotalSeconds);
+    protected static long ViewAt(RunbookRequest request, SimDuration at) =>
+        (long)request.Lengths.ViewsIn((long)at.TotalSeconds);
 
     /// <summary>The change to the target version, with new rules from the given time on.</summary>
-    private protected static PlannedChange ChangeOf(RunbookRequest order, SimDuration at, double chunksAffected) =>
-        new(order.Inventory.To.ToString(), ViewAt(order, at), chunksAffected)
+    private protected static PlannedChange ChangeOf(RunbookRequest request, SimDuration at, double chunksAffected) =>
+        new(request.Inventory.To.ToString(), ViewAt(request, at), chunksAffected)
         {
-            ChangesSystemChunk = order.ChangesSystemChunk,
+            ChangesSystemChunk = request.ChangesSystemChunk,
         };
 
     /// <summary>The time that a run needs in addition if execution nodes load their state.</summary>
-    private protected static SimDuration Loading(RunbookRequest order) =>
-        order.LoadState is null ? SimDuration.Zero : new RestartTimes(order).CaughtUp(RestartTimes.DefaultDowntime);
+    private protected static SimDuration Loading(RunbookRequest request) =>
+        request.LoadState is null ? SimDuration.Zero : new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime);
 
     /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
     private protected static RunbookScenario SlowBlocks(RunbookScenario planned) =>

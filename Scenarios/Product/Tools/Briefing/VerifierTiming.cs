@@ -48,9 +48,9 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     public static VerifierTiming Spread(SimDuration window) => new("spread", window.Times(1, 2), window.Times(1, 2));
 
     /// <summary>The restart timings that <c>flowsim brief</c> compares, the baseline first.</summary>
-    public static IReadOnlyList<VerifierTiming> Candidates(RunbookRequest order) =>
+    public static IReadOnlyList<VerifierTiming> Candidates(RunbookRequest request) =>
     [
-        Spread(SimDuration.Min(order.Window, LongestSpread)),
+        Spread(SimDuration.Min(request.Window, LongestSpread)),
         new("together", Burst, SimDuration.Zero), new("at-height", SimDuration.Zero, Burst), Drain,
     ];
 }

@@ -6,14 +6,14 @@ namespace FlowSim.Scenarios.Briefing;
 internal static class VersionChecks
 {
     /// <summary>The applicable checks, most urgent first.</summary>
-    public static IEnumerable<(string Name, string Text)> Select(RunbookRequest order, FleetSchedule plan)
+    public static IEnumerable<(string Name, string Text)> Select(RunbookRequest request, FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
         if (Reverting(Role.Execution) is { Length: > 0 } early)
             yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
                 + "version can diverge on any block before the height: the probability is "
                 + PerHour(1)
-                + $" per hour if the new rules change {order.Change}"
+                + $" per hour if the new rules change {request.Change}"
                 + ". Compare it with the latest seal now, and then revert. If the height has already passed, do not "
                 + "revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
@@ -29,7 +29,7 @@ internal static class VersionChecks
                 + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
                 + $"{PerHour(share)} per hour.");
         }
-        else if (order.Strategy is ByHeight
+        else if (request.Strategy is ByHeight
             && inventory.NodesOf(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
         {
             yield return ("Verification nodes upgraded early", $"{Run(few)} {inventory.To} or newer. Sealing can halt "
@@ -44,7 +44,7 @@ internal static class VersionChecks
         NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
 
         string PerHour(double exposed) => Preparations.Percent(
-            1 - Math.Exp(-3600 * Preparations.PerSecond(order, order.Clusters) * exposed * order.ShareOfAllChunks));
+            1 - Math.Exp(-3600 * Preparations.PerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
     }
 
     private static string Run(NodeSpec[] nodes) =>

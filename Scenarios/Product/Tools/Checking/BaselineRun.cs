@@ -55,7 +55,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
 
     /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
     private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
-        from metric in planned.Scenario.NamedMetrics.Where(one => PeriodMetrics.Find(one.Name) is not null)
+        from metric in planned.Scenario.NamedMetrics.Where(namedMetric => PeriodMetrics.Find(namedMetric.Name) is not null)
             .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
         let value = run.Find(metric.Name)
         where value is not null
@@ -74,7 +74,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
             Planned = run,
             Counts = record.Measurement.Counts,
             EndsHalted = RunStalls.FindAll(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
-            Unexpected = unmet.Any(one => one.Limit.IsFailedBySymptom(record.Measurement))
+            Unexpected = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(record.Measurement))
             ? Symptoms.InSet(record.Measurement)
             : [],
         };

@@ -24,21 +24,21 @@ internal sealed class ChangeTests
     public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
         Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
-            .OrderByDescending(one => one.IsPrimary)];
-        HypothesisFamily family = new([.. pairs.Select(one => (Differences[])[one.Differences])],
-            pairs.Count(one => one.IsPrimary));
+            .OrderByDescending(candidate => candidate.IsPrimary)];
+        HypothesisFamily family = new([.. pairs.Select(pair => (Differences[])[pair.Differences])],
+            pairs.Count(pair => pair.IsPrimary));
         divergedRuns = DivergedRuns(runs, criteria);
-        judged = [.. pairs.Where(one => one.IsBeyondMargin)
-            .Select(one => Find(divergedRuns, one.Key, one.Metric) ?? one.Judge(family))];
-        var places = MetricCatalogue.WithPeriods.Index().ToDictionary(one => one.Item, one => one.Index);
+        judged = [.. pairs.Where(pair => pair.IsBeyondMargin)
+            .Select(pair => Find(divergedRuns, pair.Key, pair.Metric) ?? pair.Judge(family))];
+        var places = MetricCatalogue.WithPeriods.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
         Moved =
         [
-            .. judged.Where(one => places.ContainsKey(one.Metric)).OrderByDescending(one => one.IsPrimary)
-                .ThenByDescending(one => (one.VerdictKind is VerdictKind.Worse, one.IsLikelyLoss))
-                .ThenBy(one => PlaceOf(one.VerdictKind))
-                .ThenByDescending(one => one.Metric.IsWindowMetric)
-                .ThenByDescending(one => one.Metric.IsHeadline)
-                .ThenBy(one => places[one.Metric]),
+            .. judged.Where(change => places.ContainsKey(change.Metric)).OrderByDescending(change => change.IsPrimary)
+                .ThenByDescending(change => (change.VerdictKind is VerdictKind.Worse, change.IsLikelyLoss))
+                .ThenBy(change => PlaceOf(change.VerdictKind))
+                .ThenByDescending(change => change.Metric.IsWindowMetric)
+                .ThenByDescending(change => change.Metric.IsHeadline)
+                .ThenBy(change => places[change.Metric]),
         ];
     }
 
@@ -56,17 +56,17 @@ internal sealed class ChangeTests
     public ChangedMetric? Find(RunKey run, MetricDefinition metric) =>
         Find(judged, run, metric) ?? Find(divergedRuns, run, metric);
 
-    public static int PlaceOf(VerdictKind claim) => claim switch
+    public static int PlaceOf(VerdictKind verdict) => verdict switch
     {
         VerdictKind.Worse => 0,
         VerdictKind.Differs => 1,
         VerdictKind.Better => 2,
         VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.NotMeasured or VerdictKind.Identical or VerdictKind.Equivalent => 3,
-        _ => throw new InvalidOperationException($"{claim} has no place"),
+        _ => throw new InvalidOperationException($"{verdict} has no place"),
     };
 
     private static ChangedMetric? Find(ChangedMetric[] tests, RunKey run, MetricDefinition metric) =>
-        Array.Find(tests, one => (one.Scenario, one.Set, one.Metric) == (run.Scenario, run.Set, metric));
+        Array.Find(tests, change => (change.Scenario, change.Set, change.Metric) == (run.Scenario, run.Set, metric));
 
     private static ChangedMetric[] DivergedRuns(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
@@ -75,14 +75,14 @@ internal sealed class ChangeTests
         Pairs[] pairs =
         [
             .. from set in ChangedSets(runs)
-               let own = criteria[set[0].Key.Scenario]
+               let ownCriteria = criteria[set[0].Key.Scenario]
                let sides = Sides(set, DivergedRun.AddedTo)
-               let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, own, longer: 0)
+               let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, ownCriteria, longer: 0)
                where paired is not null
-               select paired with { IsPrimary = own.IsPrimary(share.Name) },
+               select paired with { IsPrimary = ownCriteria.IsPrimary(share.Name) },
         ];
-        HypothesisFamily family = new([[.. pairs.Select(one => one.Differences)]], decisive: 1);
-        return [.. pairs.Where(one => one.IsBeyondMargin).Select(one => one.Judge(family))];
+        HypothesisFamily family = new([[.. pairs.Select(pair => pair.Differences)]], decisive: 1);
+        return [.. pairs.Where(pair => pair.IsBeyondMargin).Select(pair => pair.Judge(family))];
     }
 
     /// <param name="completed">Adds a derived metric to one side of a pair.</param>
@@ -113,14 +113,14 @@ internal sealed class ChangeTests
             First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
             First(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
         ];
-        return pairs.Select(one => one with
+        return pairs.Select(pair => pair with
         {
-            IsPrimary = ofUpgrade.Contains(one.Metric)
-                || criteria.Decides.Contains(one.Metric.Name),
+            IsPrimary = ofUpgrade.Contains(pair.Metric)
+                || criteria.Decides.Contains(pair.Metric.Name),
         });
 
         MetricDefinition? First(params MetricDefinition[] metrics) =>
-            Array.Find(metrics, metric => pairs.Any(one => one.Metric == metric));
+            Array.Find(metrics, metric => pairs.Any(pair => pair.Metric == metric));
     }
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
@@ -153,11 +153,11 @@ internal sealed class ChangeTests
 
         public ChangedMetric Judge(HypothesisFamily family)
         {
-            (VerdictKind claim, int? seeds) = Differences.Unpaired > 0
+            (VerdictKind verdict, int? seeds) = Differences.Unpaired > 0
                 ? (VerdictKind.Incomplete, null)
                 : family.Verdict(Differences, Criterion);
             return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
-                Differences.Margin, StallGuard.Reserved(claim, Metric, Longer),
+                Differences.Margin, StallGuard.Reserved(verdict, Metric, Longer),
                 seeds is { } all ? Math.Max(1, all - Differences.Sample!.N - Differences.EmptySeeds) : null)
             { IsPrimary = IsPrimary, Absolute = Absolute };
         }

@@ -23,22 +23,22 @@ internal static class CheckSummary
         (ScenarioName Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
             .Take(MaxSentences)];
         (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
-        ChangedMetric[] moved = [.. check.Moved.Where(one => one.Difference.Censoring is not CensoringKind.InPart)
-            .Where(one => check.Safety.Count == 0 || one.IsPrimary || one.Metric.IsWindowMetric || one.VerdictKind is VerdictKind.Worse)
-            .DistinctBy(one => one.Metric.Name)];
+        ChangedMetric[] moved = [.. check.Moved.Where(change => change.Difference.Censoring is not CensoringKind.InPart)
+            .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric || change.VerdictKind is VerdictKind.Worse)
+            .DistinctBy(change => change.Metric.Name)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
         string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
-            : HaltSummary.Opening(check) + CheckText.Lead(check, most: 1) + NewSeedText.Clause(check);
-        MetricHistory[] charts = [.. check.History.Where(one => one.HasCourse).SelectMany(one => one.Charts())];
+            : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
+        MetricHistory[] charts = [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
         return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MaxSentences))
                 .Concat(others.Take(MaxSentences - wrong.Length).Select(change => change.Text))
                 .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
                 .. check.HistoryNotes.Take(1)],
-            Pictures = [.. moved.Take(MaxPictures).Select(one => Picture(check, one))],
-            Opens = (check.Safety.FirstOrDefault(one => one.IsRise)?.Run.Origin
+            Pictures = [.. moved.Take(MaxPictures).Select(change => Picture(check, change))],
+            Opens = (check.Safety.FirstOrDefault(change => change.IsRise)?.Run.Origin
                 ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
             Numbers = [.. Numbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
@@ -55,8 +55,8 @@ internal static class CheckSummary
 
     private static IEnumerable<KeyNumber> Numbers(Check check)
     {
-        int worse = check.Moved.Count(one => one.VerdictKind is VerdictKind.Worse);
-        int likely = check.Moved.Count(one => one.IsLikelyLoss);
+        int worse = check.Moved.Count(change => change.VerdictKind is VerdictKind.Worse);
+        int likely = check.Moved.Count(change => change.IsLikelyLoss);
         int failed = check.Changed.Count(run => run.NewlyWrong.Any()) + check.Found.Count;
         if (check.Safety is [var lead, ..])
         {
@@ -91,17 +91,17 @@ internal static class CheckSummary
     /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
     /// </summary>
     private static IEnumerable<(ScenarioName Scenario, string Text)> Safety(Check check) => check.Safety
-        .DistinctBy(one => (one.Measure, one.IsRise)).Union(check.Safety).Skip(1)
-        .Select(one => (one.Run.Origin, $"{one.Run.Scenario}, set {one.Run.Set}: {one.Text}"));
+        .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.Safety).Skip(1)
+        .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
     private static IEnumerable<(ScenarioName Scenario, string Text)> Windows(Check check) => check.Changed
-        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run))).Where(one => one.Text is not null)
-        .Distinct().Select(one => (one.Scenario, $"{one.Scenario}: {one.Text}"));
+        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run))).Where(entry => entry.Text is not null)
+        .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
     private static IEnumerable<(ScenarioName Scenario, string Text)> Wrong(Check check) => check.Changed
         .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
-        .GroupBy(one => (Scenario: one.Run.Key.Origin, one.Word), one => one.Run)
+        .GroupBy(entry => (Scenario: entry.Run.Key.Origin, entry.Word), entry => entry.Run)
         .OrderBy(runs => RunFailureCode.IsMissed(runs.Key.Word))
         .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
             + CheckText.Wrong(runs.Key.Word, runs.Count())))

@@ -63,18 +63,18 @@ internal sealed partial class HistoryFolder(string folder)
                     + Path.GetFileNameWithoutExtension(path);
                 notes.Add(date != night ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
                     : $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
-                        + (scenarios.Any(one => one.HasNewSeeds) ? ", and has the new seeds of this check"
+                        + (scenarios.Any(scenario => scenario.HasNewSeeds) ? ", and has the new seeds of this check"
                             : $" without new seeds. To restore those, {restore}"));
             }
         }
 
         IsNew = all.Count + notes.Count == 0;
-        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(one => one.AllChecks())
-            .OrderBy(one => one.Order).ToLookup(one => one.Scenario);
-        long order = all.Values.SelectMany(one => one.Scenarios).Select(one => one.Order).DefaultIfEmpty().Max() + 1;
+        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(entry => entry.AllChecks())
+            .OrderBy(scenario => scenario.Order).ToLookup(entry => entry.Scenario);
+        long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order).DefaultIfEmpty().Max() + 1;
         all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
-        foreach (HistoryEntry.Checked one in scenarios)
-            all[night] = all[night].With(HistoryMigration.KeepHash(one, earlier[one.Scenario]) with { Order = order });
+        foreach (HistoryEntry.Checked entry in scenarios)
+            all[night] = all[night].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
         if (mayWrite)
             NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
                 stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));
@@ -84,7 +84,7 @@ internal sealed partial class HistoryFolder(string folder)
     /// <summary>Reads one date's history file.</summary>
     /// <returns>The entry, or the format's name if that is newer than this build; neither if the file is damaged.
     /// </returns>
-    private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly night)
+    private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly date)
     {
         try
         {
@@ -95,7 +95,7 @@ internal sealed partial class HistoryFolder(string folder)
                     && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
                         CultureInfo.InvariantCulture, out uint version) && version > 1 ? format : null);
             HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
-            return (entry.Night == night && IsValid(entry) ? entry : null, null);
+            return (entry.Night == date && IsValid(entry) ? entry : null, null);
         }
         catch (Exception wrong) when (wrong is ScenarioException or JsonException or InvalidOperationException
             or KeyNotFoundException or FormatException)
@@ -111,8 +111,8 @@ internal sealed partial class HistoryFolder(string folder)
     /// <exception cref="FormatException">A value is not a number.</exception>
     private static bool IsValid(HistoryEntry entry)
     {
-        return Each(entry.Scenarios, one => one.Scenario, IsValidCheck)
-            && Each(entry.Superseded ?? [], one => (one.Scenario, one.Order), IsValidCheck);
+        return Each(entry.Scenarios, candidate => candidate.Scenario, IsValidCheck)
+            && Each(entry.Superseded ?? [], candidate => (candidate.Scenario, candidate.Order), IsValidCheck);
 
         bool IsValidCheck(HistoryEntry.Checked scenario) => scenario.Order is > 0 and < long.MaxValue - 1
             && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
@@ -122,10 +122,10 @@ internal sealed partial class HistoryFolder(string folder)
                     (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed)));
 
         static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
-            all.All(one => one is not null && isValid(one)) && all.DistinctBy(key).Count() == all.Count;
+            all.All(item => item is not null && isValid(item)) && all.DistinctBy(key).Count() == all.Count;
 
-        static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(one =>
-            one.Value is { } word && (CountToken.RateOf(one.Key) is not null ? CountToken.Parse(word) is not null
+        static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(value =>
+            value.Value is { } word && (CountToken.RateOf(value.Key) is not null ? CountToken.Parse(word) is not null
                 : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value)));
     }
 

@@ -21,11 +21,11 @@ internal static class MetricToken
     public static CensoredValue? Parse(string word)
     {
         if (word is None) return null;
-        foreach (CensoringKind bound in Enum.GetValues<CensoringKind>())
+        foreach (CensoringKind censoring in Enum.GetValues<CensoringKind>())
         {
-            string mark = Mark(bound);
+            string mark = Mark(censoring);
             if (mark.Length > 0 && word.StartsWith(mark, StringComparison.Ordinal))
-                return new CensoredValue(Number(word[mark.Length..]), bound);
+                return new CensoredValue(Number(word[mark.Length..]), censoring);
         }
 
         return Number(word);
@@ -37,12 +37,12 @@ internal static class MetricToken
     private static string Digits(double value) =>
         value.ToString(Math.Abs(value) < FirstWithoutFraction ? "G7" : "F0", CultureInfo.InvariantCulture);
 
-    private static string Mark(CensoringKind bound) => bound switch
+    private static string Mark(CensoringKind censoring) => censoring switch
     {
         CensoringKind.None => "",
         CensoringKind.AtLeast => "≥",
         CensoringKind.AtMost => "≤",
         CensoringKind.InPart => "~",
-        _ => throw new InvalidOperationException($"{bound} has no mark"),
+        _ => throw new InvalidOperationException($"{censoring} has no mark"),
     };
 }

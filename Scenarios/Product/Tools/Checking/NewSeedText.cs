@@ -39,7 +39,7 @@ internal static class NewSeedText
     ];
 
     /// <summary>The scenarios that had new seeds in any check.</summary>
-    public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(one => one.HasPool);
+    public static IEnumerable<ScenarioHistory> Pools(Check check) => check.History.Where(history => history.HasPool);
 
     /// <summary>The terminal output; without new seeds, only the pools with halts and the history notes.</summary>
     public static IEnumerable<string> Terminal(Check check)
@@ -80,7 +80,7 @@ internal static class NewSeedText
     /// <summary>The halts, findings and pooled rates of one set, for the output of its JUnit test case.</summary>
     public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
-        .. HaltSummary.Pooled(check).Where(one => (one.Scenario, one.Set) == (scenario, set)).Select(one => one.Text),
+        .. HaltSummary.Pooled(check).Where(halts => (halts.Scenario, halts.Set) == (scenario, set)).Select(halts => halts.Text),
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
             .Select(run => $"{run.Finding}\n  {run.Hint}"),
         .. Pools(check).Where(pool => pool.Name == scenario)

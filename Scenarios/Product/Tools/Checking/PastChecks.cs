@@ -47,7 +47,7 @@ internal sealed class PastChecks
 
     /// <summary>The pooled runs of a set's date, which several checks of that date may have added.</summary>
     public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) =>
-        new SetPool([.. Alike(set).Where(one => one.Check.Date == set.Check.Date)], null).Runs;
+        new SetPool([.. Alike(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], null).Runs;
 
     /// <summary>For each date, a scenario's last check and the current sets in it. A renamed scenario or set is
     /// recognized by its inputs.</summary>
@@ -56,7 +56,7 @@ internal sealed class PastChecks
     {
         string name = current[0].Check.Stored.Scenario;
         IEnumerable<PastCheck> related =
-            current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, one) => one.Check);
+            current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, set) => set.Check);
         return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
             .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
             .Select(check => (check, Array.ConvertAll(current, set => Counterpart(check, set.Stored))));
@@ -65,17 +65,17 @@ internal sealed class PastChecks
         {
             // In another scenario, the same name may stand for an unrelated set.
             HistoryEntry.OfSet? found = (check.Stored.Scenario == name ? check.Stored.Find(set.Set) : null)
-                ?? check.Stored.Sets.FirstOrDefault(one => one.RunInputs == set.RunInputs);
+                ?? check.Stored.Sets.FirstOrDefault(ofSet => ofSet.RunInputs == set.RunInputs);
             return found is null ? null : new PastSet(check, found);
         }
     }
 
     private IEnumerable<PastSet> Alike(PastSet set) =>
-        byInputs[set.Stored.RunInputs].Where(one => one.Check.Stored.Simulator == set.Check.Stored.Simulator);
+        byInputs[set.Stored.RunInputs].Where(pastSet => pastSet.Check.Stored.Simulator == set.Check.Stored.Simulator);
 
     private SetPool Pool(PastSet now, Func<HistoryEntry.OfSet, bool> counts)
     {
-        PastSet[] members = [.. Alike(now).Where(one => counts(one.Stored))];
+        PastSet[] members = [.. Alike(now).Where(set => counts(set.Stored))];
         HistoryEntry.Checked start = members.FirstOrDefault(set => set.Stored.HasNewSeeds, now).Check.Stored;
         HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
             .Select(check => check.Stored)

@@ -20,9 +20,9 @@ internal static class ReversalKey
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 
-    private static string SoFar(VariedAnswer answer, VariantAnswer there)
+    private static string SoFar(VariedAnswer answer, VariantAnswer variant)
     {
-        if (there is not { Figure: { } figure, Mean: { } mean }) return there.VerdictName;
+        if (variant is not { Figure: { } figure, Mean: { } mean }) return variant.VerdictName;
         string unit = answer.Question.Metric.Unit;
         return figure.Value * mean.Value < 0
             ? $"typically {answer.Format(figure)} {unit} so far, in the mean "

@@ -72,8 +72,8 @@ internal readonly record struct SafetyTally(int Count, int? Total)
 {
     public double Rate => (double)Count / (Total ?? 1);
 
-    public static SafetyTally operator +(SafetyTally one, SafetyTally other) =>
-        new(one.Count + other.Count, one.Total + other.Total);
+    public static SafetyTally operator +(SafetyTally tally, SafetyTally other) =>
+        new(tally.Count + other.Count, tally.Total + other.Total);
 
     public override string ToString() => Total is null ? Invariant($"{Count}") : Invariant($"{Count} of {Total}");
 }
@@ -129,19 +129,19 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     public static IReadOnlyList<SafetyChange> FindAll(
         IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
     {
-        List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(one => one.InWindow.Concat(one.InRun))];
+        List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(entry => entry.InWindow.Concat(entry.InRun))];
         return
         [
             .. ChangeTests.ChangedSets(runs).SelectMany(In)
-                .Select(one => one with
+                .Select(change => change with
                 {
-                    Test = tests.Find(one.Run, one.Measure.Metric),
-                    IsScreened = screened.Contains(one.Run.Scenario),
-                    IsDetail = one.CountsDivergedNodes && !screened.Contains(one.Run.Scenario)
-                        && tests.Find(one.Run, RateMetrics.DivergedRun)?.VerdictKind == one.Direction,
+                    Test = tests.Find(change.Run, change.Measure.Metric),
+                    IsScreened = screened.Contains(change.Run.Scenario),
+                    IsDetail = change.CountsDivergedNodes && !screened.Contains(change.Run.Scenario)
+                        && tests.Find(change.Run, RateMetrics.DivergedRun)?.VerdictKind == change.Direction,
                 })
-                .OrderByDescending(one => one.IsRise).ThenBy(one => order.IndexOf(one.Measure))
-                .ThenByDescending(one => Math.Abs(one.Now.Rate - one.Before.Rate)),
+                .OrderByDescending(change => change.IsRise).ThenBy(change => order.IndexOf(change.Measure))
+                .ThenByDescending(change => Math.Abs(change.Now.Rate - change.Before.Rate)),
         ];
     }
 
@@ -161,18 +161,18 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
             SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];
             foreach (SafetyChange change in changes) yield return change;
             if (inRun.Select(Totals).OfType<SafetyChange>().FirstOrDefault() is { } whole && Differs(whole)
-                && !changes.Any(one => one.IsRise == whole.IsRise)) yield return whole;
+                && !changes.Any(change => change.IsRise == whole.IsRise)) yield return whole;
         }
 
         static BaselineRun Completed(BaselineRun run, ComparedRun pair) =>
             DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
 
-        static bool Differs(SafetyChange one) => one.Before.Rate != one.Now.Rate;
+        static bool Differs(SafetyChange change) => change.Before.Rate != change.Now.Rate;
 
         SafetyChange? Totals(SafetyMeasure measure) => pairs
             .Select(pair => measure.In(pair.Before) is { } before && measure.In(pair.Now) is { } now
                 ? new SafetyChange(set[0].Key, measure, before, now)
                 : null).OfType<SafetyChange>().DefaultIfEmpty()
-            .Aggregate((sum, one) => sum! with { Before = sum.Before + one!.Before, Now = sum.Now + one.Now });
+            .Aggregate((sum, change) => sum! with { Before = sum.Before + change!.Before, Now = sum.Now + change.Now });
     }
 }

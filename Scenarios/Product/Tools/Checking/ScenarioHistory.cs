@@ -76,11 +76,11 @@ internal sealed class ScenarioHistory
         {
             (DateOnly Night, ulong Seed)[] runs = [.. pools.SelectMany(pool => pool.Unfinished)];
             if (runs.Length == 0) yield break;
-            (DateOnly night, ulong last) = runs.Max();
+            (DateOnly date, ulong last) = runs.Max();
             int others = runs.DistinctBy(run => run.Night).Count() - 1;
             yield return $"{Name}: {Words.Count(runs.Length, "run")} with new seeds did not finish. The pool's upper "
                 + "limits count unfinished runs as failures. To finish them, repeat the check with "
-                + Invariant($"--night {night:yyyy-MM-dd} --new-seeds {NewSeeds.CountFor(last)}")
+                + Invariant($"--night {date:yyyy-MM-dd} --new-seeds {NewSeeds.CountFor(last)}")
                 + (others == 0 ? "" : $", and then for {Words.Count(others, "earlier night")}");
         }
     }
@@ -105,8 +105,8 @@ internal sealed class ScenarioHistory
                 sets.Length <= MaxSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
                 metric, some,
                 [
-                    .. shown.Select((one, i) => new HistoryPoint(one.Check.Date, i == 0 ? null : ChangeBefore(i),
-                        [.. places.Index().SelectMany(place => Marks(metric, place.Index, one.Sets[place.Item]))])),
+                    .. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
+                        [.. places.Index().SelectMany(place => Marks(metric, place.Index, entry.Sets[place.Item]))])),
                 ])
             where chart.Nights.Any(night => night.Marks.Count > 0)
             select chart;
@@ -130,14 +130,14 @@ internal sealed class ScenarioHistory
             from kind in RunEvent.All
             let pool = kind == RunEvent.Miss ? judgedAlike : whole
             let without = pool.Runs.Where(run => !run.Has(kind)).ToArray()
-            let untold = without.Count(IsBroken)
+            let unreported = without.Count(IsBroken)
             let unjudged = without.Count(run =>
                 kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !IsBroken(run))
             let rate = new PooledRate(
-                set.Set.Name, kind, pool.Runs.Count - without.Length, pool.Runs.Count - untold - unjudged)
+                set.Set.Name, kind, pool.Runs.Count - without.Length, pool.Runs.Count - unreported - unjudged)
             {
                 Unfinished = pool.Unfinished.Count,
-                Broken = untold,
+                Broken = unreported,
                 Unjudged = unjudged,
                 Dates = pool.Dates,
                 Change = pool.Change,
@@ -152,7 +152,7 @@ internal sealed class ScenarioHistory
     private IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, PastSet? set)
     {
         if (set is null) yield break;
-        if (Find(set.Stored.Values) is { } own) yield return HistoryMark.Of(metric, place, own, [], "");
+        if (Find(set.Stored.Values) is { } value) yield return HistoryMark.Of(metric, place, value, [], "");
         IReadOnlyList<HistoryEntry.Run> newSeeds = past.RunsOnItsDate(set);
         CensoredValue[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<CensoredValue>()];
         CensoredValue? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)

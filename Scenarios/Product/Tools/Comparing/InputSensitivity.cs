@@ -49,17 +49,17 @@ internal sealed class InputSensitivity
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
         foreach ((string name, _, _) in ModelVariants.List(source.Text.Assumed
-            .Select(one => one with { Instead = [.. one.Instead.Where(other => other.Study is not null)] })))
+            .Select(assumption => assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] })))
         {
             if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
             {
-                reversals.AddRange(Reversals(name, assumed, there).Where(one => !varied.Cancelled
-                    .IntersectBy([one.Set, one.Reference], escape => escape.Set).Any()));
+                reversals.AddRange(Reversals(name, assumed, there).Where(reversal => !varied.Cancelled
+                    .IntersectBy([reversal.Set, reversal.Reference], escape => escape.Set).Any()));
             }
         }
 
         Simulated = simulated;
-        Result = new VariedInputs([.. simulated.Select(one => one.Name)], estimated, reversals, skipped);
+        Result = new VariedInputs([.. simulated.Select(entry => entry.Name)], estimated, reversals, skipped);
 
         Scenario Varied(string variant) => new ScenarioResolver(files, scenario.Format)
             .Resolve(source.Text with { Seeds = [scenario.Seeds[0]] }, variant);
@@ -105,7 +105,7 @@ internal sealed class InputSensitivity
         scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
 
     private static PlannedRun FirstRun(Scenario study, int arm) =>
-        Plan.BySeed(study, study.Sets[arm], isWatched: false)(study.Seeds[0]);
+        Plan.BySeed(study, study.Sets[arm], checksInvariants: false)(study.Seeds[0]);
 
     /// <summary>
     /// The estimated fraction of execution nodes that diverge, per parameter set; null if any set needs simulation.
@@ -114,7 +114,7 @@ internal sealed class InputSensitivity
     {
         IReadOnlyList<ScheduleEstimate> assumed = StudyEstimates.Of(scenario).All;
         double?[] shares = [.. scenario.Sets.Select((set, arm) =>
-            assumed.FirstOrDefault(one => one.Set == set.Name) is { } estimate
+            assumed.FirstOrDefault(scheduleEstimate => scheduleEstimate.Set == set.Name) is { } estimate
                 ? ScheduleEstimator.Estimate(study, arm, estimate.Schedules)?.Share
                 : WindowValues.RulesOutDivergence(FirstRun(study, arm).Spec) ? 0 : (double?)null)];
         return shares.Contains(null) ? null : [.. shares.OfType<double>()];

@@ -19,7 +19,7 @@ internal sealed class ModelVariants
         ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
     {
         alternatives.AddRange(List(scenario.Assumed).Concat(more));
-        Unfit = [.. List(scenario.Assumed.Where(one => InputFile.IsBuiltIn(one.Name.At.File)))
+        Unfit = [.. List(scenario.Assumed.Where(assumption => InputFile.IsBuiltIn(assumption.Name.At.File)))
             .Select(variant => variant.Name).Where(variant => !Fits(file, scenario, variant))];
         alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
@@ -28,8 +28,8 @@ internal sealed class ModelVariants
         NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
             .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
-        alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(one =>
-            one.Cancelled.Count > 0 && one.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
+        alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(candidate =>
+            candidate.Cancelled.Count > 0 && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
     }
 
     /// <summary>
@@ -73,8 +73,8 @@ internal sealed class ModelVariants
         try
         {
             ScenarioResolver resolver = new(file.Files, scenario.Format);
-            foreach (string name in text.Conditions.Where(one => one.Model.Entries.Count > 0)
-                .Select(one => $"{one.Name.Text},{variant}").Prepend(variant))
+            foreach (string name in text.Conditions.Where(condition => condition.Model.Entries.Count > 0)
+                .Select(condition => $"{condition.Name.Text},{variant}").Prepend(variant))
                 resolver.Resolve(text with { Seeds = [scenario.Seeds[0]] }, name);
             return true;
         }
@@ -87,9 +87,9 @@ internal sealed class ModelVariants
 
     /// <summary>A variant for each alternative of each assumption.</summary>
     public static IEnumerable<(string Name, string Assumption, string Instead)> List(IEnumerable<Assumption> assumed) =>
-        from one in assumed
-        from other in one.Instead
-        select (ScenarioVariants.NameOf((one.Name.Text, other.Name.Text)), one.Name.Text, other.Name.Text);
+        from assumption in assumed
+        from other in assumption.Instead
+        select (ScenarioVariants.NameOf((assumption.Name.Text, other.Name.Text)), assumption.Name.Text, other.Name.Text);
 
     /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
     public static void PrintCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
@@ -107,7 +107,7 @@ internal sealed class ModelVariants
     {
         var file = ScenarioFile.Load(options.File, new Selection(null, null, null) { Seeds = options.Selection.Seeds });
         Scenario[] scenarios = [.. options.Selection.Filter(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
-        if (Array.Find(scenarios, one => !one.ComparesSets) is { } cells)
+        if (Array.Find(scenarios, scenario => !scenario.ComparesSets) is { } cells)
             throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
                 + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
         Array.ForEach(scenarios, scenario => CommitteeFormat.ValidateFor("A test of the assumptions", scenario));

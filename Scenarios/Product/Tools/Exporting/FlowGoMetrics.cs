@@ -156,7 +156,7 @@ internal sealed class TransactionTimings(MetricValues values)
         foreach ((string summary, Queue<(SimTime At, double Seconds)> queue) in recent)
         {
             while (queue.TryPeek(out (SimTime At, double) oldest) && oldest.At + MaxAge < now) queue.Dequeue();
-            double[] sorted = [.. queue.Select(one => one.Seconds).Order()];
+            double[] sorted = [.. queue.Select(entry => entry.Seconds).Order()];
             foreach ((double share, string label) in FlowGoMetrics.Quantiles)
                 values.Set(summary,
                     sorted.Length == 0 ? double.NaN : sorted[(int)Math.Ceiling(share * sorted.Length) - 1], label);

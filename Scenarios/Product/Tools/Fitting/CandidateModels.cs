@@ -66,35 +66,35 @@ internal sealed class CandidateModels(
         string SetOf(int parameter, int level) => level == HeldOf(parameter) ? Set
             : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
         YamlMapping Values(int varied, int level) => parameters.OfCandidate(
-            [.. unknown.Select((one, i) => one.Levels[i == varied ? level : HeldOf(i)])]);
-        (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((one, i) => Enumerable
-            .Range(0, one.Levels.Count).Where(level => level != HeldOf(i))
+            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : HeldOf(i)])]);
+        (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((parameter, i) => Enumerable
+            .Range(0, parameter.Levels.Count).Where(level => level != HeldOf(i))
             .Select(level => (SetOf(i, level), Values(i, level))))];
         ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
         string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
-            .Select(one => (one.Item, Candidate: one.Index == assumption ? choice : held.ElementAtOrDefault(one.Index)))
-            .Where(one => one.Candidate > 0)
-            .Select(one => (one.Item.Name.Text, one.Item.Instead[one.Candidate - 1].Name.Text)));
+            .Select(entry => (entry.Item, Candidate: entry.Index == assumption ? choice : held.ElementAtOrDefault(entry.Index)))
+            .Where(entry => entry.Candidate > 0)
+            .Select(entry => (entry.Item.Name.Text, entry.Item.Instead[entry.Candidate - 1].Name.Text)));
         string NameOf(string scenario, int assumption, int choice) =>
             ScenarioVariants.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
-        string[][] names = [.. assumed.Select((one, i) =>
-            Enumerable.Range(0, one.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
+        string[][] names = [.. assumed.Select((assumption, i) =>
+            Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
         string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
-        string[] wanted = [.. names.SelectMany(one => one).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
+        string[] wanted = [.. names.SelectMany(name => name).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
         file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or Varied))]);
         (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
         return code != ExitCode.Ok ? ([], code) : (
         [
-            .. assumed.Select((one, i) => new UncertainAssumption(one.Name.Text, one.Because,
+            .. assumed.Select((assumption, i) => new UncertainAssumption(assumption.Name.Text, assumption.Because,
                 [.. names[i].Select((name, choice) => made[(name, Set)] with
                 {
-                    Name = choice == 0 ? Candidate.Assumed : one.Instead[choice - 1].Name.Text,
+                    Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
                 })],
-                held.ElementAtOrDefault(i), CostOf(one, sections))),
-            .. unknown.Where(_ => needsRuns).Select((one, i) => new UncertainAssumption(one.Key, "it was not given",
-                [.. one.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
-                HeldOf(i), null) { Parameter = one }),
+                held.ElementAtOrDefault(i), CostOf(assumption, sections))),
+            .. unknown.Where(_ => needsRuns).Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
+                [.. parameter.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
+                HeldOf(i), null) { Parameter = parameter }),
         ], code);
     }
 
@@ -186,7 +186,7 @@ internal sealed class CandidateModels(
         if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
         YamlNode? now = (sections.Find("processing") as YamlMapping)?.Find(key)
             ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
-                .FirstOrDefault(one => YamlEdit.Is(one.Find("constant"), key))?.Find("cost");
+                .FirstOrDefault(mapping => YamlEdit.Is(mapping.Find("constant"), key))?.Find("cost");
         return now is null ? null
             : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
     }
@@ -204,8 +204,8 @@ internal sealed class CandidateModels(
 
     private static YamlList Within(YamlList assumed) => assumed with
     {
-        Items = [.. assumed.Items.Cast<YamlMapping>().Where(one =>
-            !((YamlList)one.Find("instead")!).Items.Cast<YamlMapping>().Any(other => other.Entries.Any(IsBeside)))],
+        Items = [.. assumed.Items.Cast<YamlMapping>().Where(mapping =>
+            !((YamlList)mapping.Find("instead")!).Items.Cast<YamlMapping>().Any(other => other.Entries.Any(IsBeside)))],
     };
 
     private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text);

@@ -9,13 +9,13 @@ namespace FlowSim.Scenarios.Fitting;
 internal sealed record ContiguousHeaders(IReadOnlyList<Header> Blocks, double OfSeconds, string? Note)
 {
     /// <param name="all">Blocks by height.</param>
-    /// <param name="fewest">The minimum length.</param>
+    /// <param name="min">The minimum length.</param>
     /// <exception cref="ScenarioException">No sequence is long enough.</exception>
-    public static ContiguousHeaders Of(IReadOnlyList<Header> all, int fewest)
+    public static ContiguousHeaders Of(IReadOnlyList<Header> all, int min)
     {
-        if (all.Count < fewest)
+        if (all.Count < min)
             throw new ScenarioException(FormattableString.Invariant(
-                $"relive needs {fewest} or more block headers, better a day's; the input has {all.Count}"));
+                $"relive needs {min} or more block headers, better a day's; the input has {all.Count}"));
         double seconds = all[^1].Seconds - all[0].Seconds;
         ulong missing = all[^1].Height - all[0].Height + 1 - (ulong)all.Count;
         if (missing == 0) return new ContiguousHeaders(all, seconds, null);
@@ -30,10 +30,10 @@ internal sealed record ContiguousHeaders(IReadOnlyList<Header> Blocks, double Of
             + FormattableString.Invariant($"{all[0].Height} and {all[^1].Height}, the first at ")
             + FormattableString.Invariant($"{all[stretches[0].Length - 1].Height + 1}");
         (int from, int length) = stretches.MaxBy(stretch => stretch.Length);
-        if (length < fewest)
+        if (length < min)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{gap}; relive needs {fewest} in a row, but the longest stretch has {length}; fetch the rest"));
-        string[] others = [.. stretches.Where(stretch => stretch.Length >= fewest && stretch.From != from)
+                $"{gap}; relive needs {min} in a row, but the longest stretch has {length}; fetch the rest"));
+        string[] others = [.. stretches.Where(stretch => stretch.Length >= min && stretch.From != from)
             .Select(stretch => HeightsOf(all, stretch))];
         return new ContiguousHeaders([.. all.Skip(from).Take(length)], seconds, $"{gap}. Only the longest "
             + $"complete stretch is simulated, heights {HeightsOf(all, (from, length))}"

@@ -45,7 +45,7 @@ internal sealed class Dashboard
         this.use = use;
         metrics.ListOthers();
         series = OfOneNetwork([.. metrics.Series.Where(IsMainChain).Where(HasTimes)], chain)
-            .ToLookup(one => one.Name);
+            .ToLookup(metricSeries => metricSeries.Name);
         Speed = SpeedOf(MetricSamples.View);
         if (Speed is null && Change is null) Speed = SpeedOf(MetricSamples.Height);
         else if (Speed is not null && series[MetricSamples.Height].Any())
@@ -86,28 +86,28 @@ internal sealed class Dashboard
     /// Whether a series is from the main chain. Collection nodes report their cluster's HotStuff instance under the
     /// same metric names.
     /// </summary>
-    private bool IsMainChain(MetricSeries one)
+    private bool IsMainChain(MetricSeries series)
     {
-        bool isCluster = one["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
-            || (one["chain"].Length == 0 && one.Name is not MetricSamples.Height
-                && RoleOf(one).Equals("collection", StringComparison.OrdinalIgnoreCase));
-        if (isCluster) use.Ignore(IgnoredAs.OtherChain, one.Name, $"{one}: a collection cluster, not the main chain");
+        bool isCluster = series["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
+            || (series["chain"].Length == 0 && series.Name is not MetricSamples.Height
+                && RoleOf(series).Equals("collection", StringComparison.OrdinalIgnoreCase));
+        if (isCluster) use.Ignore(IgnoredAs.OtherChain, series.Name, $"{series}: a collection cluster, not the main chain");
         return !isCluster;
     }
 
     /// <summary>
     /// The node role named at the start of a series' role, instance, pod or job label; empty if there is none.
     /// </summary>
-    private static string RoleOf(MetricSeries one) => ((string[])["role", "instance", "pod", "job"])
-        .Select(label => RoleName.Match(one[label]).Groups["role"].Value).FirstOrDefault(role => role.Length > 0, "");
+    private static string RoleOf(MetricSeries series) => ((string[])["role", "instance", "pod", "job"])
+        .Select(label => RoleName.Match(series[label]).Groups["role"].Value).FirstOrDefault(role => role.Length > 0, "");
 
-    private bool HasTimes(MetricSeries one)
+    private bool HasTimes(MetricSeries series)
     {
-        if (one.Samples.Count < 2)
-            use.Ignore(IgnoredAs.NoTimestamps, one.Name, $"{one}: " + (one.Samples.Count == 0
+        if (series.Samples.Count < 2)
+            use.Ignore(IgnoredAs.NoTimestamps, series.Name, $"{series}: " + (series.Samples.Count == 0
                 ? "no samples with timestamps (a node's own endpoint has none)"
                 : "a single sample, as from an instant query") + $"; {RangeQuery}");
-        return one.Samples.Count >= 2;
+        return series.Samples.Count >= 2;
     }
 
     private IEnumerable<MetricSeries> OfOneNetwork(MetricSeries[] all, string? chain)
@@ -116,8 +116,8 @@ internal sealed class Dashboard
         {
             // In FlowSim's own export the network label names the seed, so different values do not mean different
             // networks.
-            string[] names = [.. all.Where(one => label is "chain" || one["job"] is not "flowsim")
-                .Select(one => one[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
+            string[] names = [.. all.Where(metricSeries => label is "chain" || metricSeries["job"] is not "flowsim")
+                .Select(metricSeries => metricSeries[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
                 throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
                     + $"select one in the query, as in {{{label}=\"{names[0]}\"}}");
@@ -127,18 +127,18 @@ internal sealed class Dashboard
         }
 
         // FlowSim's own export may hold several scenarios and parameter sets.
-        static string RunOf(MetricSeries one) => $"scenario {one["scenario"]}, set {one["set"]}";
-        foreach (MetricSeries one in all)
+        static string RunOf(MetricSeries series) => $"scenario {series["scenario"]}, set {series["set"]}";
+        foreach (MetricSeries metricSeries in all)
         {
-            if (RunOf(one) == RunOf(all[0])) yield return one;
-            else use.Ignore(IgnoredAs.OtherChain, RunOf(one), $"{one} in {RunOf(one)}: only {RunOf(all[0])} is used");
+            if (RunOf(metricSeries) == RunOf(all[0])) yield return metricSeries;
+            else use.Ignore(IgnoredAs.OtherChain, RunOf(metricSeries), $"{metricSeries} in {RunOf(metricSeries)}: only {RunOf(all[0])} is used");
         }
     }
 
     private ChainSpeed? SpeedOf(string name)
     {
         List<ProgressGauge> moving = [];
-        foreach (ProgressGauge node in series[name].Select(one => new ProgressGauge(one)))
+        foreach (ProgressGauge node in series[name].Select(metricSeries => new ProgressGauge(metricSeries)))
         {
             nodes[node.Series.Node] = node;
             if (node.Zeros > 0)
@@ -155,13 +155,13 @@ internal sealed class Dashboard
         if (moving.Count == 0) return null;
         DropFarBehind(name, moving);
         if (HasChanged(name, moving)) return null;
-        static bool Agree(ProgressGauge one, ProgressGauge other) =>
-            Math.Abs(other.Speed!.PerView / one.Speed!.PerView - 1) <= SameRate;
+        static bool Agree(ProgressGauge gauge, ProgressGauge other) =>
+            Math.Abs(other.Speed!.PerView / gauge.Speed!.PerView - 1) <= SameRate;
         (ProgressGauge Node, double Support)[] supported = [.. moving.Select(node =>
             (node, moving.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
-        double most = supported.Max(one => one.Support);
+        double max = supported.Max(entry => entry.Support);
         // If no rate has a clear majority, trust the node that is furthest ahead: it is not catching up.
-        ProgressGauge best = supported.Where(one => one.Support > 0.75 * most).MaxBy(one => one.Node.Level).Node;
+        ProgressGauge best = supported.Where(entry => entry.Support > 0.75 * max).MaxBy(entry => entry.Node.Level).Node;
         foreach (ProgressGauge node in moving)
         {
             if (!Agree(best, node))
@@ -177,8 +177,8 @@ internal sealed class Dashboard
         }
 
         ChainSpeed[] agreeing = [.. moving.Where(node => Agree(best, node)).Select(node => node.Speed!)];
-        double pace = agreeing.Sum(one => one.Seconds) / agreeing.Sum(one => one.Views);
-        ChainSpeed longest = agreeing.MaxBy(one => one.Views)!;
+        double pace = agreeing.Sum(speed => speed.Seconds) / agreeing.Sum(speed => speed.Views);
+        ChainSpeed longest = agreeing.MaxBy(speed => speed.Views)!;
         use.Use($"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {pace:0.000} s");
         return longest with { Seconds = pace * longest.Views };
     }
@@ -229,12 +229,12 @@ internal sealed class Dashboard
     /// <summary>
     /// A series' samples from while its node took part in consensus, judged by the node's progress gauge.
     /// </summary>
-    private MetricSample[] Live(MetricSeries one)
+    private MetricSample[] Live(MetricSeries series)
     {
-        if (outliers.Contains(one.Node)) return [];
-        if (nodes.TryGetValue(one.Node, out ProgressGauge? node))
-            return [.. one.Samples.Where(sample => !node.WasIdle(sample.Seconds))];
-        return [.. one.Samples];
+        if (outliers.Contains(series.Node)) return [];
+        if (nodes.TryGetValue(series.Node, out ProgressGauge? node))
+            return [.. series.Samples.Where(sample => !node.WasIdle(sample.Seconds))];
+        return [.. series.Samples];
     }
 
     /// <summary>Timeouts per 1,000 views, averaged over nodes. A counter that fell was reset by a restart.</summary>
@@ -262,21 +262,21 @@ internal sealed class Dashboard
         const double Longest = 600;
         List<double> values = [];
         List<int> changes = [];
-        foreach (MetricSeries one in series[name])
+        foreach (MetricSeries metricSeries in series[name])
         {
             // Both gauges read 0 after a restart. Drop zeros of the target duration, but keep those of the publication
             // delay, which can really be 0.
-            double[] own = [.. Live(one).Select(sample => sample.Value)
+            double[] own = [.. Live(metricSeries).Select(sample => sample.Value)
                 .Where(value => value < Longest && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
             int last = Array.FindLastIndex(own, value => value != own[^1]) + 1;
             if (last == 0)
             {
-                use.Ignore(IgnoredAs.StuckNode, name, $"{one}: never changes while the node is live");
+                use.Ignore(IgnoredAs.StuckNode, name, $"{metricSeries}: never changes while the node is live");
                 continue;
             }
 
             // Without the node's view gauge, only repeated values at the series' end can be recognized as stale.
-            if (!nodes.ContainsKey(one.Node)) own = own[..(last + 1)];
+            if (!nodes.ContainsKey(metricSeries.Node)) own = own[..(last + 1)];
             values.AddRange(own);
             changes.Add(own.Where((value, i) => i == 0 || value != own[i - 1]).Count());
         }

@@ -48,7 +48,7 @@ internal sealed class DataUse
 
     public SheetPart Part => new("Which data were used?", used.Count == 0 ? "None." : "")
     {
-        Points = [.. used.Select(line => ("Used", line)), .. ignored.Select(one => ("Ignored", one.ToString()))],
+        Points = [.. used.Select(line => ("Used", line)), .. ignored.Select(data => ("Ignored", data.ToString()))],
     };
 
     public void Use(FormattableString text) => used.Add(FormattableString.Invariant(text));
@@ -71,7 +71,7 @@ internal sealed class DataUse
     public void Write(TextWriter output)
     {
         Write(output, "Used", used);
-        Write(output, "Ignored", [.. ignored.Select(one => one.ToString())]);
+        Write(output, "Ignored", [.. ignored.Select(data => data.ToString())]);
     }
 
     /// <summary>A short one-line excerpt of input text.</summary>

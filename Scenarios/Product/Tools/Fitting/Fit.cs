@@ -38,15 +38,15 @@ internal sealed class Fit
         covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, Held))];
         double[][] middle = [.. observations.Select(observation => observation.Predict(Held))];
         double[] Apart(Func<IObservation, double[]> figures) => [.. observations.SelectMany((observation, i) =>
-            covariances[i].Scaled([.. figures(observation).Zip(middle[i], (one, other) => one - other)]))];
+            covariances[i].Scaled([.. figures(observation).Zip(middle[i], (value, other) => value - other)]))];
         mixture = new Mixture([.. assumptions.Select(uncertain =>
             uncertain.Choices.Select(choice => Apart(observation => observation.Predict(choice))).ToArray())]);
         data = Apart(observation => observation.Measured);
         nearest = mixture.Nearest(data);
         Misfit = nearest.Distance / data.Length;
         Indication[] all = [.. assumptions.Select(Judged)];
-        Findings = [.. all.Where(one => one.Assumption.Parameter is null)];
-        Parameters = [.. all.Where(one => one.Assumption.Parameter is not null)];
+        Findings = [.. all.Where(indication => indication.Assumption.Parameter is null)];
+        Parameters = [.. all.Where(indication => indication.Assumption.Parameter is not null)];
         Figures = [.. observations.SelectMany((observation, i) => observation.Names.Select((name, figure) =>
             (name, observation.Measured[figure], middle[i][figure])))];
     }
@@ -84,7 +84,7 @@ internal sealed class Fit
         Fit best = fitting[^1];
         best.Findings = [.. best.Findings.Select((finding, i) => finding with
         {
-            Against = [.. finding.Against.Select((_, choice) => fitting.Min(one => one.Findings[i].Against[choice]))],
+            Against = [.. finding.Against.Select((_, choice) => fitting.Min(fit => fit.Findings[i].Against[choice]))],
         })];
         return best;
     }
@@ -97,13 +97,13 @@ internal sealed class Fit
     public void Withdraw()
     {
         IsWithdrawn = true;
-        Findings = [.. Findings.Select(one => one with { Against = [.. one.Against.Select(_ => 0.0)], Range = null })];
+        Findings = [.. Findings.Select(indication => indication with { Against = [.. indication.Against.Select(_ => 0.0)], Range = null })];
     }
 
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds) => new(
         observations.SelectMany((observation, i) => covariances[i].Scaled(
-            [.. observation.Measured.Zip(observation.Predict(model), (one, other) => one - other)])).Sum(gap => gap * gap),
+            [.. observation.Measured.Zip(observation.Predict(model), (value, other) => value - other)])).Sum(gap => gap * gap),
         data.Length, viewSeconds,
         model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
 
@@ -139,10 +139,10 @@ internal sealed class Fit
             tried.Add((medians[from] + part * (medians[to] - medians[from]), Off(assumption, weights)));
         }
 
-        double[] likely = [.. tried.Where(one => one.Off <= Likely).Select(one => one.Median)];
+        double[] likely = [.. tried.Where(entry => entry.Off <= Likely).Select(entry => entry.Median)];
         // An interval that spans the whole simulated range is uninformative.
         return likely.Length == 0 || (likely[0] == tried[0].Median && likely[^1] == tried[^1].Median) ? null
-            : new CostRange(likely[0] == tried[0].Median ? null : likely[0], tried.MinBy(one => one.Off).Median,
+            : new CostRange(likely[0] == tried[0].Median ? null : likely[0], tried.MinBy(entry => entry.Off).Median,
                 likely[^1] == tried[^1].Median ? null : likely[^1]);
     }
 
@@ -189,7 +189,7 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// </summary>
     public int InProfile => Against[0] <= 1 ? 0 : Best;
 
-    private int Best => Against.Index().MinBy(one => one.Item).Index;
+    private int Best => Against.Index().MinBy(entry => entry.Item).Index;
 
     /// <summary>
     /// The confidence interval of the uncertain processing time; null if there is no such time, the model fits poorly,
@@ -268,10 +268,10 @@ internal sealed class Mixture(double[][][] shifts)
         for (int i = 0; i < left.Length; i++) left[i] -= step * way[i];
     }
 
-    private static double Product(double[] one, double[] other)
+    private static double Product(double[] values, double[] other)
     {
         double sum = 0;
-        for (int i = 0; i < one.Length; i++) sum += one[i] * other[i];
+        for (int i = 0; i < values.Length; i++) sum += values[i] * other[i];
         return sum;
     }
 }
@@ -298,12 +298,12 @@ internal sealed class Covariance
         foreach (double[][] stretches in models)
         {
             double[] mean = BlockIntervalStatistics.Mean(stretches);
-            foreach (double[] one in stretches)
+            foreach (double[] stretch in stretches)
             {
                 for (int i = 0; i < figures; i++)
                 {
                     for (int j = 0; j <= i; j++)
-                        covariance[i][j] += (one[i] - mean[i]) * (one[j] - mean[j]) / free * part;
+                        covariance[i][j] += (stretch[i] - mean[i]) * (stretch[j] - mean[j]) / free * part;
                 }
             }
         }

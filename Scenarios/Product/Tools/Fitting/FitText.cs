@@ -56,9 +56,9 @@ internal static class FitText
     public static string Parameters(FitResult result)
     {
         if (result.Unknown.Count == 0) return "as given.";
-        string[] estimated = [.. result.Unknown.Where(one => one.Value != one.Parameter.Levels[0])
-            .Select(one => $"{one.Parameter.Key} {one.Parameter.Text(one.Value)}")];
-        return $"{Words.List([.. result.Unknown.Select(one => one.Parameter.Key)])} "
+        string[] estimated = [.. result.Unknown.Where(entry => entry.Value != entry.Parameter.Levels[0])
+            .Select(entry => $"{entry.Parameter.Key} {entry.Parameter.Text(entry.Value)}")];
+        return $"{Words.List([.. result.Unknown.Select(entry => entry.Parameter.Key)])} "
             + $"{(result.Unknown.Count == 1 ? "was" : "were")} treated as unknown."
             + (estimated.Length == 0 ? "" : $" Estimates in the profile: {Words.List(estimated)}.")
             + (result.Known.HasOwnPace ? " Unknown limits and timeouts follow the measured view time." : "")
@@ -83,7 +83,7 @@ internal static class FitText
                     Table =
                     [
                         ["Statistic", "measured", "simulated"],
-                        .. fit.Figures.Select(one => (string[])[one.Name, Text(one.Measured), Text(one.Simulated)]),
+                        .. fit.Figures.Select(figure => (string[])[figure.Name, Text(figure.Measured), Text(figure.Simulated)]),
                     ],
                 },
             ],
@@ -130,7 +130,7 @@ internal static class FitText
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
         fit is null or { IsStrange: true } ? []
-        : Headings.Select(one => (one.Heading, fit.Findings.Where(finding => finding.Verdict == one.Saying).ToArray()));
+        : Headings.Select(entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Saying).ToArray()));
 
     private static IEnumerable<string> Between(Indication finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);

@@ -67,7 +67,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
         changed = Lay(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
         changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
         if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
-        List<YamlNode> fitted = [.. changed.Find("calibration") is { } own ? own.Each : []];
+        List<YamlNode> fitted = [.. changed.Find("calibration") is { } node ? node.Each : []];
         foreach (Indication finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
         {
             foreach (YamlEntry part in SectionsOf(finding))
@@ -75,7 +75,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
                 if (part.Key.Text is not "processing") changed = Lay(changed, part.Key.Text, part.Value);
                 else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
                 {
-                    fitted.RemoveAll(one => Is(((YamlMapping)one).Find("constant"), cost.Key.Text));
+                    fitted.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
                     fitted.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
                         ("fitted-on", Yaml.Word($"{source}: {FitText.Answer(finding)}")),
                         ("predicts", Yaml.Word(FitText.Predicted(fit!)))));
@@ -107,7 +107,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// </summary>
     private YamlMapping? StillOpen(YamlMapping assumption)
     {
-        Indication? finding = Findings.FirstOrDefault(one => Is(assumption.Find("name"), one.Assumption.Name));
+        Indication? finding = Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
         if (finding is null) return assumption;
         YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
             i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
@@ -120,7 +120,7 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// </summary>
     private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.InProfile == 0 ? []
         : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
-                .First(one => Is(one.Find("name"), finding.Assumption.Name)).Find("instead")!)
+                .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name)).Find("instead")!)
                 .Items[finding.InProfile - 1])
             .Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
 

@@ -95,24 +95,24 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (series.Samples ??= []).Add(new MetricSample(array.Pair[0], array.Pair[1]));
     }
 
-    private void CloseObject(Frame one)
+    private void CloseObject(Frame frame)
     {
         Frame? outer = depth > 0 ? frames[depth - 1] : null;
-        if (one.Name is "metric" && outer is not null) outer.Labels = one.Labels ?? new(StringComparer.Ordinal);
-        else if (one.Labels is { } labels)
+        if (frame.Name is "metric" && outer is not null) outer.Labels = frame.Labels ?? new(StringComparer.Ordinal);
+        else if (frame.Labels is { } labels)
         {
             MetricSeries? series = metrics.SeriesOf(file, labels);
-            foreach (MetricSample sample in one.Samples ?? []) series?.Add(sample.Seconds, sample.Value);
+            foreach (MetricSample sample in frame.Samples ?? []) series?.Add(sample.Seconds, sample.Value);
             Count++;
         }
-        else if (one[HeaderField.Height] is { } height && one[HeaderField.Time] is { } time)
-            AddHeader(one, height, time);
-        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(one.Key) && one["seconds"] is { } whole)
+        else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
+            AddHeader(frame, height, time);
+        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(frame.Key) && frame["seconds"] is { } whole)
         {
-            double seconds = Moment.Seconds(whole) + (one["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
-            outer.Values[one.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
+            double seconds = Moment.Seconds(whole) + (frame["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
+            outer.Values[frame.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
         }
-        else if (Count == one.CountBefore) ReportEmpty(one);
+        else if (Count == frame.CountBefore) ReportEmpty(frame);
     }
 
     private void ReportEmpty(Frame response)
@@ -128,11 +128,11 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         Count++;
     }
 
-    private void AddHeader(Frame one, YamlScalar height, YamlScalar time)
+    private void AddHeader(Frame frame, YamlScalar height, YamlScalar time)
     {
-        Header header = headers.Parse(height, time, one[HeaderField.View], one[HeaderField.Proposer]);
+        Header header = headers.Parse(height, time, frame[HeaderField.View], frame[HeaderField.Proposer]);
         // A full gRPC block repeats the height and time of the header within it.
-        if (Count > one.CountBefore && headers.Current is [.., var inner])
+        if (Count > frame.CountBefore && headers.Current is [.., var inner])
         {
             if (inner.Height == header.Height)
                 headers.Current[^1] =
@@ -140,7 +140,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
             return;
         }
 
-        headers.Add(header, one[HeaderField.Chain]?.Text);
+        headers.Add(header, frame[HeaderField.Chain]?.Text);
         Count++;
     }
 

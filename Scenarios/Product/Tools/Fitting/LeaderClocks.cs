@@ -46,7 +46,7 @@ internal sealed class LeaderClocks
         {
             // A short interval between two blocks of one leader is plausible: they share a clock and have no network
             // delay between them.
-            if (seconds > Clamped && from.Proposer is { } own && own == to.Proposer)
+            if (seconds > Clamped && from.Proposer is { } proposer && proposer == to.Proposer)
                 continue;
             misdated.Add(from);
             misdated.Add(to);
@@ -57,15 +57,15 @@ internal sealed class LeaderClocks
         ILookup<string, (double Seconds, bool IsPushed)> after = steps
             .Select((step, i) => (Step: step, IsPushed: i > 0 && steps[i - 1].Seconds < soonest
                 && ReferenceEquals(steps[i - 1].To, step.From)))
-            .Where(one => IsBetweenTwo(one.Step))
-            .ToLookup(one => one.Step.From.Proposer!, one => (one.Step.Seconds, one.IsPushed));
+            .Where(entry => IsBetweenTwo(entry.Step))
+            .ToLookup(entry => entry.Step.From.Proposer!, entry => (entry.Step.Seconds, entry.IsPushed));
         foreach (IGrouping<string, (double Seconds, bool IsPushed)> leader in after.OrderBy(
             leader => leader.Key, StringComparer.Ordinal))
         {
-            double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(one => one.Seconds).Order()];
+            double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(entry => entry.Seconds).Order()];
             // Ignore timestamps that were forced forward: after a leader whose clock is far ahead, the next leaders
             // write the parent's timestamp plus 1 ms.
-            if (IsAhead([.. leader.Where(one => !one.IsPushed).Select(one => one.Seconds)], soonest))
+            if (IsAhead([.. leader.Where(entry => !entry.IsPushed).Select(entry => entry.Seconds)], soonest))
                 wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
             else if (Behind(first, then, late) is > Min and var behind)
                 wrong.Add(new WrongClock(leader.Key, -behind, IsMore: At(0.5, first) < soonest));
@@ -85,7 +85,7 @@ internal sealed class LeaderClocks
     [
         .. steps.Where(step => step.Seconds > Clamped)
             .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
-            .Select(own => At(0.02, [.. own.Order()])).Order(),
+            .Select(group => At(0.02, [.. group.Order()])).Order(),
     ]);
 
     private static bool IsAhead(double[] after, double soonest)
@@ -104,7 +104,7 @@ internal sealed class LeaderClocks
 
     /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
     private static bool IsBetweenTwo((Header From, Header To, double Seconds) step) =>
-        step is { From.Proposer: { } one, To.Proposer: { } other } && one != other
+        step is { From.Proposer: { } text, To.Proposer: { } other } && text != other
         && (step.From.View is not { } view || step.To.View == view + 1);
 
     private static double At(double share, double[] sorted) =>

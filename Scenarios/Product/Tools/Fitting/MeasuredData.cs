@@ -43,13 +43,13 @@ internal sealed class MeasuredData
             }
 
             if (headers.Current is [var first, ..] all)
-                Use.Use($"{name}: {all.Count:N0} headers, heights {all.Min(one => one.Height)} to {all.Max(one =>
-                    one.Height)}{(first is { View: null } or { Proposer: null } ? "" : ", with views and proposers")}");
+                Use.Use($"{name}: {all.Count:N0} headers, heights {all.Min(header => header.Height)} to {all.Max(header =>
+                    header.Height)}{(first is { View: null } or { Proposer: null } ? "" : ", with views and proposers")}");
         }
 
         Chain = new ObservedChain(headers.Files);
-        if (Chain.Count == 0 && Use.Ignored is [var only, ..] && Use.Ignored.All(one =>
-            one.Reason is IgnoredAs.FailedRequest or IgnoredAs.CutOff) && metrics.IsEmpty && pings.IsEmpty)
+        if (Chain.Count == 0 && Use.Ignored is [var only, ..] && Use.Ignored.All(data =>
+            data.Reason is IgnoredAs.FailedRequest or IgnoredAs.CutOff) && metrics.IsEmpty && pings.IsEmpty)
             throw new ScenarioException($"no usable data: {only}; fetch the data again");
     }
 

@@ -94,11 +94,11 @@ internal sealed class NodeParameters
     public NodeParameters(Profile profile, GivenParameters given, double viewSeconds)
     {
         EpochPlan epoch = EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!);
-        YamlMapping own = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
+        YamlMapping mapping = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
             ? Flags.Expand(section)
             : new YamlMapping(Here, []);
-        Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(own, epoch.TargetView));
-        written = Over(own, given.Flags, given.Gains);
+        Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(mapping, epoch.TargetView));
+        written = Over(mapping, given.Flags, given.Gains);
         roleFlags = Flags.Remaining(profile.Model.Find(ModelFormat.Parameters.Key),
             Yaml.Mapping(("flags", given.Line)));
         start = ParameterFormat.Section.Read(
@@ -123,14 +123,14 @@ internal sealed class NodeParameters
                 Ranged("KI", Times(cruise.Ki, 1, 0.1, 0.4, 2)),
                 Ranged("KD", Times(cruise.Kd, 1, 0.25, 2)),
             ];
-        Unknown = [.. all.Where(one => !given.Has(one.Key) && one.Levels.Count > 1)];
+        Unknown = [.. all.Where(parameter => !given.Has(parameter.Key) && parameter.Levels.Count > 1)];
     }
 
     /// <summary>The flags and gains that were not given, which the fit varies.</summary>
     public IReadOnlyList<UnknownParameter> Unknown { get; }
 
     /// <summary>The most plausible value of each unknown parameter.</summary>
-    public double[] Plausible => [.. Unknown.Select(one => one.Levels[0])];
+    public double[] Plausible => [.. Unknown.Select(parameter => parameter.Levels[0])];
 
     /// <summary>The parameters of a candidate model.</summary>
     /// <remarks>Candidates are compared with periods in which no view timed out, so an unknown timeout is set too long
@@ -150,10 +150,10 @@ internal sealed class NodeParameters
     {
         List<YamlEntry> flags = [], gains = [];
         double longest = start.CruiseControl.MaxViewDuration.TotalSeconds;
-        foreach ((UnknownParameter one, double value) in Unknown.Zip(values))
+        foreach ((UnknownParameter parameter, double value) in Unknown.Zip(values))
         {
-            (one.IsGain ? gains : flags).Add(Entry(one.Key, one.Text(value)));
-            if (one.Key is Longest) longest = value;
+            (parameter.IsGain ? gains : flags).Add(Entry(parameter.Key, parameter.Text(value)));
+            if (parameter.Key is Longest) longest = value;
         }
 
         double timeout = Math.Round(Math.Min(leastTimeout(longest), start.Pacemaker.MaxTimeout.TotalSeconds), 3);

@@ -105,7 +105,7 @@ internal static class BlockIntervalStatistics
         [.. intervals.Chunk(length).Where(stretch => stretch.Length == length).Select(Compute)];
 
     public static double[] Mean(IReadOnlyList<double[]> all) =>
-        [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(one => one[i]))];
+        [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(values => values[i]))];
 
     private static double At(double[] sorted, double share)
     {
@@ -158,7 +158,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     private double[][] Drawn(Candidate choice)
     {
         NetworkSpec network = choice.Scenario.Network;
-        KeyedRandom.Purpose luck = new KeyedRandom(1).For("pings of a fit");
+        KeyedRandom.Purpose draws = new KeyedRandom(1).For("pings of a fit");
         (double, double, double, double) jitter = (network.JitterPerMillion.Body[Quantiles.Bins / 2],
             network.JitterPerMillion.Body[Quantiles.Bins - 1], network.SpikeChancePerMillion,
             network.SpikeExtraPerMillion);
@@ -168,9 +168,9 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
 
         double OneWay(int set, int ping, int way)
         {
-            ulong occasion = (ulong)(2 * ping + way);
-            bool isSpike = KeyedRandom.Below(luck.Draw(1, (ulong)set, occasion), 1_000_000) < network.SpikeChancePerMillion;
-            return 1 + network.JitterPerMillion.Value(luck.Draw(0, (ulong)set, occasion)) / Million
+            ulong randomKey = (ulong)(2 * ping + way);
+            bool isSpike = KeyedRandom.Below(draws.Draw(1, (ulong)set, randomKey), 1_000_000) < network.SpikeChancePerMillion;
+            return 1 + network.JitterPerMillion.Value(draws.Draw(0, (ulong)set, randomKey)) / Million
                 + (isSpike ? network.SpikeExtraPerMillion / Million : 0);
         }
     }

@@ -22,25 +22,25 @@ internal sealed class ObservedChain
         headers.Capacity = files.Sum(file => file.Count);
         for (int file = 0; file < files.Count; file++)
         {
-            Dictionary<ulong, Header> own = new(files[file].Count);
+            Dictionary<ulong, Header> lookup = new(files[file].Count);
             foreach (Header header in files[file])
             {
-                if (own.TryAdd(header.Height, header) || own[header.Height].Seconds == header.Seconds) continue;
+                if (lookup.TryAdd(header.Height, header) || lookup[header.Height].Seconds == header.Seconds) continue;
                 throw header.At.Error(FormattableString.Invariant($"height {header.Height} has another time in line ")
-                    + FormattableString.Invariant($"{own[header.Height].At.Line}; keep one chain per file"));
+                    + FormattableString.Invariant($"{lookup[header.Height].At.Line}; keep one chain per file"));
             }
 
-            double ahead = Ahead(own, known);
-            foreach (Header header in own.Values)
+            double ahead = Ahead(lookup, known);
+            foreach (Header header in lookup.Values)
             {
                 if (known.TryAdd(header.Height, ahead == 0 ? header : header with { Seconds = header.Seconds - ahead }))
                     headers.Add((known[header.Height], file));
             }
         }
 
-        headers.Sort((one, other) => one.Header.Height.CompareTo(other.Header.Height));
+        headers.Sort((entry, other) => entry.Header.Height.CompareTo(other.Header.Height));
         NotesOfFiles = [.. notes];
-        Header[] all = [.. headers.Select(one => one.Header)];
+        Header[] all = [.. headers.Select(entry => entry.Header)];
         RejectViewJumps(all);
         bool IsRounded(double step) => Array.TrueForAll(all, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
@@ -80,7 +80,7 @@ internal sealed class ObservedChain
     public IReadOnlyList<BlockInterval> Intervals { get; }
 
     /// <summary>The distinct proposers; empty if the headers name none.</summary>
-    public IReadOnlyList<string> Proposers => [.. Blocks.Select(one => one.Proposer).OfType<string>().Distinct()];
+    public IReadOnlyList<string> Proposers => [.. Blocks.Select(header => header.Proposer).OfType<string>().Distinct()];
 
     /// <summary>Failed views (without a block) per 1,000; null if views are unknown.</summary>
     public double? Lost
@@ -139,7 +139,7 @@ internal sealed class ObservedChain
         if (moving.Length == 0) return null;
         if (still > 0)
             notes.Add(FormattableString.Invariant($"the chain stalled for {still:N0} s, which the view time excludes"));
-        bool knowsViews = headers.TrueForAll(one => one.Header.View is not null);
+        bool knowsViews = headers.TrueForAll(entry => entry.Header.View is not null);
         return new ChainSpeed(
             moving.Sum(step => knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value)
                 : step.To.Height - step.From.Height),
@@ -170,17 +170,17 @@ internal sealed class ObservedChain
         (step.To.Seconds - step.From.Seconds) / (step.To.Height - step.From.Height);
 
     /// <summary>The offset of a file's clock from that of the earlier files.</summary>
-    private double Ahead(Dictionary<ulong, Header> own, Dictionary<ulong, Header> known)
+    private double Ahead(Dictionary<ulong, Header> lookup, Dictionary<ulong, Header> known)
     {
-        double[] ahead = [.. own.Values.Where(header => known.ContainsKey(header.Height))
+        double[] ahead = [.. lookup.Values.Where(header => known.ContainsKey(header.Height))
             .Select(header => header.Seconds - known[header.Height].Seconds).Order()];
         if (ahead.Length == 0) return 0;
         double median = ahead[ahead.Length / 2];
         if (ahead[^1] - ahead[0] > SameClock)
-            throw own.Values.First().At.Error("this file and an earlier one have different times for the same heights, "
+            throw lookup.Values.First().At.Error("this file and an earlier one have different times for the same heights, "
                 + "and no clock offset explains it; they are from two chains");
         if (median != 0)
-            notes.Add(own.Values.First().At.File
+            notes.Add(lookup.Values.First().At.File
                 + FormattableString.Invariant($": its clock is {Math.Abs(median):F3} s ")
                 + $"{(median > 0 ? "ahead of" : "behind")} that of the earlier files; the offset was removed");
         return median;
@@ -208,9 +208,9 @@ internal sealed class ObservedChain
         LeaderClocks clocks = new([.. Pairs]);
         notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
         HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
-        if (headers.RemoveAll(one => skewed.Contains(one.Header.Proposer)) is > 0 and var own)
+        if (headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer)) is > 0 and var own)
             ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(own, "block")}: proposer with clock skew"));
-        int others = headers.RemoveAll(one => clocks.Misdated.Contains(one.Header));
+        int others = headers.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));
         if (others > 0)
             ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(others, "block")}: far closer to a neighbour "
                 + "than the other blocks are"));

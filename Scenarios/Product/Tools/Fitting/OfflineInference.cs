@@ -52,13 +52,13 @@ internal sealed class OfflineInference
 
         away = new int[missed.Count];
         Unexplained = missed.Count;
-        silences = [.. Silences().Select(one => new Silence(one.Leader, one.From, one.Until,
-                TurnsBefore(turn => turn.View <= one.From.View), TurnsBefore(turn => turn.View < one.Until.View)))
-            .Where(one => one.End > one.First && missed[one.End - 1].View - missed[one.First].View >= MinBetween)];
+        silences = [.. Silences().Select(entry => new Silence(entry.Leader, entry.From, entry.Until,
+                TurnsBefore(turn => turn.View <= entry.From.View), TurnsBefore(turn => turn.View < entry.Until.View)))
+            .Where(silence => silence.End > silence.First && missed[silence.End - 1].View - missed[silence.First].View >= MinBetween)];
         absences.ForEach(Explain);
         while (Clearest() is { } found) Add(found);
         Several().ForEach(Add);
-        absences.Sort((one, other) => (one.From, one.Node).CompareTo((other.From, other.Node)));
+        absences.Sort((absence, other) => (absence.From, absence.Node).CompareTo((other.From, other.Node)));
         Late = [.. LateLeaders()];
     }
 
@@ -214,7 +214,7 @@ internal sealed class OfflineInference
         (string Leader, double Seconds)[] leaders = [.. blocks.Zip(blocks.Skip(1), blocks.Skip(2))
             .Where(three => three.Third.View == three.First.View + 2)
             .GroupBy(three => three.Second.Proposer!, three => three.Third.Seconds - three.First.Seconds)
-            .Where(own => own.Count() >= Fewest).Select(own => (own.Key, At(Upper, own)))];
+            .Where(group => group.Count() >= Fewest).Select(group => (group.Key, At(Upper, group)))];
         if (leaders.Length < 3) yield break;
         double usual = Middle(leaders.Select(leader => leader.Seconds));
         double scatter = Middle(leaders.Select(leader => Math.Abs(leader.Seconds - usual)));

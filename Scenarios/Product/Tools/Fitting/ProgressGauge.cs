@@ -81,11 +81,11 @@ internal sealed class ProgressGauge
     public bool IsFarBehind(ProgressGauge other)
     {
         const double Far = 100_000, FarOnYoungChain = 1_000;
-        (MetricSample own, MetricSample theirs) = (points[^1], other.points[^1]);
+        (MetricSample ownSample, MetricSample theirs) = (points[^1], other.points[^1]);
         // The series may end at different times, and the rate in between is known only roughly.
-        double between = (own.Seconds - theirs.Seconds) / other.Speed!.PerView;
-        double gap = theirs.Value + between - own.Value - Math.Abs(between);
-        return gap > Math.Clamp(own.Value, FarOnYoungChain, Far);
+        double between = (ownSample.Seconds - theirs.Seconds) / other.Speed!.PerView;
+        double gap = theirs.Value + between - ownSample.Value - Math.Abs(between);
+        return gap > Math.Clamp(ownSample.Value, FarOnYoungChain, Far);
     }
 
     /// <summary>Whether the node is known to have been stuck, offline or catching up at the given time.</summary>
@@ -95,7 +95,7 @@ internal sealed class ProgressGauge
         if (Speed is null) return true;
         if (seconds < Series.Samples[0].Seconds || seconds > Series.Samples[^1].Seconds) return false;
         int at = Array.BinarySearch(points, new MetricSample(seconds, 0),
-            Comparer<MetricSample>.Create((one, other) => one.Seconds.CompareTo(other.Seconds)));
+            Comparer<MetricSample>.Create((sample, other) => sample.Seconds.CompareTo(other.Seconds)));
         int step = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
         if (step < 0 || step >= isRegular.Length || !isRegular[step]) return true;
         // An interval with a normal mean rate can still hide a node that was stuck and then caught up.

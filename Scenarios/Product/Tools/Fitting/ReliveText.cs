@@ -179,7 +179,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds
                 .. Enumerable.Range(0, rows).Select(i => (string[])
                 [
                     TimeText(start + i * length), PerMinute(real[i], i),
-                    .. simulated.Select(one => PerMinute(one[i], i)),
+                    .. simulated.Select(values => PerMinute(values[i], i)),
                     AwayIn(start + i * length, start + (i + 1) * length),
                 ]),
             ],

@@ -29,12 +29,12 @@ internal sealed class SteadyIntervals
         // Estimate the usual interval. Outages inflate the mean, and the median is near the controllers' upper limit,
         // so take the smaller.
         double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
-        bool IsBreak(BlockInterval one) =>
-            one.Views > 1 || one.Seconds > (one.Views is null ? LostView : Stall) * usual;
+        bool IsBreak(BlockInterval interval) =>
+            interval.Views > 1 || interval.Seconds > (interval.Views is null ? LostView : Stall) * usual;
         if (!all.Any(IsBreak)) return;
         // Controllers compensate for outages, so the whole period's mean view time is their target.
-        double pace = Seconds.Sum() / all.Sum(one => (double?)one.Views
-            ?? (IsBreak(one) && one.Seconds < Stall * usual ? Math.Floor(one.Seconds / usual) : 1));
+        double pace = Seconds.Sum() / all.Sum(interval => (double?)interval.Views
+            ?? (IsBreak(interval) && interval.Seconds < Stall * usual ? Math.Floor(interval.Seconds / usual) : 1));
         List<double> kept = [];
         for (int from = 0; from < all.Count;)
         {

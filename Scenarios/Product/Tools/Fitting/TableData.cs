@@ -174,8 +174,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     {
         int time = Column(names, HeaderList.Names[(int)HeaderField.Time]);
         SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.Selector(name.Text))];
-        if (time < 0 || Array.TrueForAll(labels, one => one is null)) return null;
-        MetricSeries?[] series = [.. labels.Select(one => one is null ? null : metrics.SeriesOf(file.Name, one))];
+        if (time < 0 || Array.TrueForAll(labels, lookup => lookup is null)) return null;
+        MetricSeries?[] series = [.. labels.Select(lookup => lookup is null ? null : metrics.SeriesOf(file.Name, lookup))];
         foreach (YamlScalar name in names.Where((_, i) => i != time && labels[i] is null))
             use.Ignore(IgnoredAs.OtherMetric, file.Name, $"{name.At}: column {name.Found} names no metric");
         return row =>

@@ -17,27 +17,27 @@ internal sealed class BlockRateForecast
     /// <param name="config">The controllers' settings.</param>
     /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
     /// offline.</param>
-    public BlockRateForecast(RecoveryRequest order, CruiseControlConfig config,
+    public BlockRateForecast(RecoveryRequest request, CruiseControlConfig config,
         IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
     {
         this.viewSeconds = viewSeconds;
-        planned = order.At.Lengths.ViewTime.TotalSeconds;
+        planned = request.At.Lengths.ViewTime.TotalSeconds;
         Default = config.MinViewDuration;
-        SimDuration[] tried = [.. ShortestViews.Below(order.At.Lengths.ViewTime, config)];
+        SimDuration[] tried = [.. ShortestViews.Below(request.At.Lengths.ViewTime, config)];
         Tried = [.. tried.Append(Default).Select(
-            one => new TriedView(one, SecondsOf(one), order.CanLoseANode ? SecondsOf(one, isAway: true) : null))];
+            duration => new TriedView(duration, SecondsOf(duration), request.CanLoseANode ? SecondsOf(duration, isAway: true) : null))];
         // Keep only minimum view durations with which the network does not fall behind schedule.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
-        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(one => one > Steps[0]), Default];
+        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(duration => duration > Steps[0]), Default];
         var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
-        Deadlines = new Deadlines(order, config, SecondsOf(Default));
-        FallbackState at = order.IsMissed ? order.At with { Now = Deadlines.Earliest(order.At.View) } : order.At;
+        Deadlines = new Deadlines(request, config, SecondsOf(Default));
+        FallbackState at = request.IsMissed ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
         Unmoved = Follow([Default], isMoved: false);
         Moved = Follow([Default], isMoved: true);
         Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
 
         Forecast Follow(IReadOnlyList<SimDuration> shortest, bool isMoved) =>
-            Forecast.Of(at, order.Recovery, config, delay, shortest, isMoved);
+            Forecast.Of(at, request.Recovery, config, delay, shortest, isMoved);
     }
 
     /// <summary>The earliest start times of views.</summary>
@@ -52,7 +52,7 @@ internal sealed class BlockRateForecast
     /// <summary>
     /// The longest minimum view duration that keeps the schedule with one consensus node offline; null if none does.
     /// </summary>
-    public TriedView? WithOneAway => Tried.FirstOrDefault(one => one.SecondsWithOneAway < planned);
+    public TriedView? WithOneAway => Tried.FirstOrDefault(view => view.SecondsWithOneAway < planned);
 
     /// <summary>
     /// The minimum view durations to apply in turn: one that prevents a block-rate surge, then shorter ones down to the
@@ -115,9 +115,9 @@ internal static class ShortestViews
     public static IReadOnlyList<SimDuration> Below(SimDuration viewTime, CruiseControlConfig config)
     {
         List<SimDuration> steps = [];
-        long most = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
+        long max = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
             / SimDuration.NanosecondsPerMillisecond / Step * Step;
-        for (var step = SimDuration.FromMilliseconds(most); step > config.MinViewDuration;
+        for (var step = SimDuration.FromMilliseconds(max); step > config.MinViewDuration;
             step -= SimDuration.FromMilliseconds(Step))
             steps.Add(step);
         return steps;
@@ -131,24 +131,24 @@ internal static class ShortestViews
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="folder">The folder of the file.</param>
     /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
-    public static string FileOf(RecoveryRequest order, string command, string folder, IReadOnlyList<SimDuration> steps)
+    public static string FileOf(RecoveryRequest request, string command, string folder, IReadOnlyList<SimDuration> steps)
     {
-        EpochLengths lengths = order.At.Lengths;
+        EpochLengths lengths = request.At.Lengths;
         // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.
         ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
         ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
         YamlMapping scenario = Mapping(("name", "late"),
             ("question", "What is the block rate while the network is behind schedule?"),
-            ("profile", ProfileName.IsPath(order.Profile)
-                ? Quoted(Path.GetRelativePath(folder, order.Profile).Replace('\\', '/'))
-                : order.Profile),
-            ("nodes", order.Nodes),
-            ("pipeline", order.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
+            ("profile", ProfileName.IsPath(request.Profile)
+                ? Quoted(Path.GetRelativePath(folder, request.Profile).Replace('\\', '/'))
+                : request.Profile),
+            ("nodes", request.Nodes),
+            ("pipeline", request.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
             ("epoch", Mapping(("views", joined * lengths.Views), ("target-duration", $"{joined * lengths.Seconds}s"),
                 ("behind-schedule", $"{behind}s"))),
-            ("seeds", FormattableString.Invariant($"1..{order.Seeds}")),
+            ("seeds", FormattableString.Invariant($"1..{request.Seeds}")),
             ("duration", Mapping(("time", "2m"))), ("decides", List("block-rate")),
-            ("conditions", !order.CanLoseANode ? null : List(Mapping(("name", Away), ("faults",
+            ("conditions", !request.CanLoseANode ? null : List(Mapping(("name", Away), ("faults",
                 List(Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."))))))),
             ("sets", steps.Select(step =>
                     Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))))

@@ -29,9 +29,9 @@ internal sealed class Deadlines
 
     /// <param name="config">The nodes' controller flags.</param>
     /// <param name="simulated">The simulated view time while the network is behind schedule, in seconds.</param>
-    public Deadlines(RecoveryRequest order, CruiseControlConfig config, double simulated)
+    public Deadlines(RecoveryRequest request, CruiseControlConfig config, double simulated)
     {
-        FallbackState at = order.Observed ?? order.At;
+        FallbackState at = request.Observed ?? request.At;
         double target = at.Lengths.SecondsOf(1);
         double fastest = Math.Max(config.MinViewDuration.TotalSeconds, Shortened * simulated);
         schedule = new ViewSchedule(at.Now, at.View, at.FinalView, at.TargetEnd, target, Math.Min(target, fastest),

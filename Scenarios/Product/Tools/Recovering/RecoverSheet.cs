@@ -6,27 +6,27 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Recovering;
 
 /// <summary>The runbook for submitting an EFM recovery.</summary>
-internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast forecast)
+internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
 {
     private const string Overwrite = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
 
-    private readonly FallbackState at = order.At;
-    private readonly RecoveryEpoch recovery = order.Recovery;
-    private readonly RecoveryEpoch later = order.Later;
+    private readonly FallbackState at = request.At;
+    private readonly RecoveryEpoch recovery = request.Recovery;
+    private readonly RecoveryEpoch later = request.Later;
     private readonly Deadlines deadlines = forecast.Deadlines;
 
     private readonly IReadOnlyList<string> memberProblems =
-        order.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
+        request.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
 
-    private string CurrentCounter => order.Counter is { } counter ? Plain(counter) : "the nodes' epoch counter";
+    private string CurrentCounter => request.Counter is { } counter ? Plain(counter) : "the nodes' epoch counter";
 
-    private string RecoveryCounter => order.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
+    private string RecoveryCounter => request.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
 
     public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
         [Arguments(), Steps(), Missed(), Rejected(), Surge(), Inputs()],
         [
-            $"Simulated with {Build.Name} and profile {order.Profile}, {Words.Count(order.Seeds, "seed")} per minimum "
+            $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per minimum "
                 + "view duration. The length of a surge is calculated with the block-time controller alone.",
         ])
     {
@@ -42,11 +42,11 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
 
     private string Lead()
     {
-        string missed = order.IsMissed
+        string missed = request.IsMissed
             ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
                 + $"{When(at.View)}. "
             : "";
-        string pace = !order.KnowsTargetEnd
+        string pace = !request.KnowsTargetEnd
             ? " This assumes that the network is on schedule. If it is behind, that view can come as early as "
                 + $"{Short(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
             : deadlines.SecondsBehind >= 60
@@ -54,7 +54,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
                     + "than their target."
                 : "";
         return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
-            + (order.HasClock ? $" Relative times count from {Short(order.RequestedAt)} UTC, when the view was read." : "")
+            + (request.HasClock ? $" Relative times count from {Short(request.RequestedAt)} UTC, when the view was read." : "")
             + (memberProblems.Count == 0 ? ""
                 : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
     }
@@ -63,7 +63,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
     {
         yield return ("Arguments", ArgumentsOf(recovery));
         yield return ("Block rate surge", Surge().Answer);
-        if (order.Sources.Note is { } note) yield return ("Note", note);
+        if (request.Sources.Note is { } note) yield return ("Note", note);
         if (deadlines.IsTargetReachable) yield break;
         yield return ("Warning", "With the profile's flags the network cannot hold its target view time of "
             + FormattableString.Invariant($"{at.Lengths.ViewTime.TotalSeconds * 1000:0} ms. If your nodes have ")
@@ -77,7 +77,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
         Table =
         [
             ["", "Submit by", "before view", "First view", "Views", "Staking views", "Duration", "Target end"],
-            Row(order.IsMissed ? "After the extension" : "Now", at, recovery), Row("If missed", at.Extended, later),
+            Row(request.IsMissed ? "After the extension" : "Now", at, recovery), Row("If missed", at.Extended, later),
         ],
         Points =
         [
@@ -86,17 +86,17 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
         ],
     };
 
-    private string MembersChecked() => order.Snapshot is not { Members.Count: > 0 } snapshot
+    private string MembersChecked() => request.Snapshot is not { Members.Count: > 0 } snapshot
         ? "Members and keys were not checked."
         : memberProblems.Count > 0 ? "The members failed the check; see the warning above."
         : "Unless members have unstaked, every required role has a member with weight"
             + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
 
     private string ArgumentsOf(RecoveryEpoch epoch) =>
-        $"recoveryEpochCounter {(order.Counter is null ? "unknown (give --counter)" : $"{RecoveryCounter}")}, "
+        $"recoveryEpochCounter {(request.Counter is null ? "unknown (give --counter)" : $"{RecoveryCounter}")}, "
         + FormattableString.Invariant($"startView {epoch.FirstView}, stakingEndView {epoch.StakingEndView}, ")
         + FormattableString.Invariant($"endView {epoch.FinalView}, targetDuration {epoch.Seconds}")
-        + (order.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
+        + (request.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
             : ", targetEndTime unknown (give --target-end or --snapshot).");
 
     /// <summary>
@@ -104,11 +104,11 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
     /// placeholders.
     /// </summary>
     private string CommandOf(RecoveryEpoch epoch) =>
-        $"util epochs efm-recover-tx-args --recovery-epoch-counter {(order.Counter is null ? "N" : RecoveryCounter)} "
+        $"util epochs efm-recover-tx-args --recovery-epoch-counter {(request.Counter is null ? "N" : RecoveryCounter)} "
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
         + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
-        + $"--collection-clusters {(order.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
-        + $"--root-chain-id {order.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
+        + $"--collection-clusters {(request.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
+        + $"--root-chain-id {request.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
         + "--config FILE --internal-priv-dir DIR";
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
@@ -153,7 +153,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
     private IEnumerable<SheetStep> Submission()
     {
         // The arguments follow the final view, which the extension has yet to move.
-        if (order.IsMissed) yield return WaitFor(at);
+        if (request.IsMissed) yield return WaitFor(at);
         yield return new("Find the members that have unstaked", Actor.Governance,
             "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
                 + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
@@ -164,7 +164,7 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
                 + "cluster, and include two execution nodes, as many verification nodes as check each chunk, and 62% "
                 + "of the holders of a random beacon key.");
         yield return new("Generate the arguments", Actor.Governance,
-            (order.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
+            (request.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
                 + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
                 + "without TLS, give --insecure instead of its key.",
             CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
@@ -201,13 +201,13 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
         yield return new("Lift the limit", Actor.Consensus,
             $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
                 + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
-                + $"{(order.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
+                + $"{(request.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
             "The block rate stays at its target.", "Send no lower value until it is back there.");
     }
 
     private string TimingOf(RecoveryEpoch epoch) =>
         $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
-        + (order.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
+        + (request.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
 
     /// <summary>The runbook's section on what to do if the epoch is extended again before the recovery.</summary>
     private SheetPart Missed()
@@ -285,13 +285,13 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
 
     private SheetPart Inputs()
     {
-        RecoverSources sources = order.Sources;
+        RecoverSources sources = request.Sources;
         List<(string, string)> points = [];
-        if (sources.Read.Count > 0) points.Add(($"Read from {order.Snapshot?.File}", Joined(sources.Read)));
+        if (sources.Read.Count > 0) points.Add(($"Read from {request.Snapshot?.File}", Joined(sources.Read)));
         if (sources.Given.Count > 0)
             points.Add(("Given as options", string.Join(", ", sources.Given)
                 + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
-        if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {order.Profile}", Joined(sources.Assumed)));
+        if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {request.Profile}", Joined(sources.Assumed)));
         if (sources.Conflicts.Count > 0)
             points.Add(("Conflicts with the profile",
                 $"The snapshot's values (first) apply: {Joined(sources.Conflicts)}"));
@@ -309,19 +309,19 @@ internal sealed class RecoverSheet(RecoveryRequest order, BlockRateForecast fore
     private string When(ulong view)
     {
         long time = deadlines.Earliest(view);
-        return order.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
+        return request.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
     }
 
-    private string From(long time) => time <= order.RequestedAt ? "starting now" : $"starting {Short(time)}";
+    private string From(long time) => time <= request.RequestedAt ? "starting now" : $"starting {Short(time)}";
 
-    private string Short(long time) => order.HasClock
+    private string Short(long time) => request.HasClock
         ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : After(time);
 
     /// <summary>Formats the time left, rounded down to the precision shown, so that a deadline is never late.</summary>
     private string After(long time)
     {
-        long seconds = time - order.RequestedAt;
+        long seconds = time - request.RequestedAt;
         long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
         return $"in {Words.Time(seconds / step * step)}";
     }

@@ -48,13 +48,13 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
             };
     }
 
-    private static IEnumerable<string> Names(JsonElement of) =>
-        of.EnumerateObject().Select(member => member.Name).Except(NoFigures);
+    private static IEnumerable<string> Names(JsonElement json) =>
+        json.EnumerateObject().Select(member => member.Name).Except(NoFigures);
 
     private static string Below(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
 
-    private static JsonElement? Member(JsonElement of, string name) =>
-        of.TryGetProperty(name, out JsonElement member) ? member : null;
+    private static JsonElement? Member(JsonElement json, string name) =>
+        json.TryGetProperty(name, out JsonElement member) ? member : null;
 
-    private static JsonElement? Item(JsonElement of, int i) => i < of.GetArrayLength() ? of[i] : null;
+    private static JsonElement? Item(JsonElement json, int i) => i < json.GetArrayLength() ? json[i] : null;
 }

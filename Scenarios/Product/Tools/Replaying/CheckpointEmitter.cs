@@ -59,9 +59,9 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             return null;
         }
 
-        void Hear(in DigestEntry deed, TraceDigest digest)
+        void Hear(in DigestEntry entry, TraceDigest digest)
         {
-            if (deed.What is not Notice.EnteredView { View: var view } || view <= newest) return;
+            if (entry.What is not Notice.EnteredView { View: var view } || view <= newest) return;
             newest = view;
             if (!stop.IsCancellationRequested && !goesOn(new DigestCheckpoint(digest.Text, $"{view}"))) stop.Cancel();
         }
@@ -91,13 +91,13 @@ internal sealed class CheckpointEmitter(PlannedRun run)
 
         return new ViewStory(deeds, Explanation.Describe(observer.Facts));
 
-        void Hear(in DigestEntry deed, TraceDigest digest)
+        void Hear(in DigestEntry entry, TraceDigest digest)
         {
-            last = deed.At;
+            last = entry.At;
             View before = newest;
-            if (deed.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
+            if (entry.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
             if (before == view || (newest == view && before < view))
-                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(deed.At)}  {DigestEntryText.Describe(deed, directory)}"));
+                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
         }
     }
 

@@ -29,9 +29,9 @@ internal sealed class DivergenceMarks : IProbe
         if (spec.Upgrade is null) return;
         observer = new DivergenceObserver(spec, [])
         {
-            Diverged = one =>
+            Diverged = nodeCase =>
             {
-                if (IsReported(one)) due.Enqueue(one);
+                if (IsReported(nodeCase)) due.Enqueue(nodeCase);
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
@@ -45,12 +45,12 @@ internal sealed class DivergenceMarks : IProbe
     {
         if (entry.Notice is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
         observer?.On(in entry);
-        while (due.TryPeek(out DivergenceCase? one) && (observer is not null || one.Divergence!.At < entry.At
-            || (one.Divergence.At == entry.At
-                && one.Node == spec.Nodes[entry.Node.Index].Name)))
+        while (due.TryPeek(out DivergenceCase? nodeCase) && (observer is not null || nodeCase.Divergence!.At < entry.At
+            || (nodeCase.Divergence.At == entry.At
+                && nodeCase.Node == spec.Nodes[entry.Node.Index].Name)))
         {
             marks.Add((highest, due.Dequeue()));
-            if (range.Contains(highest)) RunTimeline.Write(text, one.Divergence!.At, highest, Line(one));
+            if (range.Contains(highest)) RunTimeline.Write(text, nodeCase.Divergence!.At, highest, Line(nodeCase));
         }
     }
 
@@ -66,26 +66,26 @@ internal sealed class DivergenceMarks : IProbe
         if (log?.Heights?.UnplannedChange is { } height)
             text.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
-        foreach (DivergenceCase one in (log?.Cases ?? []).Where(one => one.IsStuck && IsReported(one))
-            .DistinctBy(one => one.Node))
+        foreach (DivergenceCase nodeCase in (log?.Cases ?? []).Where(candidate => candidate.IsStuck && IsReported(candidate))
+            .DistinctBy(candidate => candidate.Node))
         {
             text.Write(FormattableString.Invariant(
-                $"STUCK {one.Node}: no work since {one.Idle!.Value.From.TotalSeconds:0.#} s {CaseOf(one)}\n"));
+                $"STUCK {nodeCase.Node}: no work since {nodeCase.Idle!.Value.From.TotalSeconds:0.#} s {CaseOf(nodeCase)}\n"));
         }
 
         if (marks.Count == 0) return;
         text.Write("divergences in the whole run:\n");
-        foreach ((View view, DivergenceCase one) in marks) RunTimeline.Write(text, one.Divergence!.At, view, Line(one));
+        foreach ((View view, DivergenceCase nodeCase) in marks) RunTimeline.Write(text, nodeCase.Divergence!.At, view, Line(nodeCase));
     }
 
-    private static string Line(DivergenceCase one) => FormattableString.Invariant(
-        $"DIVERGED {one.Node}: first incorrect result at height {one.Divergence!.Height} ")
-        + CaseOf(one);
+    private static string Line(DivergenceCase nodeCase) => FormattableString.Invariant(
+        $"DIVERGED {nodeCase.Node}: first incorrect result at height {nodeCase.Divergence!.Height} ")
+        + CaseOf(nodeCase);
 
-    private bool IsReported(DivergenceCase one) => node is null || node == one.Node;
+    private bool IsReported(DivergenceCase nodeCase) => node is null || node == nodeCase.Node;
 
-    private static string CaseOf(DivergenceCase one) => FormattableString.Invariant(
-        $"(case: {Strings.NameOf(one.Kind)} at {one.BeganAt.TotalSeconds:0.#} s, image {one.Image})");
+    private static string CaseOf(DivergenceCase nodeCase) => FormattableString.Invariant(
+        $"(case: {Strings.NameOf(nodeCase.Kind)} at {nodeCase.BeganAt.TotalSeconds:0.#} s, image {nodeCase.Image})");
 
     private sealed class Relay(DivergenceObserver observer) : IProbe
     {

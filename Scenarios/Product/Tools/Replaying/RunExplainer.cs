@@ -19,12 +19,12 @@ internal static class RunExplainer
     /// <param name="complete">Completes a measurement for evaluation.</param>
     /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
     public static RunStory Story(
-        OneRun one, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error, CancellationToken cancel)
+        OneRun entry, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error, CancellationToken cancel)
     {
-        PlannedRun run = one.Run;
+        PlannedRun run = entry.Run;
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews) { Cancel = cancel };
         LastEvent last = new();
-        IReadOnlyList<IProbe> oracles = one.IsCached ? [] : OracleCatalogue.All(run.Spec);
+        IReadOnlyList<IProbe> oracles = entry.IsCached ? [] : OracleCatalogue.All(run.Spec);
         RunResult result;
         try
         {
@@ -40,7 +40,7 @@ internal static class RunExplainer
             };
         }
 
-        one.Confirm(result.Digest, error, cancel);
+        entry.Confirm(result.Digest, error, cancel);
         return StoryOf(observer.Measure(result));
 
         RunStory StoryOf(Measurement measured) =>

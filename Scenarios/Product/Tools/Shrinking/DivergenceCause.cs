@@ -22,15 +22,15 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
             ? $", {(isNew ? "new" : "old")} image, state from {(isOld ? "before" : "after")} the activation"
             : "");
 
-    public static DivergenceCause Of(DivergenceCase one) => new(one.Role, one.Kind, one.Group);
+    public static DivergenceCause Of(DivergenceCase nodeCase) => new(nodeCase.Role, nodeCase.Kind, nodeCase.Group);
 
     /// <summary>
     /// A run's node events, such as upgrades, restarts and restores, that led to a divergence. They are sorted with
     /// execution nodes first, then by time of divergence, as later divergences often follow from the first.
     /// </summary>
     public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
-        (attempt.Outcome.Record?.Measurement.Divergence?.Cases ?? []).Where(one => one.Divergence is not null)
-            .OrderByDescending(one => one.Role == Role.Execution).ThenBy(one => one.Divergence!.At);
+        (attempt.Outcome.Record?.Measurement.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.Divergence is not null)
+            .OrderByDescending(nodeCase => nodeCase.Role == Role.Execution).ThenBy(nodeCase => nodeCase.Divergence!.At);
 
     /// <summary>
     /// Candidate scenarios that replace random restores and restarts with scripted operator actions. Each scripts the
@@ -48,10 +48,10 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         IReadOnlyList<DivergenceCase> all = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
         foreach (int count in (int[])[1, 2])
         {
-            foreach (DivergenceCase diverged in CasesOf(attempt).Where(one => Of(one) == this))
+            foreach (DivergenceCase diverged in CasesOf(attempt).Where(nodeCase => Of(nodeCase) == this))
             {
-                YamlMapping[] acts = [.. all.Where(one => one.Node == diverged.Node
-                    && one.BeganAt <= diverged.BeganAt).Select(one => ActOf(one, attempt)).OfType<YamlMapping>()
+                YamlMapping[] acts = [.. all.Where(nodeCase => nodeCase.Node == diverged.Node
+                    && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt)).OfType<YamlMapping>()
                     .TakeLast(count)];
                 yield return attempt.Scenario.With("upgrade", upgrade
                     .With("operators", rest.Entries.Count == 0 ? null : rest)
@@ -67,17 +67,17 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// The restore or crash behind the given node event, as a scripted operator action timed in whole seconds; null if
     /// there was neither.
     /// </summary>
-    private static YamlMapping? ActOf(DivergenceCase one, Attempt attempt)
+    private static YamlMapping? ActOf(DivergenceCase nodeCase, Attempt attempt)
     {
         ProcessStart? ended = attempt.Outcome.Record!.Measurement.Starts.LastOrDefault(start =>
-            start.Node == one.Node && start.EndedAtSeconds <= one.BeganAt.TotalSeconds);
-        if (ended is null || (one.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
+            start.Node == nodeCase.Node && start.EndedAtSeconds <= nodeCase.BeganAt.TotalSeconds);
+        if (ended is null || (nodeCase.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
         long at = long.Max(1, (long)ended.EndedAtSeconds);
-        YamlMapping act = Yaml.Mapping(("act", one.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
-            ("of", Yaml.Mapping(("nodes", Yaml.List(one.Node)))), ("at", SimDuration.FromSeconds(at)));
-        if (one.Kind is not CaseKind.Restore) return act;
+        YamlMapping act = Yaml.Mapping(("act", nodeCase.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
+            ("of", Yaml.Mapping(("nodes", Yaml.List(nodeCase.Node)))), ("at", SimDuration.FromSeconds(at)));
+        if (nodeCase.Kind is not CaseKind.Restore) return act;
         // Date the backup to about when the chain was due to reach the restored height.
-        long backup = (long)PlannedLength.TimeOf(one.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
+        long backup = (long)PlannedLength.TimeOf(nodeCase.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
         return act.With("backup", SimDuration.FromSeconds(long.Min(long.Max(1, backup), at - 1)));
     }
 }

@@ -75,7 +75,7 @@ internal abstract record FailureSignature
         CensoredValue? figure = missed.Limit.ValueOf(run);
         return new Missed(missed.Metric, MissOf(missed, figure), figure?.Censoring, run.Halted is not null)
         {
-            MostSevere = missed.Limit.SymptomsIn([run]) is [var gravest, ..] ? gravest.Kind : null,
+            MostSevere = missed.Limit.SymptomsIn([run]) is [var mostSevere, ..] ? mostSevere.Kind : null,
             Bottleneck = missed.Limit.SymptomsIn([run]) is [{ Kind: SymptomKind.Overload } overload, ..]
                 ? overload.Worst.Cause!.Cause
                 : null,

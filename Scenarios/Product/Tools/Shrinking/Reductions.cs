@@ -195,7 +195,7 @@ internal static class Amounts
         if (Parse(text) is not ( > 0 and var number, var unit)) return text;
         decimal wanted = number * part;
         decimal[] round = [.. Below(number), number];
-        return Text(isMore ? round.First(one => one >= wanted) : round.Last(one => one <= wanted), unit);
+        return Text(isMore ? round.First(value => value >= wanted) : round.Last(value => value <= wanted), unit);
     }
 
     private static (decimal Number, string Unit)? Parse(string text)

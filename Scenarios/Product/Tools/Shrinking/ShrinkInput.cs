@@ -30,7 +30,7 @@ internal static class ShrinkInput
         if (scenario is not ({ Map: null, Grid: null } or { Arms.Count: > 0 }))
             throw new ScenarioException($"{scenario.Name} is a map or a grid; copy the failing cell into a scenario of "
                 + "its own and shrink that");
-        StudyArm? arm = scenario.Arms.FirstOrDefault(one => Is(one.Set, run.Set.Name));
+        StudyArm? arm = scenario.Arms.FirstOrDefault(studyArm => Is(studyArm.Set, run.Set.Name));
         YamlMapping written = SweepLines.SpeltOut(LoneVariant.Build(file, scenario), scenario);
         if (arm is not null) written = Alone(written, arm);
         YamlMapping source = arm is null ? LoneScenario.Read(file, scenario) : written;
@@ -52,7 +52,7 @@ internal static class ShrinkInput
             .With("sets",
                 Yaml.List(Set(set with { SetConfig = null, Environment = Yaml.Mapping() }, written.Find("sets"))))
             .With(SetConfigFormat.Name, run.Set.LiveChanges.Select(change => change.Source))
-            .With("expect", Expectations(written.Find("expect"), set.Name).Where(one => CanMeasure(run, one)));
+            .With("expect", Expectations(written.Find("expect"), set.Name).Where(mapping => CanMeasure(run, mapping)));
     }
 
     /// <summary>Writes out the window that a run shares with the other sets, if it would derive another alone.
@@ -61,7 +61,7 @@ internal static class ShrinkInput
     {
         Scenario scenario = run.Scenario;
         if (run.Spec.Upgrade is null || scenario.DivergenceWindow is not null) return written;
-        if (!scenario.Expectations.Any(one => one.Limit.Metric.IsWindowMetric)) return written;
+        if (!scenario.Expectations.Any(expectation => expectation.Limit.Metric.IsWindowMetric)) return written;
         DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
         // The file gets a written duration, and so no longer has the window of a script's default length.
         bool isOwn = shared == PlannedWindow.Compute([run with { Scenario = scenario with { ScriptWindow = null } }]);
@@ -82,16 +82,16 @@ internal static class ShrinkInput
     private static YamlMapping Alone(YamlMapping expanded, StudyArm arm)
     {
         YamlNode? grid = (expanded.Find("grid") as YamlMapping)?.Find("strategies"), sets = expanded.Find("sets");
-        YamlMapping own = (grid ?? sets)!.Each.OfType<YamlMapping>().First(one =>
-            Is(Scalars.SetName.Read(one.Find("name")!), grid is null ? arm.Set : arm.Strategy));
-        YamlMapping set = grid is null ? own.With("protocol", null).With("upgrade", null)
+        YamlMapping mapping = (grid ?? sets)!.Each.OfType<YamlMapping>().First(candidate =>
+            Is(Scalars.SetName.Read(candidate.Find("name")!), grid is null ? arm.Set : arm.Strategy));
+        YamlMapping set = grid is null ? mapping.With("protocol", null).With("upgrade", null)
             : sets?.Each.OfType<YamlMapping>().First() ?? Yaml.Mapping();
         return OfReports.Aggregate(expanded, (all, key) => all.With(key, null))
             .With("grid", null).With("may-halt", null)
             .With("protocol", Layers.Merged(ProtocolFormat.Section, expanded.At,
-                expanded.Find("protocol"), set.Find("protocol"), own.Find("protocol")))
+                expanded.Find("protocol"), set.Find("protocol"), mapping.Find("protocol")))
             .With("upgrade", Layers.Merged(UpgradeFormat.Section, expanded.At,
-                expanded.Find("upgrade"), own.Find("upgrade")))
+                expanded.Find("upgrade"), mapping.Find("upgrade")))
             .With("sets", Yaml.List(set.With("protocol", null).With("name", arm.Strategy)))
             .With("expect", Expectations(expanded.Find("expect"), arm.Set, arm.Label));
     }
@@ -113,23 +113,23 @@ internal static class ShrinkInput
                 : ("target-duration", FormattableString.Invariant($"{epoch.TargetSeconds}s")),
             ("behind-schedule",
                 epoch.BehindSeconds == 0 ? null : FormattableString.Invariant($"{epoch.BehindSeconds}s")),
-            ("leaders", written.OfType<YamlMapping>().Select(one => one.Find("leaders")).OfType<YamlNode>()
+            ("leaders", written.OfType<YamlMapping>().Select(mapping => mapping.Find("leaders")).OfType<YamlNode>()
                 .FirstOrDefault()));
     }
 
     /// <summary>The run's parameter set as YAML. A set from a sweep is renamed, as its name may be invalid.</summary>
     private static YamlMapping Set(WrittenSet set, YamlNode? written) => Yaml.Mapping(
         ("name", Is(set.Name, SetFormat.DefaultName)
-            || written?.Each.OfType<YamlMapping>().Any(one => one.Find("name")?.At == set.NameAt.At) == true
+            || written?.Each.OfType<YamlMapping>().Any(mapping => mapping.Find("name")?.At == set.NameAt.At) == true
                 ? set.Name
                 : "swept")).With((set with { Epoch = null, Counts = Yaml.Mapping() }).Sections)
         .With(set.Parameters);
 
     /// <summary>The expectations on single runs of the parameter set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
-        (written?.Each ?? []).OfType<YamlMapping>().Where(one => one.Find("than") is null)
-            .Where(one => one.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
-            .Select(one => one.With("set", null));
+        (written?.Each ?? []).OfType<YamlMapping>().Where(mapping => mapping.Find("than") is null)
+            .Where(mapping => mapping.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
+            .Select(mapping => mapping.With("set", null));
 
     private static bool Is(string text, string other) => text == other;
 }

@@ -15,8 +15,8 @@ namespace FlowSim.Scenarios.Shrinking;
 
 /// <summary>Simulates single-run scenarios for the shrinker, and caches their outcomes.</summary>
 /// <param name="files">The files that scenarios may reference.</param>
-/// <param name="seams">Hooks for tests to inject bugs.</param>
-internal sealed class TrialRunner(PackedFiles files, TestHooks seams, CancellationToken cancel)
+/// <param name="hooks">Hooks for tests to inject bugs.</param>
+internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, CancellationToken cancel)
 {
     private readonly Dictionary<string, TrialOutcome> known = [];
 
@@ -30,22 +30,22 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks seams, Cancellati
     internal string? LastRefusal { get; private set; }
 
     /// <summary>Simulates a scenario, or reuses its outcome.</summary>
-    /// <param name="most">The event budget.</param>
+    /// <param name="max">The event budget.</param>
     /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public Attempt? Make(YamlMapping scenario, long most)
+    public Attempt? Make(YamlMapping scenario, long max)
     {
         cancel.ThrowIfCancellationRequested();
         if (Planned(scenario) is not { } run) return null;
-        if (!known.TryGetValue(run.Id, out TrialOutcome? ending))
+        if (!known.TryGetValue(run.Id, out TrialOutcome? outcome))
         {
-            if (dear.TryGetValue(run.Id, out long tried) && most <= tried) return null;
-            ending = Simulate(run, most);
-            if (ending is null) dear[run.Id] = most;
-            else known.Add(run.Id, ending);
+            if (dear.TryGetValue(run.Id, out long tried) && max <= tried) return null;
+            outcome = Simulate(run, max);
+            if (outcome is null) dear[run.Id] = max;
+            else known.Add(run.Id, outcome);
         }
 
-        return ending?.Events <= most ? new Attempt(scenario, run, ending) : null;
+        return outcome?.Events <= max ? new Attempt(scenario, run, outcome) : null;
     }
 
     private PlannedRun? Planned(YamlMapping scenario)
@@ -63,17 +63,17 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks seams, Cancellati
         }
     }
 
-    private TrialOutcome? Simulate(PlannedRun run, long most)
+    private TrialOutcome? Simulate(PlannedRun run, long max)
     {
         Runs++;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         long begun = Stopwatch.GetTimestamp();
-        MeteredQueue queue = new(new TimingWheel(), most, stop);
+        MeteredQueue queue = new(new TimingWheel(), max, stop);
         SelfStops stops = new(run.Spec.Nodes);
         try
         {
             RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), stops],
-                seams with { Queue = () => queue }, stop.Token);
+                hooks with { Queue = () => queue }, stop.Token);
             return Came(record.Compact(), null);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -94,9 +94,9 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks seams, Cancellati
 
 /// <summary>Counts a run's events, and cancels it when they exceed a budget.</summary>
 /// <remarks>Event counts are deterministic, so the cutoff is the same on every machine.</remarks>
-/// <param name="most">The event budget.</param>
+/// <param name="max">The event budget.</param>
 /// <param name="stop">Ends the run.</param>
-internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTokenSource stop) : IEventQueue
+internal sealed class MeteredQueue(IEventQueue queue, long max, CancellationTokenSource stop) : IEventQueue
 {
     /// <summary>Events so far.</summary>
     public long Taken { get; private set; }
@@ -110,7 +110,7 @@ internal sealed class MeteredQueue(IEventQueue queue, long most, CancellationTok
     {
         if (!queue.TryPop(until, out entry)) return false;
         if (entry.Class == EventClass.Arrival) Messages++;
-        if (Taken++ == most) stop.Cancel();
+        if (Taken++ == max) stop.Cancel();
         return true;
     }
 }

@@ -53,7 +53,7 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         Space space = new([.. free.Select(at => tuned.Space.Levels[at])], Part(Home),
             part => tuned.IsAllowed(Whole(part), free));
         Search search = null!;
-        search = new Search(space, asked => runs.Make([.. asked.Select(one => (Whole(one.Set), one.Seed))]),
+        search = new Search(space, requested => runs.Make([.. requested.Select(entry => (Whole(entry.Set), entry.Seed))]),
             left => Leading?.Invoke(Whole(left[0]), search.Means(left[0])))
         {
             Start = [.. start.Select(Part)],
@@ -74,8 +74,8 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         int[] order = [.. Enumerable.Range(0, Home.Levels.Count).OrderBy(at => tuned.Flags.Contains(at))];
         Pruner pruner = new(Home, order, tuned.Starts, runs.Make, sample);
         List<Point> pruned = [];
-        foreach ((int rank, Point set) in tracks.SelectMany(found => found.Index()).OrderBy(one => one.Index)
-            .DistinctBy(one => one.Item))
+        foreach ((int rank, Point set) in tracks.SelectMany(found => found.Index()).OrderBy(entry => entry.Index)
+            .DistinctBy(entry => entry.Item))
         {
             if (rank == 0 || Left >= (pruner.Changes(set) + 1) * sample.Count)
                 pruned.Add(pruner.Pruned(set, () => Left >= sample.Count));

@@ -74,16 +74,16 @@ internal sealed class Pruner(Point home, IReadOnlyList<int> order, Predicate<Poi
     /// <summary>By how many equivalence margins a set is better than another, per metric and condition.</summary>
     private IEnumerable<(double Mean, double Error)> Differences(Point set, Point other)
     {
-        (IReadOnlyList<Trial> own, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));
-        return Enumerable.Range(0, own[0].ByCondition.Count).Select(aim =>
+        (IReadOnlyList<Trial> ownTrials, IReadOnlyList<Trial> others) = (TrialsOf(set), TrialsOf(other));
+        return Enumerable.Range(0, ownTrials[0].ByCondition.Count).Select(aim =>
         {
             (double Gain, double Weight)[] pairs = [.. sample.Select((seed, i) =>
-                (others[i].ByCondition[aim] - own[i].ByCondition[aim], seed.Weight))];
+                (others[i].ByCondition[aim] - ownTrials[i].ByCondition[aim], seed.Weight))];
             double mean = pairs.Sum(pair => pair.Weight * pair.Gain);
             return (mean, Math.Sqrt(pairs.Select(pair => pair.Weight * (pair.Gain - mean)).Sum(off => off * off)
                 * pairs.Length / (pairs.Length - 1)));
         });
     }
 
-    private IReadOnlyList<Trial> TrialsOf(Point set) => make([.. sample.Select(one => (set, one.Seed))]);
+    private IReadOnlyList<Trial> TrialsOf(Point set) => make([.. sample.Select(entry => (set, entry.Seed))]);
 }

@@ -16,9 +16,9 @@ namespace FlowSim.Scenarios.Tuning;
 /// <param name="proposals">The scenario with the proposals as sets.</param>
 /// <param name="found">The proposals.</param>
 /// <param name="source">Supplies the runs of the robustness tests.</param>
-/// <param name="isWatched">Whether invariant checks are on.</param>
+/// <param name="checksInvariants">Whether invariant checks are on.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
-    IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool isWatched, CancellationToken cancel)
+    IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool checksInvariants, CancellationToken cancel)
 {
     /// <summary>The runs so far, to which the evaluation adds its own.</summary>
     public SearchLog Log { get; init; } = new(tuned);
@@ -31,12 +31,12 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TunedScenario tuned = new(file, scenario);
         MemoryRuns source = new();
         SearchLog log = new(tuned);
-        TrialRuns trials = new(tuned, source, isWatched: true, cancel) { Made = log.AddTrial };
+        TrialRuns trials = new(tuned, source, checksInvariants: true, cancel) { Made = log.AddTrial };
         IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (on.Completed.Count > 0)
-            return new SearchEvaluation(tuned, proposals, found, source, isWatched: true, cancel) { Log = log }.Evaluate(on);
+            return new SearchEvaluation(tuned, proposals, found, source, checksInvariants: true, cancel) { Log = log }.Evaluate(on);
         ScenarioOutcome failed = Evaluator.CommonOutcome(on);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
@@ -46,43 +46,43 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// </summary>
     public ScenarioOutcome Evaluate(ScenarioRuns on)
     {
-        StudyComparison judged = on.Judged;
-        ScenarioOutcome outcome = Evaluator.EvaluateSets(on, judged.WithDefaultMetric());
+        StudyComparison comparison = on.Judged;
+        ScenarioOutcome outcome = Evaluator.EvaluateSets(on, comparison.WithDefaultMetric());
         Log.Add("confirmation", on);
         return outcome with
         {
-            Result = Evaluate(on, judged, outcome.Result),
+            Result = Evaluate(on, comparison, outcome.Result),
             Rows = Log.Rows,
-            Judged = judged,
+            Judged = comparison,
             FailureMessages = new BoundEvaluation(on).FailureMessages,
         };
     }
 
-    private ScenarioResult Evaluate(ScenarioRuns on, StudyComparison judged, ScenarioResult result)
+    private ScenarioResult Evaluate(ScenarioRuns on, StudyComparison comparison, ScenarioResult result)
     {
-        bool hasDefault = judged.Decisive == 0;
-        judged = judged.WithDefaultMetric();
+        bool hasDefault = comparison.Decisive == 0;
+        comparison = comparison.WithDefaultMetric();
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
-        if (judged.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
-        TuneResult tune = TuneEvaluation.Evaluate(judged, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
+        if (comparison.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
+        TuneResult tune = TuneEvaluation.Evaluate(comparison, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
             searchedFlags: tuned.Flags.Count > 0);
-        string[] chosen = [.. tune.Chosen.Select(one => one.Set)];
+        string[] chosen = [.. tune.Chosen.Select(proposedSet => proposedSet.Set)];
         ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
         if (varied is not null) Log.Add("robustness", varied);
         IReadOnlyList<VariantComparison> variants = varied?.Robustness.Variants ?? [];
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
-            Proposals = [.. tune.Proposals.Select(one => !chosen.Contains(one.Set) ? one
-                : one with
+            Proposals = [.. tune.Proposals.Select(proposedSet => !chosen.Contains(proposedSet.Set) ? proposedSet
+                : proposedSet with
                 {
-                    WorstStep = PointOf(one.Set) is { } point ? WorstStep(point, judged) : null,
+                    WorstStep = PointOf(proposedSet.Set) is { } point ? WorstStep(point, comparison) : null,
                     Variants = variants.Count < 2 ? null
-                        : RobustnessResult.Of(variants, [one.Set], [today.Name, one.Set]),
+                        : RobustnessResult.Of(variants, [proposedSet.Set], [today.Name, proposedSet.Set]),
                 })],
         };
-        return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), judged, tune) with
+        return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), comparison, tune) with
         {
             HasDefaultMetric = hasDefault,
             IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
@@ -101,11 +101,11 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
             Keys = keys,
-            CannotApply = keys.All(key => idle.Any(one => one.Covers(key))),
+            CannotApply = keys.All(key => idle.Any(candidate => candidate.Covers(key))),
         };
         return confirmed with
         {
-            Inputs = [search, .. confirmed.Inputs.Where(one => PointOf(one.Name) is null)],
+            Inputs = [search, .. confirmed.Inputs.Where(input => PointOf(input.Name) is null)],
             NoSetDiffers = confirmed.NoSetDiffers || scenario.Sets.Count == 1,
         };
     }
@@ -141,7 +141,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         select change;
 
     /// <summary>The search-space point of a proposed set; null for a set that the user listed.</summary>
-    private Point? PointOf(string set) => found.FirstOrDefault(one => one.Name == set).Set;
+    private Point? PointOf(string set) => found.FirstOrDefault(entry => entry.Name == set).Set;
 
     /// <summary>
     /// Simulates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
@@ -153,13 +153,13 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         string[] variants = [.. new ModelVariants(proposals, scenario).Names];
         if (variants.Length == 0) return null;
         ScenarioFile file = proposals.With(scenario, variants);
-        PlannedRun[] runs = [.. Plan.Of(file, isWatched).Where(run =>
+        PlannedRun[] runs = [.. Plan.Of(file, checksInvariants).Where(run =>
             (run.Scenario.Variant is not { } variant || variants.Contains(variant))
             && sets.Contains(run.Set.Name)
             && scenario.Seeds.Take(TuneBudget.VariantSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
-        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, asked: null);
+        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, requested: null);
         return on.Completed.Count == 0 ? null : on;
     }
 
@@ -167,24 +167,24 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// The one-step change of a parameter that harms a set most. A step back to the baseline set is skipped as
     /// uninformative.
     /// </summary>
-    private ParameterStep? WorstStep(Point set, StudyComparison judged)
+    private ParameterStep? WorstStep(Point set, StudyComparison comparison)
     {
         (string Parameter, string Value, Point Set)[] steps =
             [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
-        TrialRuns runs = new(tuned, source, isWatched, cancel) { Made = (run, made) => Log.Add("step", run, made) };
-        Trial[][] all = [.. runs.Make([.. steps.Select(one => one.Set).Prepend(set)
-            .SelectMany(one => Enumerable.Range(0, Seeds).Select(seed => (one, seed)))]).Chunk(Seeds)];
+        TrialRuns runs = new(tuned, source, checksInvariants, cancel) { Made = (run, made) => Log.Add("step", run, made) };
+        Trial[][] all = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
+            .SelectMany(point => Enumerable.Range(0, Seeds).Select(seed => (point, seed)))]).Chunk(Seeds)];
         return (
             from i in Enumerable.Range(0, steps.Length)
-            let there = all[i + 1]
-            let isOut = 2 * there.Count(trial => trial.IsOut) > Seeds && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
+            let trials = all[i + 1]
+            let isOut = 2 * trials.Count(trial => trial.IsOut) > Seeds && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
             from aim in tuned.Scenario.Criteria.Deciding.Decides.Index()
-            let margins = there.Zip(all[0], (one, other) => one.Aims[aim.Index] - other.Aims[aim.Index]).Average()
+            let margins = trials.Zip(all[0], (trial, other) => trial.Aims[aim.Index] - other.Aims[aim.Index]).Average()
             orderby isOut descending, margins descending
-            let margin = judged.Metrics.First(one => one.Metric.Name == aim.Item).Margin
-            let isMeasured = there.Concat(all[0]).All(trial => trial.IsMeasured)
+            let margin = comparison.Metrics.First(compared => compared.Metric.Name == aim.Item).Margin
+            let isMeasured = trials.Concat(all[0]).All(trial => trial.IsMeasured)
             select new ParameterStep(steps[i].Parameter, steps[i].Value, aim.Item,
                 isMeasured ? margins * (margin > 0 ? margin : 1) : null, Seeds, margins <= 1, isOut)).First();
     }

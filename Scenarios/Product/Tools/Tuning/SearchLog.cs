@@ -66,7 +66,7 @@ internal sealed class SearchLog(TunedScenario tuned)
 
     private string NameOf(ParameterSet set, FactorLevel[] levels)
     {
-        if (tuned.Scenario.Sets.Any(own => own.Name == set.Name)) return set.Name;
+        if (tuned.Scenario.Sets.Any(parameterSet => parameterSet.Name == set.Name)) return set.Name;
         string values = string.Join(' ', levels.Select(level => level.Text));
         if (!names.ContainsKey(values)) names[values] = tuned.NamesOf("tried").ElementAt(names.Count);
         return names[values];

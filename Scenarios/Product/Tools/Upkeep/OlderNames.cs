@@ -29,8 +29,8 @@ internal sealed class OlderNames
             .Order(StringComparer.Ordinal).Concat(files.Owners.Select(Baseline.PathOf).Where(File.Exists));
         (string Digest, RunKey Key)[] known = [.. new RunNames(results).All()
             .Concat(baselines.SelectMany(CheckSnapshots.RunsOf).Select(run => (run.Digest, run.Key))).Distinct()];
-        sets = [.. known.Select(one => one.Key.Set).Distinct()];
-        ILookup<string, RunKey> byDigest = known.ToLookup(one => one.Digest, one => one.Key);
+        sets = [.. known.Select(entry => entry.Key.Set).Distinct()];
+        ILookup<string, RunKey> byDigest = known.ToLookup(entry => entry.Digest, entry => entry.Key);
         foreach (RunRecord record in build.Records)
         {
             foreach (RunKey key in record.IsNamed ? [record.Measurement.Key] : byDigest[record.Digest])
@@ -38,7 +38,7 @@ internal sealed class OlderNames
         }
 
         AddConsistent(RecordsOf(new NameFiles(results).Parse(build.Hash)));
-        AddConsistent(build.Copies.SelectMany(one => one.Names, (one, key) => (one, key)));
+        AddConsistent(build.Copies.SelectMany(record => record.Names, (record, key) => (record, key)));
         foreach ((RunRecord record, RunKey key) in RecordsOf(build.Plans.SelectMany(plan => plan.Ids())))
             Add(record, key);
         if (IsComplete) return;
@@ -67,9 +67,9 @@ internal sealed class OlderNames
     {
         ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
         if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
-        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash).ToLookup(one => one.Key, one => one.Id);
+        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash).ToLookup(entry => entry.Key, entry => entry.Id);
         ILookup<RunKey, RunRecord> any = build.Records.SelectMany(FindAll, (record, key) => (record, key))
-            .ToLookup(one => one.key, one => one.record);
+            .ToLookup(entry => entry.key, entry => entry.record);
         PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
         return (others.Length > 0 ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
             : files.IsUnedited(file, plan[0].Scenario.Name))
@@ -92,7 +92,7 @@ internal sealed class OlderNames
 
     /// <summary>Whether a scenario of this name has a <c>tune</c> section.</summary>
     public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
-        .Any(one => one.Tune is not null && one.Name == scenario)
+        .Any(candidate => candidate.Tune is not null && candidate.Name == scenario)
         || build.Plans.Any(plan => plan.IsSearch && plan.Name == scenario);
 
     /// <summary>
@@ -105,7 +105,7 @@ internal sealed class OlderNames
             .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
 
     private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
-        .FirstOrDefault(one => one.Name == ScenarioVariants.Parts(name).Scenario);
+        .FirstOrDefault(scenario => scenario.Name == ScenarioVariants.Parts(name).Scenario);
 
     /// <summary>Whether a scenario name is safe as a folder name. It may come from an untrusted bundle.</summary>
     public static bool IsFolderName(string scenario) =>
@@ -114,8 +114,8 @@ internal sealed class OlderNames
     private void Add(RunRecord record, RunKey key)
     {
         if (!IsFolderName(key.Scenario)) return;
-        if (!names.TryGetValue(record.Id, out List<RunKey>? own)) names.Add(record.Id, own = []);
-        if (!own.Contains(key)) own.Add(key);
+        if (!names.TryGetValue(record.Id, out List<RunKey>? keys)) names.Add(record.Id, keys = []);
+        if (!keys.Contains(key)) keys.Add(key);
         if (!digests.TryGetValue(key, out HashSet<string>? runs))
             digests.Add(key, runs = new HashSet<string>());
         runs.Add(record.Digest);
@@ -129,9 +129,9 @@ internal sealed class OlderNames
     private void AddConsistent(IEnumerable<(RunRecord Record, RunKey Key)> source)
     {
         foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
-            source.GroupBy(one => one.Key.Scenario))
+            source.GroupBy(entry => entry.Key.Scenario))
         {
-            if (scenario.GroupBy(one => one.Key, one => one.Record.Digest).Any(run =>
+            if (scenario.GroupBy(entry => entry.Key, entry => entry.Record.Digest).Any(run =>
                 run.Distinct().Count() > 1
                 || digests.GetValueOrDefault(run.Key)?.Contains(run.First()) == false)) continue;
             foreach ((RunRecord record, RunKey key) in scenario) Add(record, key);
@@ -143,7 +143,7 @@ internal sealed class OlderNames
     /// </summary>
     private (RunRecord, RunKey)[] Planned(ScenarioFile file) =>
     [
-        .. RecordsOf(new IndexedPlan(file, new Selection(null, null, null), isWatched: true).All
+        .. RecordsOf(new IndexedPlan(file, new Selection(null, null, null), checksInvariants: true).All
             .SelectMany(planned => build.IdsOf(planned.Run), (planned, id) => (id, planned.Run.Key))),
     ];
 

@@ -20,7 +20,7 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
     {
         HashSet<string?> wanted = new(named.Select(run => run.Digest));
         (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, [], false);
-        foreach (ScenarioFile file in files.All.Where(one => !taken.Contains(one.Name) && Has(one)))
+        foreach (ScenarioFile file in files.All.Where(scenarioFile => !taken.Contains(scenarioFile.Name) && Has(scenarioFile)))
         {
             foreach (StoredPlan plan in plans.Where(plan => plan.Matches(file))) OfferStored(plan, file.Name);
             if (covered.Count < wanted.Count && best is not { Stored: not null, IsStratified: true }
@@ -58,15 +58,15 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
 
     /// <summary>Whether a file that has not been used yet has a set of this name in the scenario.</summary>
     public bool HasFileWith(string set) => files.All.Where(file => !taken.Contains(file.Name))
-        .SelectMany(file => file.Scenarios).Where(one => one.Name == name)
-        .Any(one => one.Sets.Any(own => own.Name == set));
+        .SelectMany(file => file.Scenarios).Where(scenario => scenario.Name == name)
+        .Any(scenario => scenario.Sets.Any(parameterSet => parameterSet.Name == set));
 
-    private bool Has(ScenarioFile file) => file.Scenarios.Any(one => one.Name == name);
+    private bool Has(ScenarioFile file) => file.Scenarios.Any(scenario => scenario.Name == name);
 
     private StoredScenario PlannedAgain(ScenarioFile file, IReadOnlyList<Measurement> named)
     {
         // 'sensitivity' and 'robustness' simulate variants that the file does not list.
-        string[] others = [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(one => one.Name))];
+        string[] others = [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(scenario => scenario.Name))];
         ScenarioFile whole = others.Length > 0 ? files.With(file, others) ?? file : file;
         return new StoredScenario(build, whole, name, named,
             plan => names.WithOwnRules(file, plan).Concat(RunsByName.Match(build, names, plan)))

@@ -34,7 +34,7 @@ internal sealed class StoredBuild
 
         Copies = copies;
         // If a run is also in a shard file, prefer its standalone record, which has the per-view data.
-        Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(one => one.Id)];
+        Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(record => record.Id)];
         foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
         foreach (string path in new PlanFiles(results, hash).Paths)
             AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
@@ -56,25 +56,25 @@ internal sealed class StoredBuild
     /// <summary>The build's runs, including duplicates.</summary>
     public IReadOnlyList<RunRecord> Copies { get; }
 
-    public IEnumerable<Violation> Violations => violations.OrderBy(one => one.Key).Select(one => one.Value);
+    public IEnumerable<Violation> Violations => violations.OrderBy(violation => violation.Key).Select(violation => violation.Value);
 
     /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>
     public RunRecord? RecordOf(UInt128 id) => records.GetValueOrDefault(id);
 
     /// <summary>The record with the first of the ids that has one; null for none.</summary>
-    public RunRecord? RecordOf(IEnumerable<UInt128> ids) => ids.Select(RecordOf).FirstOrDefault(one => one is not null);
+    public RunRecord? RecordOf(IEnumerable<UInt128> ids) => ids.Select(RecordOf).FirstOrDefault(record => record is not null);
 
     /// <summary>The violation that ended a run with one of the ids; null for none.</summary>
     public Violation? ViolationOf(IEnumerable<UInt128> ids) => violations.Count == 0 ? null
-        : ids.Select(violations.GetValueOrDefault).FirstOrDefault(one => one is not null);
+        : ids.Select(violations.GetValueOrDefault).FirstOrDefault(violation => violation is not null);
 
     /// <summary>
     /// The ids that the stored build may have given a planned run, with and without invariant checks.
     /// </summary>
     public IEnumerable<UInt128> IdsOf(PlannedRun run) =>
         from asked in run.InputHashesOfAllReleases
-        from isWatched in (bool[])[true, false]
-        select RunId.Short(RunId.Recorded(Hash, asked, isWatched));
+        from checksInvariants in (bool[])[true, false]
+        select RunId.Short(RunId.Recorded(Hash, asked, checksInvariants));
 
     private void AddPlans(string path, Func<IEnumerable<StoredPlan>> read, TextWriter error)
     {

@@ -28,19 +28,19 @@ internal sealed class StoredScenario
     {
         RunLimits.ValidatePlan(file);
         (this.build, this.file) = (build, file);
-        variants = [.. file.Scenarios.Where(one => one.NameInFile == name)];
+        variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
         // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
         ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
         if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
-            variants = [.. variants.Select(one => one with { Seeds = seeds })];
+            variants = [.. variants.Select(scenario => scenario with { Seeds = seeds })];
         plan =
         [
             .. from scenario in variants
                from set in scenario.Sets
-               from run in scenario.Seeds.Select(Plan.BySeed(scenario, set, isWatched: true))
+               from run in scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true))
                select run,
         ];
-        ILookup<RunKey, UInt128> known = idsOf(plan).ToLookup(one => one.Key, one => one.Id);
+        ILookup<RunKey, UInt128> known = idsOf(plan).ToLookup(entry => entry.Key, entry => entry.Id);
         foreach (PlannedRun run in plan)
         {
             IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
@@ -72,22 +72,22 @@ internal sealed class StoredScenario
     /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
     /// </summary>
     public ScenarioRuns Runs => field ??= ScenarioRuns.LoadWithVariants(variants[0],
-        variants.Where(one => variants[0].Conditions.Concat(variants[0].Challenge)
-            .Concat(variants[0].Challenge.SelectMany(one.Chances.VariantsUnder))
-            .Contains(one.Variant)),
-        plan, run => records.GetValueOrDefault(run.Key), violations, asked: null)
+        variants.Where(scenario => variants[0].Conditions.Concat(variants[0].Challenge)
+            .Concat(variants[0].Challenge.SelectMany(scenario.Chances.VariantsUnder))
+            .Contains(scenario.Variant)),
+        plan, run => records.GetValueOrDefault(run.Key), violations, requested: null)
         .WithControl(control => build.RecordOf(build.IdsOf(control)));
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int Violations => violations.Count;
 
     public bool HasOtherStrataThan(StoredPlan stored) =>
-        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } own, { } then)
-        && !then.IsLike(StoredDesign.Sample.Of(own));
+        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } strata, { } then)
+        && !then.IsLike(StoredDesign.Sample.Of(strata));
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
-        || Runs.Others.Prepend(Runs).Any(there => there.Completed.Count + there.Failures.Count < there.Planned) ? null
+        || Runs.Others.Prepend(Runs).Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned) ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
             names.IsSearch(variants[0].Name));
 
@@ -108,15 +108,15 @@ internal sealed class StoredScenario
     }
 
     /// <summary>Whether the scenario has the named parameter set.</summary>
-    public bool Has(string set) => variants[0].Sets.Any(one => one.Name == set);
+    public bool Has(string set) => variants[0].Sets.Any(parameterSet => parameterSet.Name == set);
 
     /// <summary>The time compression of the scenario and its variants; null for none.</summary>
     public TimeCompression? Compression => variants[0].Compression;
 
     private Measurement? UnderOtherSeed(RunKey key) =>
-        Array.Find(variants, one => one.Name == key.Scenario) is { } scenario
-        && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } own
-        && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, own, isWatched: true)(key.Seed)) is { } run
+        Array.Find(variants, variant => variant.Name == key.Scenario) is { } scenario
+        && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } parameterSet
+        && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed)) is { } run
         && build.RecordOf(build.IdsOf(run)) is { } record
             ? record.Measurement with { Key = key }
             : null;

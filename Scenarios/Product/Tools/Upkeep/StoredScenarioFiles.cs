@@ -56,11 +56,11 @@ internal sealed class StoredScenarioFiles
     /// scenario's stored names and no other file with reports has that scenario.
     /// </summary>
     public bool IsUnedited(ScenarioFile file, string scenario) =>
-        Bundles(results).Any(one => Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes))
-            == one.Bundle.Sums.GetValueOrDefault(one.Bundle.Scenario))
+        Bundles(results).Any(entry => Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes))
+            == entry.Bundle.Sums.GetValueOrDefault(entry.Bundle.Scenario))
         || (File.GetLastWriteTimeUtc(file.Name)
                 <= File.GetLastWriteTimeUtc(new NameFiles(results).PathOf(hash, scenario))
-            && OfOwners.Where(owner => owner.Scenarios.Any(one => one.Name == scenario))
+            && OfOwners.Where(owner => owner.Scenarios.Any(candidate => candidate.Name == scenario))
                 .ToArray() is [var only] && only.Name == file.Name);
 
     /// <summary>

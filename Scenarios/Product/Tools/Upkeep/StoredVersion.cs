@@ -28,13 +28,13 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
         HashSet<Measurement> renamed = new(ReferenceEqualityComparer.Instance);
         while (left.Length > 0 && search.Next(left) is { } scenario)
         {
-            Measurement[] own = scenario.RunsAmong(left);
+            Measurement[] runs = scenario.RunsAmong(left);
             versions.Add(new StoredVersion(
-                [.. own.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
+                [.. runs.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
             // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
-            ILookup<string?, RunKey> used = own.ToLookup(run => run.Digest, run => run.Key);
+            ILookup<string?, RunKey> used = runs.ToLookup(run => run.Digest, run => run.Key);
             renamed.UnionWith(left.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
             left = [.. left.Where(run =>
                 !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];

@@ -32,8 +32,8 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         if (pins is [] || ProblemOf(pins) is null) return edits with { Pins = pins };
         return edits with { Pins = [.. pins.Select(pin => pin with { Problem = ProblemOf(pin) })] };
 
-        string? ProblemOf(params NamedSet[] some) =>
-            scenario.AddsSets ? scenario.ErrorOf(new LiveEdits { Pins = some }) : "the scenario takes no more sets";
+        string? ProblemOf(params NamedSet[] sets) =>
+            scenario.AddsSets ? scenario.ErrorOf(new LiveEdits { Pins = sets }) : "the scenario takes no more sets";
     }
 
     /// <summary>Finds the candidate's base by its keys, or else by its name. Without it, the candidate becomes a pin.

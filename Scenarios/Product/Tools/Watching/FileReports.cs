@@ -49,7 +49,7 @@ internal sealed class FileReports(
         using StringWriter said = new();
         using StringWriter wrong = new();
         List<ScenarioResult> results = [];
-        RunOptions some = options with
+        RunOptions runOptions = options with
         {
             Selection = options.Selection with { FirstSeeds = seeds },
             // Omit the simulation cost: runs that the live page simulated would count as cached.
@@ -60,7 +60,7 @@ internal sealed class FileReports(
                 options.OnResult?.Invoke(result);
             },
         };
-        RunCommand command = new(some, said, wrong, null)
+        RunCommand command = new(runOptions, said, wrong, null)
         {
             Progressed = progress => server.SetStatus(
                 FormattableString.Invariant($"{progress} for {seeds} of {all} seeds"), isWrong: false),

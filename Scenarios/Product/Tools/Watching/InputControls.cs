@@ -125,8 +125,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         : input.Names[0];
 
     /// <summary>Whether a layer writes an input that can vary here, and not only the keys inside it.</summary>
-    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } own
-        && (input is { IsExternal: false, IsScripted: false } || InputNumber.Of(own) is not null)
+    private bool IsIn(InputPath input, YamlMapping layer) => input.WrittenIn(layer) is { SaysNothing: false } node
+        && (input is { IsExternal: false, IsScripted: false } || InputNumber.Of(node) is not null)
         && CanVary(input) && !Regex.IsMatch(input.Path, @"canary\.(count|share)")
         && !input.Parts.Any(part => part.WrittenIn(layer) is not null);
 
@@ -179,31 +179,31 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         YamlMapping Keys(YamlMapping all) => Overrides.AsSet((YamlMapping)all.Find(Conditions)!.Each[index]);
         // A condition has faults of its own, and may also change the scenario's by their paths.
-        EntryKey? own = IsIn(input, conditions[index]) ? null : input.Entry;
+        EntryKey? key = IsIn(input, conditions[index]) ? null : input.Entry;
         LiveControl control = CreateControl(input, [WithEntries(conditions[index])],
-            at => own is null ? Effective(at.Scenario, at.Written, Keys(at.Written)) : Keys(at.Written));
+            at => key is null ? Effective(at.Scenario, at.Written, Keys(at.Written)) : Keys(at.Written));
         string name = scenario.Conditions[index];
         return control with
         {
             Id = $"{name}@{control.Id}",
-            Anchor = $"{name}@{AnchorOf(input, own is null ? written : conditions[index])}",
+            Anchor = $"{name}@{AnchorOf(input, key is null ? written : conditions[index])}",
             Label = $"{control.Label}, if {name}",
             Write = (all, value) => all.With(Conditions, all.Find(Conditions)!.Each
                 .Select((condition, i) => i == index ? Put((YamlMapping)condition, value) : condition)),
         };
 
-        YamlMapping Put(YamlMapping condition, string value) => own is null
+        YamlMapping Put(YamlMapping condition, string value) => key is null
             ? input.PutInScenario(condition, NodeOf(value))
-            : own.Put(condition, Yaml.Word(value), own.PlacesIn(condition, condition.At, $"condition '{name}'"));
+            : key.Put(condition, Yaml.Word(value), key.PlacesIn(condition, condition.At, $"condition '{name}'"));
     }
 
     private LiveControl CreateControl(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
     {
-        string[] values = [.. writers.Where(one => IsIn(input, one)).Select(one => Text(input, input.WrittenIn(one)))];
+        string[] values = [.. writers.Where(mapping => IsIn(input, mapping)).Select(mapping => Text(input, input.WrittenIn(mapping)))];
         string[] stops = hasOrderings ? Words(input)
             : input is { BelongsToStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
                 .Union(Words(input).Intersect(values))]
-            : [.. Around(input, values).Where(stop => Fits(input, writers.First(one => IsIn(input, one)), stop))];
+            : [.. Around(input, values).Where(stop => Fits(input, writers.First(mapping => IsIn(input, mapping)), stop))];
         // A set cannot unset what the scenario writes.
         if (input.Entry is not { IsHappening: true } && input.ValueIn(Effective(scenario, written)) is null)
             stops = [Automatic, .. stops];
@@ -222,7 +222,7 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
     private IEnumerable<string> Around(InputPath input, string[] values)
     {
-        if (NodesFormat.Roles.FirstOrDefault(one => Suggestions.IsSame(one.Name, input.Field.Key)) is (not null, var role))
+        if (NodesFormat.Roles.FirstOrDefault(entry => Suggestions.IsSame(entry.Name, input.Field.Key)) is (not null, var role))
             return Steps(0, scenario.Nodes.Count(node => node.Role == role) - 1, 1);
         IEnumerable<string> multiples =
             from value in values.Append(input.Field.Default ?? "")
@@ -263,15 +263,15 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     {
         InputPath input = InputList.FindByName("strategies")!;
         return new LiveControl(input.Names[0], "Strategies",
-            at => string.Join(", ", StudyOf(at.Written).Strategies.Select(one => one.Name)),
+            at => string.Join(", ", StudyOf(at.Written).Strategies.Select(setup => setup.Name)),
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
                 .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))
         {
             // A spork starts all nodes at once, so it has no orderings.
             Choices =
             [
-                .. StrategySetup.All.Where(one => !hasOrderings || one != StrategySetup.Spork)
-                    .Select(one => one.Name).Where(name => Fits(input, layers[^1], name)),
+                .. StrategySetup.All.Where(setup => !hasOrderings || setup != StrategySetup.Spork)
+                    .Select(setup => setup.Name).Where(name => Fits(input, layers[^1], name)),
             ],
             Caveat = _ => sets.Any(set => input.WrittenIn(set.Keys) is not null)
                 ? "A set that lists its own strategies keeps them."

@@ -49,8 +49,8 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
     {
         YamlMapping edited = PutInList(scenario, value);
         YamlMapping InVariant(YamlMapping variant) => Readdress(variant, scenario, edited, isSet: false);
-        YamlMapping all = ChangeEach(edited, "sets", set => HasList(set) && PutInList(set, value) is var own
-            ? Readdress(own, set, own, isSet: true)
+        YamlMapping all = ChangeEach(edited, "sets", set => HasList(set) && PutInList(set, value) is var mapping
+            ? Readdress(mapping, set, mapping, isSet: true)
             : Readdress(set, scenario, edited, isSet: true));
         all = ChangeEach(all, "assumed", assumption => ChangeEach(assumption, "instead", InVariant));
         return ChangeEach(all, "conditions", InVariant).With(Faults, ListOf(edited));

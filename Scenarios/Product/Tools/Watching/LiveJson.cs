@@ -19,7 +19,7 @@ internal static class LiveJson
         ["isValid"] = state.IsValid,
         ["isCurrent"] = state.IsCurrent,
         ["isIdle"] = state.IsIdle,
-        ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } own ? own.Message : null),
+        ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } error ? error.Message : null),
         ["elsewhere"] = state.Elsewhere,
         ["notices"] = Texts(state.Notices.Concat(Suspended(state)).Append(state.SaveError).OfType<string>()),
         ["offers"] = new JsonArray([.. state.Offers.Select(offer => Named(offer.Name, offer.Summary))]),
@@ -36,7 +36,7 @@ internal static class LiveJson
 
     private static JsonObject Panel(LiveState state, LiveScenario scenario, LiveDraft draft) => new()
     {
-        ["scenarios"] = Texts(state.Scenarios.Select(one => one.Name)),
+        ["scenarios"] = Texts(state.Scenarios.Select(liveScenario => liveScenario.Name)),
         ["scenario"] = scenario.Name,
         ["isStudy"] = scenario.IsStudy,
         ["addsSets"] = scenario.AddsSets,
@@ -59,7 +59,7 @@ internal static class LiveJson
         ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = $"{CommandHint.Executable} run {Quote.Argument(scenario.FileName)}"
-            + (draft.Scenario.Variant is not null || draft.File.Scenarios.Count(one => one.Variant is null) > 1
+            + (draft.Scenario.Variant is not null || draft.File.Scenarios.Count(candidate => candidate.Variant is null) > 1
                 ? $" --scenario {Quote.Argument(scenario.Name)}"
                 : "") + CommandHint.SeedsOption(draft.File.SeedCount),
         ["needs"] = Texts(draft.Needs),
@@ -80,7 +80,7 @@ internal static class LiveJson
     private static string FlagWarning(LiveState state, string set) =>
         state is not { IsCurrent: true, Screen.Result: { } result } ? "" : string.Concat(
             result.SymptomsOf(set).Where(SymptomLabel.IsNamed)
-                .Select(one => $"# Warning: {SymptomText.InRuns(result, one)}\n"));
+                .Select(symptom => $"# Warning: {SymptomText.InRuns(result, symptom)}\n"));
 
     private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)
     {

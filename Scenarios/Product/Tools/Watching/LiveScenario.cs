@@ -92,7 +92,7 @@ internal sealed class LiveScenario
     public string SubjectOf(LiveDraft draft) => IsStudy ? draft.Now.Own.Name : draft.Now.Set.Name;
 
     /// <summary>Whether the user's file plans a run with the same id.</summary>
-    public bool Has(PlannedRun run) => bySeed[run.Spec.Seed].Any(own => own.Id == run.Id);
+    public bool Has(PlannedRun run) => bySeed[run.Spec.Seed].Any(planned => planned.Id == run.Id);
 
     /// <summary>An unused set name.</summary>
     public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
@@ -213,7 +213,7 @@ internal sealed class LiveScenario
         var read = ScenarioFile.Of(
             SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
             others: file.Others);
-        Scenario now = read.Scenarios.First(one => one.Name == Name);
+        Scenario now = read.Scenarios.First(candidate => candidate.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].ChecksInvariants));
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
         HashSet<string> known = [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
@@ -255,7 +255,7 @@ internal sealed class LiveScenario
     {
         // The environment is meant to move the baseline.
         if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsEnvironment)) return false;
-        int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(own => own.Strategy == arm.Strategy));
+        int kept = now.Arms.ToList().FindIndex(arm => scenario.Arms.Any(studyArm => studyArm.Strategy == arm.Strategy));
         return kept >= 0 && !Has(Plan.BySeed(now, now.Sets[kept], plan[0].ChecksInvariants)(scenario.Seeds[0]));
     }
 
@@ -318,10 +318,10 @@ internal sealed class LiveScenario
         }
         else if (scenario.Factors.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
         {
-            return scenario.Sets.FirstOrDefault(one => set == (one.Written!.Series ?? SetFormat.DefaultName));
+            return scenario.Sets.FirstOrDefault(parameterSet => set == (parameterSet.Written!.Series ?? SetFormat.DefaultName));
         }
 
-        return scenario.Sets.FirstOrDefault(one => one.Name == set);
+        return scenario.Sets.FirstOrDefault(parameterSet => parameterSet.Name == set);
 
         WrittenLevel? LevelOf(WrittenAxis axis) =>
             axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set) ?? true);
@@ -329,8 +329,8 @@ internal sealed class LiveScenario
 
     private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)
     {
-        PlannedRun[] own = [.. all.Where(run => run.Scenario == scenario)];
-        return [.. own, .. ScenarioVariants.FindAll(own, all)];
+        PlannedRun[] runs = [.. all.Where(run => run.Scenario == scenario)];
+        return [.. runs, .. ScenarioVariants.FindAll(runs, all)];
     }
 
     private static string[] NeedsOf(ScenarioFile file) =>

@@ -42,14 +42,14 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     /// <summary>Loads the user's file, keeping the edits.</summary>
     /// <param name="selection">The scenarios to offer.</param>
-    /// <param name="isWatched">Whether invariants are checked.</param>
-    public void Load(Func<ScenarioFile> read, Selection selection, bool isWatched = true) => Change(before =>
+    /// <param name="checksInvariants">Whether invariants are checked.</param>
+    public void Load(Func<ScenarioFile> read, Selection selection, bool checksInvariants = true) => Change(before =>
     {
         try
         {
             ScenarioFile file = read();
             RunLimits.ValidateReport(file, selection);
-            IReadOnlyList<PlannedRun> plan = Plan.Of(file, isWatched);
+            IReadOnlyList<PlannedRun> plan = Plan.Of(file, checksInvariants);
             LiveScenario[] all = [.. selection.Filter(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
             usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
@@ -67,7 +67,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     /// <summary>Switches scenario. Each scenario keeps its edits.</summary>
     public void Select(string scenario) => Change(before => Showing(before with { Notices = [] }, scenario),
-        now => now.Scenarios.Any(one => one.Name == scenario) ? null : "there is no such scenario");
+        now => now.Scenarios.Any(liveScenario => liveScenario.Name == scenario) ? null : "there is no such scenario");
 
     /// <summary>Sets an input control on the page; an empty value resets it.</summary>
     public void Set(string control, string value) => Edit(now => now.Edits.With(ControlOf(now, control)!, value.Trim()),

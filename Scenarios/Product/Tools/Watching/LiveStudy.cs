@@ -113,7 +113,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// <summary>Simulates the given runs.</summary>
     /// <remarks>Edited drafts run on threads, which share JIT-compiled code, start at once and survive cancellation.
     /// The file's own runs use worker processes, which scale better.</remarks>
-    private void Simulate(PlannedRun[] runs, Action told, CancellationToken cancel)
+    private void Simulate(PlannedRun[] runs, Action report, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
         if (draft.IsOriginal)
@@ -128,7 +128,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             if (scenario.Has(done.Run)) records.Cache(done.Run);
             if (!Load(done.Run, cancel)) throw new IOException($"the record of {done.Run.Name} was deleted meanwhile");
             if (!done.IsReused) Interlocked.Increment(ref simulated);
-            told();
+            report();
         }, cancel);
     }
 
@@ -151,7 +151,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
     private static bool IsBroken(PlannedRun run, Measurement measured) =>
-        Symptoms.Detect([measured]).Any(one => run.Scenario.Variant is null || one.Kind <= SymptomKind.Halt);
+        Symptoms.Detect([measured]).Any(symptom => run.Scenario.Variant is null || symptom.Kind <= SymptomKind.Halt);
 
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
@@ -159,7 +159,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         while (complete < seeds.Length && seeds[complete].All(run => finished.ContainsKey(KeyOf(run)))) complete++;
         if (complete == shown) return null;
         shown = complete;
-        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(some => some).Where(run => !run.IsControl)];
+        PlannedRun[] runs = [.. seeds.Take(shown).SelectMany(seed => seed).Where(run => !run.IsControl)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
         var on = ScenarioRuns.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,

@@ -37,8 +37,8 @@ public sealed class FormatCauseTests
         Measurement run = StalledRun.Simulate(Images(kinds, senders, isMutual) + faults, 130, collectors: 4);
 
         // The restart itself stalls a stage for a while.
-        Disruption[] stalls = [.. run.Disruptions!.Where(one => restarted is null || one.During.Until is null)];
-        Assert.That(stalls.Select(one => one.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.MessageFormat));
+        Disruption[] stalls = [.. run.Disruptions!.Where(disruption => restarted is null || disruption.During.Until is null)];
+        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.MessageFormat));
         Assert.That(stalls[0].Obstacle.Nodes.Select(node => node.How),
             Is.Not.Empty.And.All.EqualTo(NodeStallState.CannotDecode));
     }
@@ -72,8 +72,8 @@ public sealed class FormatCauseTests
             $"{Images(kind, senders, isMutual: false)}faults: [ {{ {fault}, during: 30s.. }} ]", 130, collectors: 4);
 
         Assert.That(run["unreadable-messages"], Is.Positive);
-        StallCause[] causes = [.. run.Disruptions!.Select(one => one.Obstacle.Cause)];
-        Assert.That(causes.Select(one => Strings.NameOf(one)), Does.Contain(cause));
+        StallCause[] causes = [.. run.Disruptions!.Select(disruption => disruption.Obstacle.Cause)];
+        Assert.That(causes.Select(stallCause => Strings.NameOf(stallCause)), Does.Contain(cause));
         Assert.That(causes, Has.None.EqualTo(StallCause.MessageFormat));
     }
 
@@ -92,7 +92,7 @@ public sealed class FormatCauseTests
             $"{Images(kind, senders, isMutual: false)}faults: [ {{ {fault} }} ]", 130, collectors: 4);
 
         Assert.That(run["unreadable-messages"], Is.Positive);
-        Assert.That(run.Disruptions!.Select(one => one.Obstacle.Cause),
+        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
             Is.Not.Empty.And.None.EqualTo(StallCause.MessageFormat));
     }
 
@@ -104,7 +104,7 @@ public sealed class FormatCauseTests
             StalledRun.Simulate(Images("offer", TwoCollectors, isMutual: false) + Restart, 130, collectors: 4);
 
         Assert.That(run["unreadable-messages"], Is.Positive);
-        Assert.That((run.Disruptions ?? []).Select(one => one.Obstacle.Cause),
+        Assert.That((run.Disruptions ?? []).Select(disruption => disruption.Obstacle.Cause),
             Has.None.EqualTo(StallCause.MessageFormat));
     }
 

@@ -40,7 +40,7 @@ public sealed class GeneratedStallTests
               recovery: {{recovery}}
             """, 420, executors: 4, collectors: 3, seed));
 
-        Assert.That(causes.Where(one => !IsPossible(one.Cause) || one.Faults is not FaultKinds.None), Is.Empty);
+        Assert.That(causes.Where(blocker => !IsPossible(blocker.Cause) || blocker.Faults is not FaultKinds.None), Is.Empty);
 
         bool IsPossible(StallCause cause) => cause switch
         {
@@ -60,7 +60,7 @@ public sealed class GeneratedStallTests
     {
         Blocker[] causes = CausesOfLongStalls(StalledRun.Simulate($"faults: [ {{ {fault}, during: 20s.. }} ]", 200));
 
-        Assert.That(causes.Select(one => (one.Cause, one.Faults.ToString())),
+        Assert.That(causes.Select(blocker => (blocker.Cause, blocker.Faults.ToString())),
             Is.Not.Empty.And.All.EqualTo((StallCause.NotForwarded, kind)));
     }
 
@@ -79,17 +79,17 @@ public sealed class GeneratedStallTests
             $"faults: [ {{ {fault}{links}, during: {Any("20s..", "20s..150s")} }} ]", 240, collectors: 3, seed: seed));
 
         // Every node runs, so none is to blame.
-        Assert.That(causes.Select(one => one.Cause).Where(cause => !cause.Has(CauseTrait.Residual)),
+        Assert.That(causes.Select(blocker => blocker.Cause).Where(cause => !cause.Has(CauseTrait.Residual)),
             Is.All.AnyOf(StallCause.SlowExecution, StallCause.Throttle));
-        Assert.That(causes.Select(one => one.Faults), Is.All.AnyOf(kind, FaultKinds.None));
+        Assert.That(causes.Select(blocker => blocker.Faults), Is.All.AnyOf(kind, FaultKinds.None));
     }
 
     private static Blocker[] CausesOfLongStalls(Measurement run)
     {
-        RunStall[] stalls = [.. RunStalls.FindAll(run).Where(one => one.Simulated.Length.TotalSeconds >= 30)];
-        foreach (RunStall one in stalls)
-            TestContext.Out.WriteLine($"Stall of {one.Stage}: {one.Cause?.Row().Name}");
-        Assert.That(stalls.Select(one => one.Cause?.Cause ?? default), Has.None.EqualTo(StallCause.NotIdentified));
-        return [.. stalls.Select(one => one.Cause!)];
+        RunStall[] stalls = [.. RunStalls.FindAll(run).Where(stall => stall.Simulated.Length.TotalSeconds >= 30)];
+        foreach (RunStall stall in stalls)
+            TestContext.Out.WriteLine($"Stall of {stall.Stage}: {stall.Cause?.Row().Name}");
+        Assert.That(stalls.Select(stall => stall.Cause?.Cause ?? default), Has.None.EqualTo(StallCause.NotIdentified));
+        return [.. stalls.Select(stall => stall.Cause!)];
     }
 }

@@ -115,15 +115,15 @@ public sealed class PlantedCauseTests
         const string keys = "faults: [ { crash: NODES, during: 20s.. } ]\n    parameters: { "
             + "hotstuff-timeout-adjustment-factor: 10, hotstuff-happy-path-max-round-failures: ";
         Told told = new(keys + "0 }", "consensus-003");
-        Disruption stall = told.Run.Disruptions!.MaxBy(one => one.Held)!;
+        Disruption stall = told.Run.Disruptions!.MaxBy(disruption => disruption.Held)!;
 
         told.AssertTold(stall, "timeout-back-off",
-            told.Chain.Last(one => one.At <= stall.During.From).Block.Height.Next, "consensus-003");
+            told.Chain.Last(entry => entry.At <= stall.During.From).Block.Height.Next, "consensus-003");
         Assert.That(stall.Held.TotalSeconds, Is.GreaterThan(40));
         Assert.That(new Told(keys + "100 }", "consensus-003").Run["longest-finality-gap"], Is.LessThan(20));
         Assert.That(new Told(keys + "100, hotstuff-min-timeout: 12s }", "consensus-003").Story.Headline,
             Does.EndWith("because leaders were unavailable."));
-        Assert.That(told.Story.Events.Select(one => one.Text), Has.Some.Contains(". When due to lead, "));
+        Assert.That(told.Story.Events.Select(storyEvent => storyEvent.Text), Has.Some.Contains(". When due to lead, "));
     }
 
     [Test]
@@ -131,12 +131,12 @@ public sealed class PlantedCauseTests
     {
         const string keys = "faults: [ { crash: NODES, during: 20s..90s } ]";
         Told told = new(keys, "collection-002, collection-004", collectors: 4);
-        Disruption lost = told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Collection);
+        Disruption lost = told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Collection);
 
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
-            told.Chain.First(one => one.At > lost.During.From).Block.Height, "collection-002, collection-004");
-        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions!.Select(one => one.Obstacle.Cause),
+            told.Chain.First(entry => entry.At > lost.During.From).Block.Height, "collection-002, collection-004");
+        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
             Is.Not.Empty.And.All.AnyOf(StallCause.UnavailableLeaders, StallCause.TimeoutBackOff));
     }
 
@@ -147,8 +147,8 @@ public sealed class PlantedCauseTests
         const string nodes = "consensus-001, consensus-003, consensus-004";
         Told told = new(keys, nodes, seconds: 130);
 
-        told.AssertTold(told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Epochs), "epoch-fallback",
-            told.Chain.First(one => one.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
+        told.AssertTold(told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Epochs), "epoch-fallback",
+            told.Chain.First(entry => entry.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);
         Assert.That(string.Join(' ', healthy.Story.Lines(20)),
@@ -172,7 +172,7 @@ public sealed class PlantedCauseTests
             $"protocol: {{ {Epochs}, governance: [ {{ at: 30s, recover: {{ first-view-ahead: 5 }} }} ] }}", "");
 
         told.AssertTold(told.Run.Disruptions!.Single(), "invalid-epoch-event",
-            told.Chain.First(one => ((Payload.Main)one.Block.Payload!).Seals
+            told.Chain.First(entry => ((Payload.Main)entry.Block.Payload!).Seals
                 .Any(seal => seal.Result.ServiceEvents.OfType<ServiceEvent.EpochRecover>().Any())).Block.Height, "");
         Assert.That(new Told(Protocol, "").Run.Disruptions, Is.Empty);
     }
@@ -230,11 +230,11 @@ public sealed class PlantedCauseTests
     {
         string keys = "processing: { load-state: 8s }\n    " + AtHeight60("like-execution", members);
         Told told = new(keys + mistake, "execution-003");
-        StoryEvent chapter = told.Story.Events.First(one => one.Text.Contains(" diverges "));
+        StoryEvent storyEvent = told.Story.Events.First(entry => entry.Text.Contains(" diverges "));
 
-        Assert.That(chapter.Text, Does.Contain(cause));
-        Assert.That(chapter.Nodes, Is.EqualTo((string[])["execution-003"]));
-        Assert.That(chapter.Block, Is.EqualTo(told.Results.GroupBy(result => result.BlockId)
+        Assert.That(storyEvent.Text, Does.Contain(cause));
+        Assert.That(storyEvent.Nodes, Is.EqualTo((string[])["execution-003"]));
+        Assert.That(storyEvent.Block, Is.EqualTo(told.Results.GroupBy(result => result.BlockId)
             .Where(same => same.DistinctBy(result => result.Id).Count() > 1).Min(same => same.First().Height.Value)));
         Assert.That(new Told(keys, "execution-003").Run.Divergence!.DivergedNodes, Is.Zero);
     }
@@ -243,10 +243,10 @@ public sealed class PlantedCauseTests
     public void Verifiers_that_stay_on_the_old_version_diverge()
     {
         Told told = new(AtHeight60("none"), "");
-        StoryEvent chapter = told.Story.Events.First(one => one.Text.Contains(" diverge"));
+        StoryEvent storyEvent = told.Story.Events.First(entry => entry.Text.Contains(" diverge"));
 
-        Assert.That(chapter.Text, Does.Contain("by passing the activation on image old"));
-        Assert.That(chapter.Nodes, Has.Exactly(4).StartsWith("verification-"));
+        Assert.That(storyEvent.Text, Does.Contain("by passing the activation on image old"));
+        Assert.That(storyEvent.Nodes, Has.Exactly(4).StartsWith("verification-"));
         Assert.That(told.Story.Headline, Does.Match("^Sealing halted[^.]*refused chunk 0 of block 60\\."));
         Assert.That(new Told(AtHeight60("like-execution"), "").IsHalted, Is.False);
     }
@@ -323,14 +323,14 @@ public sealed class PlantedCauseTests
 
         public void AssertTold(Disruption found, string cause, Height block, string nodes)
         {
-            StoryEvent chapter = Story.Events.Single(one => one.Kind is StoryEventKind.Cause
-                && one.Text.Contains(CauseText.Because(found.Obstacle)));
+            StoryEvent storyEvent = Story.Events.Single(entry => entry.Kind is StoryEventKind.Cause
+                && entry.Text.Contains(CauseText.Because(found.Obstacle)));
             IEnumerable<string> bystanders =
                 found.Obstacle.Nodes.Where(node => node.How is NodeStallState.Result).Select(node => node.Name);
-            Assert.That((Strings.NameOf(found.Obstacle.Cause), chapter.Block!.Value,
-                    string.Join(", ", chapter.Nodes.Except(bystanders))),
+            Assert.That((Strings.NameOf(found.Obstacle.Cause), storyEvent.Block!.Value,
+                    string.Join(", ", storyEvent.Nodes.Except(bystanders))),
                 Is.EqualTo((cause, block.Value, nodes)));
-            foreach (string node in chapter.Nodes) Assert.That(chapter.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));
+            foreach (string node in storyEvent.Nodes) Assert.That(storyEvent.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));
         }
     }
 }

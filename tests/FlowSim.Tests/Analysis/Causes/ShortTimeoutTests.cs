@@ -23,7 +23,7 @@ public sealed class ShortTimeoutTests
     public void A_stall_that_the_back_off_ends_has_the_same_cause()
     {
         Disruption stall = Run($"{Tiny}, hotstuff-timeout-adjustment-factor: 1.01", "").Disruptions!
-            .MaxBy(one => one.Held)!;
+            .MaxBy(disruption => disruption.Held)!;
 
         Assert.That((stall.Obstacle.Cause, stall.During.Until is null), Is.EqualTo((StallCause.ShortTimeout, false)));
         Assert.That(stall.Held.TotalSeconds, Is.GreaterThan(30));
@@ -32,7 +32,7 @@ public sealed class ShortTimeoutTests
     [TestCase("network: { broadcast: direct }\n    faults: [ { loss: 60%, during: 20s..200s } ]")]
     [TestCase("faults: [ { slow-link: { extra: 5s }, during: 20s..200s } ]")]
     public void A_faulty_network_is_not_blamed_on_the_timeout(string key) => Assert.That(
-        Run("", key).Disruptions!.Select(one => one.Obstacle.Cause),
+        Run("", key).Disruptions!.Select(disruption => disruption.Obstacle.Cause),
         Is.Not.Empty.And.No.Member(StallCause.ShortTimeout));
 
     private static Measurement Run(string parameters, string key)

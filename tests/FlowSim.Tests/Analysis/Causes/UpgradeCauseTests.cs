@@ -34,8 +34,8 @@ public sealed class UpgradeCauseTests
             ", late: { of: { role: execution }, by: 3m }");
         Blocker found = LongestStall(run);
 
-        Assert.That(run.Heard<Notice.Executed>().First(one => one.Notice.Result.Height.Value == found.Height).At,
-            Is.LessThan(run.Metrics.Disruptions!.MaxBy(one => one.Held)!.SeenAt.TotalSeconds));
+        Assert.That(run.Heard<Notice.Executed>().First(entry => entry.Notice.Result.Height.Value == found.Height).At,
+            Is.LessThan(run.Metrics.Disruptions!.MaxBy(disruption => disruption.Held)!.SeenAt.TotalSeconds));
         Assert.That(found.Row().Reason, Does.StartWith("too few execution nodes could supply chunk data"));
     }
 
@@ -47,8 +47,8 @@ public sealed class UpgradeCauseTests
         RestartedNetwork run = new(Migrating + later);
         RunStory story = RunStory.Of(run.Spec, run.Metrics, RecordedTimeline.Of(run.Metrics.Course)!);
 
-        Assert.That(string.Join(' ', run.Metrics.HeldRollouts.Select(one => one.Image)), Is.EqualTo(held));
-        Assert.That(story.Events.Single(one => one.Text.Contains("stuck", StringComparison.Ordinal)).Text,
+        Assert.That(string.Join(' ', run.Metrics.HeldRollouts.Select(rollout => rollout.Image)), Is.EqualTo(held));
+        Assert.That(story.Events.Single(storyEvent => storyEvent.Text.Contains("stuck", StringComparison.Ordinal)).Text,
             Does.EndWith("after a switch to image old."));
     }
 
@@ -67,5 +67,5 @@ public sealed class UpgradeCauseTests
         + $"rollout: {{ over: 1m, roles: execution-and-verification{late} }} }}");
 
     private static Blocker LongestStall(RestartedNetwork run) =>
-        run.Metrics.Disruptions!.Where(one => one.IsStall).MaxBy(one => one.Held)!.Obstacle;
+        run.Metrics.Disruptions!.Where(disruption => disruption.IsStall).MaxBy(disruption => disruption.Held)!.Obstacle;
 }

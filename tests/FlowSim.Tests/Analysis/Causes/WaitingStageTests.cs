@@ -50,7 +50,7 @@ public sealed class WaitingStageTests
             """, 330);
 
         Assert.That(RunStalls.HaltOf(run)?.Cause?.Cause, Is.EqualTo(StallCause.NotExecuted));
-        Assert.That(RunStalls.FindAll(run).Where(one => one is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
+        Assert.That(RunStalls.FindAll(run).Where(stall => stall is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
     }
 
     [Test]
@@ -74,8 +74,8 @@ public sealed class WaitingStageTests
         Measurement run = StalledRun.Simulate(
             "network: { sizes: { proposal: 200kB } }\nfaults: [ { packet-loss: 30%, during: 20s.. } ]", 150);
 
-        Blocker found = Stored(run).Disruptions!.Where(one => one.Stage is StalledStage.Finalization)
-            .MaxBy(one => one.Held)!.Obstacle;
+        Blocker found = Stored(run).Disruptions!.Where(disruption => disruption.Stage is StalledStage.Finalization)
+            .MaxBy(disruption => disruption.Held)!.Obstacle;
         Assert.That((found.Cause, found.Faults), Is.EqualTo((StallCause.TimedOutViews, FaultKinds.PacketLoss)));
     }
 
@@ -105,7 +105,7 @@ public sealed class WaitingStageTests
         Measurement run = StalledRun.Simulate("faults: [ { crash: { role: verification }, during: 10s.. }, "
             + "{ crash: { role: execution }, during: 30s..100s } ]", 130);
 
-        Assert.That(RunStalls.FindAll(Stored(run)).Select(one => (one.Stage, one.Cause!.Cause)), Is.EqualTo(
+        Assert.That(RunStalls.FindAll(Stored(run)).Select(stall => (stall.Stage, stall.Cause!.Cause)), Is.EqualTo(
         [
             (StalledStage.Sealing, StallCause.UnavailableVerifiers),
             (StalledStage.Execution, StallCause.TooFewExecutionNodes),
@@ -158,7 +158,7 @@ public sealed class WaitingStageTests
               - { pause: { role: consensus, count: 2 }, during: 40s..135s }
             """, 200);
 
-        Assert.That(RunStalls.FindAll(run).First(one => one.Stage is StalledStage.Sealing).Cause!.Cause,
+        Assert.That(RunStalls.FindAll(run).First(stall => stall.Stage is StalledStage.Sealing).Cause!.Cause,
             Is.EqualTo(StallCause.LostQuorum));
     }
 
@@ -168,6 +168,6 @@ public sealed class WaitingStageTests
         return run with { Disruptions = DisruptionJson.Read(json.RootElement) };
     }
 
-    private static Blocker Longest(Measurement run) => run.Disruptions!.Where(one => one.IsStall)
-        .MaxBy(one => (one.During.Until ?? SimTime.Never) - one.During.From)!.Obstacle;
+    private static Blocker Longest(Measurement run) => run.Disruptions!.Where(disruption => disruption.IsStall)
+        .MaxBy(disruption => (disruption.During.Until ?? SimTime.Never) - disruption.During.From)!.Obstacle;
 }

@@ -29,7 +29,7 @@ public sealed class RunStallTests
             Values = [new("recovered-outages", 2), new("outage-time", 400)],
             Health = new() { End = At(1_000), Repairs = [first, second] },
         };
-        Assert.That(RunStalls.FindAll(run).Select(one => (one.Ending, one.IsHalt)),
+        Assert.That(RunStalls.FindAll(run).Select(stall => (stall.Ending, stall.IsHalt)),
             Is.EqualTo([(StallEnding.Resumed, false), (StallEnding.Repaired, true), (StallEnding.Repaired, true)]));
         RunHalt halt = RunHalt.Of(run, Divergence.MadeUpRuns.Window)!;
         Assert.That((halt.Kind, halt.Since, halt.IsInWindow), Is.EqualTo((HaltKind.Recovered, At(650), false)));

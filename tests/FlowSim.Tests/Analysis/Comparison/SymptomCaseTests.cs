@@ -19,9 +19,9 @@ public sealed class SymptomCaseTests
     {
         SharedSymptom[] all = [.. Own(Result(Small, Load, "duration: 300s",
             "faults: [ { slow-node: { factor: 100 }, of: { role: execution }, during: 70s.. } ]"))];
-        Assert.That(all.Select(one => one.Kind), Is.EqualTo([UnsealedTransactions, SymptomKind.Overload]));
+        Assert.That(all.Select(symptom => symptom.Kind), Is.EqualTo([UnsealedTransactions, SymptomKind.Overload]));
         Assert.That(all[0].Worst.Size!.Value.Value, Is.InRange(0.55, 0.7));
-        Assert.That(all.Select(one => one.Worst.Cause?.Cause), Has.All.EqualTo(StallCause.SlowExecution));
+        Assert.That(all.Select(symptom => symptom.Worst.Cause?.Cause), Has.All.EqualTo(StallCause.SlowExecution));
     }
 
     [TestCase(SymptomKind.Overload, Faster, "processing: { execute-block: 600ms }")]
@@ -33,7 +33,7 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result = Result([Small, Load, Epoch, "duration: 240s", .. keys]);
         Assert.That(result.SymptomsOf("shipped"), Is.Empty);
-        Assert.That(Own(result, sample: 1).Select(one => one.Kind), Is.EqualTo([kind]));
+        Assert.That(Own(result, sample: 1).Select(symptom => symptom.Kind), Is.EqualTo([kind]));
     }
 
     [TestCase("150s")]
@@ -49,14 +49,14 @@ public sealed class SymptomCaseTests
         "faults: [ { crash: { nodes: [consensus-003] }, loses: keys, during: 30s..40s }, "
             + "{ pause: { nodes: [consensus-003] }, during: 299s..301s } ]")]
     public void An_unrelated_fault_excuses_no_node(object kind, params string[] keys) => Assert.That(
-        Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(one => one.Kind), Does.Contain(kind));
+        Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(symptom => symptom.Kind), Does.Contain(kind));
 
     /// <summary>The only collection node restarts with a collection that no execution node has fetched yet.</summary>
     [Test]
     public void Execution_waits_for_a_collection_node_in_real_time() => Assert.That(
         Result(Small, "upgrade-study: { strategies: [protocol-version], change: { chunks-affected: 1% }, "
                 + "rollout: { waves: 1, over: 4h, max-offline: 100% }, operators: { downtime: 10m, swap-delay: 20s } }")
-            .Samples[0].Symptoms.Single(one => one.Kind is SymptomKind.ExecutionStall).Worst.Size!.Value.Value,
+            .Samples[0].Symptoms.Single(symptom => symptom.Kind is SymptomKind.ExecutionStall).Worst.Size!.Value.Value,
         Is.InRange(590, 620));
 
     [Test]
@@ -106,7 +106,7 @@ public sealed class SymptomCaseTests
         ScenarioResult result = Result(TwoAccess, "epoch: { views: 300, target-view-time: 800ms }", "duration: 400s",
             "protocol: { staking-views: 100, dkg-phase-views: 40, safety-threshold: 30, extension-views: 200 }",
             "faults: [ { crash: { role: access }, during: 90s..215s } ]");
-        Assert.That(Own(result).Single(one => one.Kind is EpochFallback).Worst.Cause!.Cause,
+        Assert.That(Own(result).Single(symptom => symptom.Kind is EpochFallback).Worst.Cause!.Cause,
             Is.EqualTo(StallCause.EpochFallback));
     }
 
@@ -116,7 +116,7 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result =
             Result(nodes, Load, Epoch, "duration: 240s", "faults: [ { crash: { role: access }, during: 60s.. } ]");
-        Assert.That(result.Samples[0].Symptoms.Select(one => (one.Kind, one.IsConsequence)),
+        Assert.That(result.Samples[0].Symptoms.Select(symptom => (symptom.Kind, symptom.IsConsequence)),
             Is.EqualTo([(CollectionStall, false), (UnsealedTransactions, true)]));
         Assert.That(result.Samples[0].Runs[0]["collection-outage"], Is.InRange(165, 180));
     }
@@ -138,7 +138,7 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result = Result(Small, $"upgrade-study: {{ {Harmless}, "
             + "rollout: { waves: 1, over: 4h, max-offline: 100% }, operators: { downtime: 10m } }");
-        Assert.That(Own(result).Single(one => one.Kind is CollectionStall).Worst.Size!.Value.Value,
+        Assert.That(Own(result).Single(symptom => symptom.Kind is CollectionStall).Worst.Size!.Value.Value,
             Is.GreaterThanOrEqualTo(600));
         Assert.That(result.Samples[0].Runs[0]["collection-outage"], Is.Zero, "in simulated time");
     }
@@ -148,9 +148,9 @@ public sealed class SymptomCaseTests
     {
         ScenarioResult result = Result(Small, $"upgrade-study: {{ {Harmless}, "
             + "rollout: { waves: 1, over: 2h, never: 50% }, operators: { swap-delay: 20m } }");
-        Assert.That(Own(result).Select(one => (one.Kind, one.Worst.IsUnderstated)),
+        Assert.That(Own(result).Select(symptom => (symptom.Kind, symptom.Worst.IsUnderstated)),
             Is.EqualTo([(SymptomKind.ExecutionStall, true), (CollectionStall, true)]));
-        Assert.That(Own(result).Select(one => one.Worst.Size!.Value.Value), Is.All.InRange(1_200, 1_220));
+        Assert.That(Own(result).Select(symptom => symptom.Worst.Size!.Value.Value), Is.All.InRange(1_200, 1_220));
     }
 
     [Test]
@@ -167,7 +167,7 @@ public sealed class SymptomCaseTests
             Is.EqualTo(("finalization-stall", "none", "lost-quorum")));
         Assert.That(first.GetProperty("size").GetDouble(), Is.InRange(86_400, 86_500));
         Measurement run = result.Samples[0].Runs[0];
-        Assert.That(RealLengths.Compute(run, run.Disruptions!.First(one => one.Obstacle.Cause is StallCause.LostQuorum))
+        Assert.That(RealLengths.Compute(run, run.Disruptions!.First(disruption => disruption.Obstacle.Cause is StallCause.LostQuorum))
             .Seconds.Value, Is.InRange(86_400, 86_500));
     }
 
@@ -184,7 +184,7 @@ public sealed class SymptomCaseTests
 
     /// <summary>A sample's symptoms that are no consequences.</summary>
     private static SharedSymptom[] Own(ScenarioResult result, int sample = 0) =>
-        [.. result.Samples[sample].Symptoms.Where(one => !one.IsConsequence)];
+        [.. result.Samples[sample].Symptoms.Where(symptom => !symptom.IsConsequence)];
 
     /// <summary>Simulates one seed, and checks that the metric and the findings agree with the symptoms.</summary>
     private static ScenarioResult Result(params string[] keys)
@@ -194,9 +194,9 @@ public sealed class SymptomCaseTests
             .Scenarios[0];
         foreach (ScopedRuns sample in result.Samples)
             Assert.That(sample.Runs.Single()["symptoms"], Is.EqualTo(sample.Symptoms.Count));
-        Assert.That(result.Samples.SelectMany(sample => sample.Symptoms).Where(one => !one.IsConsequence)
-                .Select(one => one.Kind.Row().Code).Distinct(),
-            Is.SubsetOf(ResultText.FindingsOf(result).Select(one => one.Code)));
+        Assert.That(result.Samples.SelectMany(sample => sample.Symptoms).Where(symptom => !symptom.IsConsequence)
+                .Select(symptom => symptom.Kind.Row().Code).Distinct(),
+            Is.SubsetOf(ResultText.FindingsOf(result).Select(finding => finding.Code)));
         return result;
     }
 }

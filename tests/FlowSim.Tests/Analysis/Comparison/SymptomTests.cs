@@ -63,7 +63,7 @@ public sealed class SymptomTests
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
     public void Unsealed_transactions_count_from_10_percent_of_each_run(double[] shares, int runs) =>
         Assert.That(Symptoms.Detect([.. shares.Select(share => With(Unsealed(share)))])
-            .Sum(one => one.Each.Count), Is.EqualTo(runs));
+            .Sum(symptom => symptom.Each.Count), Is.EqualTo(runs));
 
     [TestCase(0.22, true)]
     [TestCase(0.8, false)]
@@ -149,8 +149,8 @@ public sealed class SymptomTests
                    }
                    select isCounted ? Symptoms.Counted(run, null) : run,
             ];
-            return [.. StudyComparison.Of(runs, Criteria.Default).Metrics.Single(one => one.Metric == CollectionWatch.Longest)
-                .Others.Select(one => one.AdjustedP)];
+            return [.. StudyComparison.Of(runs, Criteria.Default).Metrics.Single(compared => compared.Metric == CollectionWatch.Longest)
+                .Others.Select(verdict => verdict.AdjustedP)];
         }
     }
 
@@ -193,22 +193,22 @@ public sealed class SymptomTests
         foreach (RunRecord read in (RunRecord[])
             [RecordText.Read(RecordText.Write(record), default), shard.Read("id", shard.Write(record), default)])
         {
-            Health own = read.Measurement.Health!;
-            Assert.That(Lists(own), Is.EqualTo(Lists(health)));
-            own = own with { Repairs = health.Repairs, Crashes = health.Crashes };
+            Health ownHealth = read.Measurement.Health!;
+            Assert.That(Lists(ownHealth), Is.EqualTo(Lists(health)));
+            ownHealth = ownHealth with { Repairs = health.Repairs, Crashes = health.Crashes };
             Assert.That(
-                own with { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
+                ownHealth with { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
                 Is.EqualTo(health));
         }
 
-        static object[] Lists(Health of) =>
-            [.. of.Stalls, .. of.Waits, .. of.Stuck, .. of.Behind, .. of.Repairs, .. of.Crashes];
+        static object[] Lists(Health sourceHealth) =>
+            [.. sourceHealth.Stalls, .. sourceHealth.Waits, .. sourceHealth.Stuck, .. sourceHealth.Behind, .. sourceHealth.Repairs, .. sourceHealth.Crashes];
     }
 
     private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);
 
-    private static Stall Stalled(StalledStage of, long from, long seconds) =>
-        new(of, At(from), Seconds(seconds), false);
+    private static Stall Stalled(StalledStage stage, long from, long seconds) =>
+        new(stage, At(from), Seconds(seconds), false);
 
     private static Measurement With(params Stall[] stalls) => With(new Health { Stalls = stalls });
 
@@ -216,7 +216,7 @@ public sealed class SymptomTests
         Run([]) with { Upgrade = null, Divergence = null, Health = health with { End = At(1_000) } };
 
     private static (SymptomKind Kind, bool IsConsequence)[] Judged(Measurement run) =>
-        [.. Symptoms.Detect(run).Select(one => (one.Kind, one.IsConsequence))];
+        [.. Symptoms.Detect(run).Select(symptom => (symptom.Kind, symptom.IsConsequence))];
 
     private static Health Unsealed(double share) => new() { UnsealedShare = share, WorstLoss = new(share) };
 }

@@ -23,7 +23,7 @@ public sealed class CalculatedRiskTests
             .Replace("30s", offline));
         DivergenceArm arm = result.Divergence!.Arms[0];
         using StringWriter csv = new();
-        DivergenceCasesCsv.Write(csv, arm.Cases.Where(one => RateMetrics.Rejoin.Counts(one.Case)));
+        DivergenceCasesCsv.Write(csv, arm.Cases.Where(windowed => RateMetrics.Rejoin.Counts(windowed.Case)));
         double[] cells = [.. csv.ToString().TrimEnd().Split(',')[^2..]
             .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
 
@@ -40,7 +40,7 @@ public sealed class CalculatedRiskTests
             Run("strategies: hcu, change: { chunks-affected: 50% }, early: { execution: 1, before: 4m }");
         DivergenceArm arm = result.Divergence!.Arms[0];
 
-        Assert.That(arm.Cases.Max(one => one.Risk?.Chunks), Is.EqualTo(ChunksPerSecond * 250).Within(20).Percent);
+        Assert.That(arm.Cases.Max(windowed => windowed.Risk?.Chunks), Is.EqualTo(ChunksPerSecond * 250).Within(20).Percent);
     }
 
     [TestCase("strategies: rolling")]

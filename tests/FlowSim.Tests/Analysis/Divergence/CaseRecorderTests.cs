@@ -60,11 +60,11 @@ public sealed class CaseRecorderTests
     [Test]
     public void A_restore_that_rewinds_an_exposed_node_owns_the_blocks_before_the_exposure()
     {
-        Block one = run.Finalize();
-        run.Execute(Executor, 0, one).Stop(Executor).Start(Executor, 2, head: 1, isRestart: true);
+        Block block = run.Finalize();
+        run.Execute(Executor, 0, block).Stop(Executor).Start(Executor, 2, head: 1, isRestart: true);
         run.Execute(Executor, 2, run.Finalize()).Stop(Executor);
         run.Say(Executor, new Notice.Restored(default, new Height(2))).Start(Executor, 2, isRestart: true);
-        run.Execute(Executor, 1, one);
+        run.Execute(Executor, 1, block);
         Assert.That(Cases(Executor), Is.EqualTo("Upgrade Restore@1"));
     }
 
@@ -81,11 +81,11 @@ public sealed class CaseRecorderTests
     [Test]
     public void A_node_counts_again_only_after_its_repair()
     {
-        Block one = run.Finalize();
-        run.Stop(Executor).Start(Executor, 1, isRestart: true).Execute(Executor, 1, one);
+        Block block = run.Finalize();
+        run.Stop(Executor).Start(Executor, 1, isRestart: true).Execute(Executor, 1, block);
         run.Stop(Executor, StopCause.Crash).Start(Executor, 1, head: 1, isRestart: true);
         run.Stop(Executor).Say(Executor, new Notice.Mended(Remedy.RollBack)).Start(Executor, 0, isRestart: true);
-        run.Execute(Executor, 0, one);
+        run.Execute(Executor, 0, block);
         SimTime repaired = run.Now;
         run.Stop(Executor).Start(Executor, 1, head: 1, isRestart: true).Execute(Executor, 1, run.Finalize());
         Assert.That(Cases(Executor), Is.EqualTo("Upgrade@1 (Restart) (Upgrade) Upgrade@2"));
@@ -132,9 +132,9 @@ public sealed class CaseRecorderTests
     [Test]
     public void A_verifier_that_finds_a_wrong_chunk_detects_the_executor_and_is_itself_correct()
     {
-        Block one = run.Finalize();
-        run.Stop(Executor).Start(Executor, 1, isRestart: true).Execute(Executor, 1, one).Wait(5);
-        run.FindFault(Verifier, Executor, one);
+        Block block = run.Finalize();
+        run.Stop(Executor).Start(Executor, 1, isRestart: true).Execute(Executor, 1, block).Wait(5);
+        run.FindFault(Verifier, Executor, block);
         NodeDivergence divergence = Of(Executor)[0].Divergence!;
         Assert.That((divergence.DetectedAt, divergence.DetectedBy), Is.EqualTo((run.Now, Detector.ChunkFault)));
         Assert.That(run.Log.DivergedNodes, Is.EqualTo(1));
@@ -148,7 +148,7 @@ public sealed class CaseRecorderTests
         run.Say(1, new Notice.StateMismatch(proposed, 7));
         Assert.That(run.Log.DivergedNodes, Is.Zero);
         run.Say(2, new Notice.Finalized(proposed));
-        Assert.That(run.Log.Cases.Single(one => one.Divergence is not null),
+        Assert.That(run.Log.Cases.Single(nodeCase => nodeCase.Divergence is not null),
             Has.Property("Role").EqualTo(Role.Consensus)
                 .And.Property("Divergence").Property("DetectedBy").EqualTo(Detector.StateMismatch));
     }
@@ -160,11 +160,11 @@ public sealed class CaseRecorderTests
             run.SayNow(node, new Notice.Started(false)).SayNow(node, new Notice.Runs(0, default));
     }
 
-    private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(one => one.Kind != CaseKind.FirstStart
-        && one.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
+    private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(nodeCase => nodeCase.Kind != CaseKind.FirstStart
+        && nodeCase.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
 
     /// <summary>Each kind, with its first wrong height; in brackets if the node had diverged before.</summary>
-    private string Cases(int node) => string.Join(' ', Of(node).Select(one => one.WasDiverged ? $"({one.Kind})"
-        : one.Divergence is { } wrong ? FormattableString.Invariant($"{one.Kind}@{wrong.Height}")
-        : $"{one.Kind}"));
+    private string Cases(int node) => string.Join(' ', Of(node).Select(nodeCase => nodeCase.WasDiverged ? $"({nodeCase.Kind})"
+        : nodeCase.Divergence is { } wrong ? FormattableString.Invariant($"{nodeCase.Kind}@{wrong.Height}")
+        : $"{nodeCase.Kind}"));
 }

@@ -42,7 +42,7 @@ public sealed class CaseStateTests
         foreach (Block block in blocks) run.Execute(Other, 0, block);
         run.Stop(Executor).Say(Executor, new Notice.Restored(new Height(3), new Height(3)));
         run.Say(Executor, new Notice.Cloned(new NodeId(Other))).Start(Executor, 0, head: 3, isRestart: true);
-        Assert.That(Of(Executor)[1..].Select(one => (one.Kind, one.StateHeight)),
+        Assert.That(Of(Executor)[1..].Select(nodeCase => (nodeCase.Kind, nodeCase.StateHeight)),
             Is.EqualTo(((CaseKind, ulong?)[])[(CaseKind.Restore, 1), (CaseKind.Copy, 3)]));
     }
 
@@ -64,7 +64,7 @@ public sealed class CaseStateTests
         Block next = StopAtBoundary();
         GoOn(seconds: 100);
         if (comesBack) run.Start(Executor, 1, head: 4, isRestart: true).Execute(Executor, 1, next);
-        DivergenceCase old = Of(Executor).Single(one => one.Kind == CaseKind.OldVersion);
+        DivergenceCase old = Of(Executor).Single(nodeCase => nodeCase.Kind == CaseKind.OldVersion);
         Assert.That((old.IsStuck, old.Idle!.Value.Until), Is.EqualTo((false, comesBack ? run.Now : (SimTime?)null)));
     }
 
@@ -77,7 +77,7 @@ public sealed class CaseStateTests
         run.Start(Executor, 0, head: 4, isRestart: true).Stop(Executor, StopCause.Outdated);
         GoOn(seconds);
         run.Wait(100).Finalize();
-        Assert.That(Of(Executor).Where(one => one.IsStuck).Select(one => one.Kind),
+        Assert.That(Of(Executor).Where(nodeCase => nodeCase.IsStuck).Select(nodeCase => nodeCase.Kind),
             Is.EqualTo(isStuck ? [CaseKind.OldVersion] : (CaseKind[])[]));
     }
 
@@ -88,7 +88,7 @@ public sealed class CaseStateTests
         run.Start(Executor, 0, head: 4, isRestart: true).Stop(Executor, StopCause.Outdated);
         GoOn(seconds: 100);
         run.Start(Executor, 1, head: 4, isRestart: true);
-        Assert.That(Of(Executor).Select(one => one.IsStuck), Is.All.False);
+        Assert.That(Of(Executor).Select(nodeCase => nodeCase.IsStuck), Is.All.False);
     }
 
     /// <summary>Both execution nodes execute the old blocks, and one stops. Returns the first new block.</summary>
@@ -106,6 +106,6 @@ public sealed class CaseStateTests
         for (int i = 0; i < seconds; i += 10) run.Wait(10).Execute(Other, 1, run.Finalize());
     }
 
-    private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(one =>
-        one.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
+    private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(nodeCase =>
+        nodeCase.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
 }

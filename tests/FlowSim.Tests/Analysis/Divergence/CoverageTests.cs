@@ -47,7 +47,7 @@ public sealed class CoverageTests
         double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
         Estimate[] intervals = [.. Enumerable.Range(0, Samples)
             .Select(_ => ClusteredRate.Compute(random.GetItems(pool, seeds))).OfType<Estimate>()];
-        double coverage = intervals.Count(one => one.Low <= truth && truth <= one.High) / (double)intervals.Length;
+        double coverage = intervals.Count(estimate => estimate.Low <= truth && truth <= estimate.High) / (double)intervals.Length;
         TestContext.Out.WriteLine(FormattableString.Invariant($"coverage at {seeds} seeds: {coverage:F3}"));
         return coverage;
     }

@@ -10,7 +10,7 @@ public sealed class DivergedRunTests
         (string, int)[] hcu = [("hcu", 2), ("hcu", 3), ("hcu", 8), ("hcu", 12)];
         ComparedMetric alone = Judge(hcu), beside = Judge([.. hcu, ("rolling", 11), ("rolling", 9), ("rolling", 0)]);
 
-        Assert.That(alone.Others.Select(one => one.Verdict),
+        Assert.That(alone.Others.Select(verdict => verdict.Verdict),
             Is.EqualTo((VerdictKind[])[VerdictKind.Undecided, VerdictKind.Undecided, VerdictKind.Worse]));
         Assert.That(beside.Others[2].AdjustedP, Is.EqualTo(alone.Others[2].AdjustedP));
         Assert.That(beside.Others[2].Difference, Is.EqualTo(alone.Others[2].Difference));
@@ -28,8 +28,8 @@ public sealed class DivergedRunTests
         Assert.That(5 * ShareOf(runs).High, Is.EqualTo(exact.High).Within(1e-6));
         Assert.That(ShareOf(unequal), Is.EqualTo(ShareOf(Arm("a", 2))));
 
-        static Estimate ShareOf(Measurement[] some) =>
-            SetEstimate.Of(new SetSample("a", some), WindowMetrics.Diverged).Estimate!;
+        static Estimate ShareOf(Measurement[] selectedRuns) =>
+            SetEstimate.Of(new SetSample("a", selectedRuns), WindowMetrics.Diverged).Estimate!;
     }
 
     private static Measurement[] Arm(string set, int diverged) =>

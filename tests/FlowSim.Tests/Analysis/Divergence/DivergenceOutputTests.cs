@@ -129,7 +129,7 @@ public sealed class DivergenceOutputTests
         var record = RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer);
         PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
         IReadOnlyList<DivergenceCase> simulated = record.Measurement.Divergence!.Cases;
-        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(one => one?.Divergence?.DetectedAt is not null));
+        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(nodeCase => nodeCase?.Divergence?.DetectedAt is not null));
         Assert.That(RecordText.Read(RecordText.Write(record), run.Key).Measurement.Divergence!.Cases,
             Is.EqualTo(simulated));
         Assert.That(shard.Read(run.Id, shard.Write(record), run.Key).Measurement.Divergence!.Cases,
@@ -162,8 +162,8 @@ public sealed class DivergenceOutputTests
                 conditions: [ { name: crashy, faults: [ { crash: { nodes: [execution-003] }, during: 30s..35s } ] } ]
             """);
         var answer = Answered.Of(conditions);
-        Assert.That(answer.Result.Findings.Where(one => one.Code is "divergence")
-            .Select(one => (one.Scope.Condition, one.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
+        Assert.That(answer.Result.Findings.Where(finding => finding.Code is "divergence")
+            .Select(finding => (finding.Scope.Condition, finding.Evidence.Runs)), Is.EqualTo([("crashy", 2)]));
         Assert.That(answer.Parts.Answer, Has.Some.Match("^Nodes diverged in 2 of 2 runs .* under condition 'crashy'"));
         Assert.That(File.ReadLines(Path.Combine(conditions.Derived, "divergence-cases.csv")),
             Has.Exactly(2).Match("^tiny@crashy,base,.*,restart,.*,diverged,"));

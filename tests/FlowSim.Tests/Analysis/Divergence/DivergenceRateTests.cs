@@ -70,7 +70,7 @@ public sealed class DivergenceRateTests
         Assert.That(shortest.Arms[0].RunsHalted, Is.EqualTo(longer.Arms[0].RunsHalted));
 
         T Pick<T>(params T[] among) => among[random.Next(among.Length)];
-        static int Censored(DivergenceResult of) => of.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
+        static int Censored(DivergenceResult divergence) => divergence.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
     }
 
     [TestCase("0.000001", true)]
@@ -147,8 +147,8 @@ public sealed class DivergenceRateTests
         DivergenceArm arm = AssertCovers(1 - Math.Pow(0.997, 30 * 1.08 / 0.8), 110,
             ($"      mistakes: [ {Restore} ]\n", ""), (NewRules, "bugs: [ { name: slip, chance: 0.003 } ]"));
         (int, int)[] pool = [.. arm.Cases
-            .Where(one => one is { IsCounted: true, Case: { Role: Role.Execution, Kind: CaseKind.Upgrade } })
-            .GroupBy(one => one.Run).Select(run => (run.Count(one => one.DivergedInWindow), run.Count()))];
+            .Where(windowed => windowed is { IsCounted: true, Case: { Role: Role.Execution, Kind: CaseKind.Upgrade } })
+            .GroupBy(windowed => windowed.Run).Select(run => (run.Count(windowed => windowed.DivergedInWindow), run.Count()))];
         Assert.That(pool, Has.Some.EqualTo((4, 4)));
         Assert.That(((int[])[5, 10, 20, 40]).Select(seeds => CoverageTests.Coverage(pool, seeds)),
             Is.All.AtLeast(0.93));

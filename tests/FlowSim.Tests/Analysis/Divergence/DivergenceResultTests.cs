@@ -160,15 +160,15 @@ internal sealed class DivergenceResultTests
                         (CaseKind)random.Next(6), 200, random.Next(8) == 0 ? 210 : null, node))],
                     haltedAt: random.Next(6) == 0 ? 300 : null, seed: (ulong)seed,
                     set: FormattableString.Invariant($"strategy-number-{arm}"))]);
-            ComposedAnswer statement = UpgradeEvidence.Of(result, isShort: true);
+            ComposedAnswer answer = UpgradeEvidence.Of(result, isShort: true);
             using StringWriter terminal = new();
-            ComposedAnswerWriter.WriteTerminal(terminal, statement, null);
+            ComposedAnswerWriter.WriteTerminal(terminal, answer, null);
             Assert.That(terminal.ToString().Split('\n'), Has.All.Length.AtMost(100));
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
-            Assert.That(statement.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),
+            Assert.That(answer.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),
                 Is.EqualTo(halted.Length > 0), terminal.ToString());
-            Assert.That(statement.Diagnostics.Where(one => one.Code is "halt").SelectMany(one => one.Occurrences)
-                    .Select(one => (one.Scope.Set, one.Evidence.Runs)),
+            Assert.That(answer.Diagnostics.Where(finding => finding.Code is "halt").SelectMany(finding => finding.Occurrences)
+                    .Select(occurrence => (occurrence.Scope.Set, occurrence.Evidence.Runs)),
                 Is.EquivalentTo(halted.Select(arm => (arm.Set, arm.Halts.Count))));
         }
     }

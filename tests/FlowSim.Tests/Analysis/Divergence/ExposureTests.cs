@@ -152,11 +152,11 @@ public sealed class ExposureTests
                   restores: { every: 2m, backup-age: 4m }
             """, "--seeds", "2");
         CountedRun[] runs = [.. answer.Arm("hcu").Counted];
-        WindowedCase[] all = [.. runs.SelectMany(run => run.Cases.Where(one => run.Rule.Exposes(one.Case)))];
+        WindowedCase[] all = [.. runs.SelectMany(run => run.Cases.Where(windowed => run.Rule.Exposes(windowed.Case)))];
         WindowedCase[] repeats = [.. all.Except(runs.SelectMany(run => run.Exposed))];
         Assert.That(repeats, Is.Not.Empty);
-        Assert.That(runs.SelectMany(run => run.Exposed).Select(one => (one.Run, one.Case.Node)),
-            Is.SupersetOf(repeats.Select(one => (one.Run, one.Case.Node)).Distinct()));
+        Assert.That(runs.SelectMany(run => run.Exposed).Select(windowed => (windowed.Run, windowed.Case.Node)),
+            Is.SupersetOf(repeats.Select(windowed => (windowed.Run, windowed.Case.Node)).Distinct()));
     }
 
     [Test, Long]
@@ -205,7 +205,7 @@ public sealed class ExposureTests
         var named = Answered.Of(tiny, "--figures");
         Assert.That(Rows(), Is.EquivalentTo(unnamed));
         Assert.That(named.Result.Limits.Select(limit => limit.State), Has.Some.EqualTo(LimitState.Broken));
-        Assert.That(named.Result.Contrasts.Select(one => one.Metric), Does.Contain(ExposureMetrics.Diverged.Name));
+        Assert.That(named.Result.Contrasts.Select(contrast => contrast.Metric), Does.Contain(ExposureMetrics.Diverged.Name));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("Risk per exposed start"));
 
         File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
@@ -214,7 +214,7 @@ public sealed class ExposureTests
         tiny.Call("check", "--workers", "1");
         using var check = JsonDocument.Parse(File.ReadAllText(Directory.GetFiles(
             Path.GetDirectoryName(tiny.Scenario)!, CheckFiles.Json, SearchOption.AllDirectories).Single()));
-        JsonElement moved = check.RootElement.All("moved").Single(one => one.Text("metric") is "exposed-starts");
+        JsonElement moved = check.RootElement.All("moved").Single(json => json.Text("metric") is "exposed-starts");
         Assert.That(moved.GetProperty("before").GetDouble(), Is.Positive);
         Assert.That(moved.GetProperty("tonight").GetDouble(), Is.Zero);
 
@@ -269,8 +269,8 @@ public sealed class ExposureTests
     public void A_halt_in_a_stratum_is_counted_once()
     {
         ScenarioResult result = Answered.Of(Answered.Case("halt-in-a-stratum")).Result;
-        Assert.That(result.Findings.Where(one => one.Code is "halt").Sum(one => one.Evidence.Runs),
-            Is.Positive.And.EqualTo(result.Samples.SelectMany(one => one.Runs).Count(Harm.EndsHalted)));
+        Assert.That(result.Findings.Where(finding => finding.Code is "halt").Sum(finding => finding.Evidence.Runs),
+            Is.Positive.And.EqualTo(result.Samples.SelectMany(scope => scope.Runs).Count(Harm.EndsHalted)));
     }
 
     [Test, Long]
@@ -294,7 +294,7 @@ public sealed class ExposureTests
         int compared = 0;
         foreach (Scenario study in files.SelectMany(file => ShippedFile.Load(file).Scenarios))
         {
-            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(one => one.Text)))
+            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(factorLevel => factorLevel.Text)))
                 .Where(level => level.Select(arm => arm.Strategy)
                     .Distinct().Skip(1).Any()))
             {
@@ -307,11 +307,11 @@ public sealed class ExposureTests
 
         static (long, long, SimDuration?, int) Assumed(Scenario study, string name)
         {
-            ParameterSet set = study.Sets.Single(one => one.Name == name);
-            RunSpec run = Plan.BySeed(study, set, isWatched: false)(1).Spec;
+            ParameterSet set = study.Sets.Single(parameterSet => parameterSet.Name == name);
+            RunSpec run = Plan.BySeed(study, set, checksInvariants: false)(1).Spec;
             Image image = run.Upgrade!.Images[^1];
             return (image.Bugs.Sum(bug => bug.ChancePerBillion),
-                image.Behaviours.Sum(one => one.Behaviour.SensitivityPerBillion),
+                image.Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion),
                 run.Upgrade.Operators.Restores?.MeanBetween, run.Nodes.Count(node => node.FirstEpoch > 0));
         }
     }

@@ -92,7 +92,7 @@ internal sealed class GeneratedNeighbourTests
                 + "execution-and-verification }, "
                 + "restarts: { every: upgrade, for: 5m, of: { role: execution, count: 1 }, returns-with: new-image }",
             Nodes)).Result.Divergence!;
-        WindowedCase back = result.Arms[0].Cases.Single(one => RateMetrics.Rejoin.Counts(one.Case));
+        WindowedCase back = result.Arms[0].Cases.Single(windowed => RateMetrics.Rejoin.Counts(windowed.Case));
 
         Assert.That(back.Case.Exposure!.Value.Until ?? back.RunEnd, Is.GreaterThan(result.Window.Until));
         Assert.That(back.Outcome, Is.EqualTo(outcome));
@@ -107,11 +107,11 @@ internal sealed class GeneratedNeighbourTests
     }
 
     /// <summary>The difference between two shares of equally many runs, in standard errors.</summary>
-    private static double Distance(Frequency one, Frequency other)
+    private static double Distance(Frequency frequency, Frequency other)
     {
-        double pooled = (one.Events + other.Events) / (2.0 * one.Total);
-        int difference = Math.Abs(one.Events - other.Events);
-        return difference == 0 ? 0 : difference / Math.Sqrt(2 * one.Total * pooled * (1 - pooled));
+        double pooled = (frequency.Events + other.Events) / (2.0 * frequency.Total);
+        int difference = Math.Abs(frequency.Events - other.Events);
+        return difference == 0 ? 0 : difference / Math.Sqrt(2 * frequency.Total * pooled * (1 - pooled));
     }
 
     /// <summary>A random study whose set <c>mine</c> diverges in some runs, but not in all.</summary>

@@ -87,22 +87,22 @@ public sealed class NetworkReferenceTests
             Results trace = new();
             DivergenceLog log = observer.Measure(Simulation.Run(run.Spec, [observer, trace])).Divergence!;
             DivergenceCase[] diverged =
-                [.. log.Cases.Where(one => one is { Role: Role.Execution, Divergence: not null })];
+                [.. log.Cases.Where(nodeCase => nodeCase is { Role: Role.Execution, Divergence: not null })];
             Assert.That(log.WrongSealAt, Is.Null, run.Name);
-            if (trace.Executed.GroupBy(one => one.Result.BlockId)
-                .All(block => block.DistinctBy(one => one.Result.Id).Count() == 1))
+            if (trace.Executed.GroupBy(entry => entry.Result.BlockId)
+                .All(block => block.DistinctBy(entry => entry.Result.Id).Count() == 1))
             {
                 Assert.That(diverged, Is.Empty, run.Name);
                 unanimous += log.Heights!.UnplannedChange is null ? 0 : 1;
             }
 
             string[] contradicting = [.. trace.Executed
-                .Where(one => trace.Sealed.TryGetValue(one.Result.BlockId, out ResultId id) && id != one.Result.Id)
-                .Select(one => run.Spec.Nodes[one.Node].Name).Distinct()];
-            Assert.That(diverged.Where(one => one.Divergence!.Height <= log.Heights!.Sealed).Select(one => one.Node)
+                .Where(entry => trace.Sealed.TryGetValue(entry.Result.BlockId, out ResultId id) && id != entry.Result.Id)
+                .Select(entry => run.Spec.Nodes[entry.Node].Name).Distinct()];
+            Assert.That(diverged.Where(nodeCase => nodeCase.Divergence!.Height <= log.Heights!.Sealed).Select(nodeCase => nodeCase.Node)
                 .Distinct(), Is.EquivalentTo(contradicting), run.Name);
-            Assert.That(diverged.Where(one => one is { Kind: CaseKind.Restore, Group.IsImageNew: true })
-                .Select(one => one.Group!.Value.IsStateOld), Has.All.True, run.Name);
+            Assert.That(diverged.Where(nodeCase => nodeCase is { Kind: CaseKind.Restore, Group.IsImageNew: true })
+                .Select(nodeCase => nodeCase.Group!.Value.IsStateOld), Has.All.True, run.Name);
             split += contradicting.Length > 0 ? 1 : 0;
         }
 
@@ -129,7 +129,7 @@ public sealed class NetworkReferenceTests
     private static string Text(string executors, string verifiers, string newImage)
     {
         IEnumerable<string> On(string role, string images) =>
-            images.Index().Where(one => one.Item == 'n').Select(one => Invariant($"{role}-{one.Index + 1:000}"));
+            images.Index().Where(entry => entry.Item == 'n').Select(entry => Invariant($"{role}-{entry.Index + 1:000}"));
         string nodes = string.Join(", ", On("execution", executors).Concat(On("verification", verifiers)));
         return Invariant($$"""
             format: 2
@@ -159,7 +159,7 @@ public sealed class NetworkReferenceTests
     private static string Marks(DivergenceLog log, int executors, int verifiers)
     {
         string Of(string role, int count) => string.Concat(Enumerable.Range(1, count).Select(node => log.Cases.Any(
-            one => one.Divergence is not null && one.Node == Invariant($"{role}-{node:000}")) ? 'x' : '-'));
+            nodeCase => nodeCase.Divergence is not null && nodeCase.Node == Invariant($"{role}-{node:000}")) ? 'x' : '-'));
         return $"{Of("execution", executors)} {Of("verification", verifiers)}";
     }
 

@@ -39,8 +39,8 @@ public sealed class OrderingTests
             from isNew in (bool[])[false, true]
             select Of(what, at, isNew, stateAt, role);
         Assert.That(classified.Distinct(), Is.EquivalentTo(Ordering.All));
-        Assert.That(Ordering.All.CountBy(one => one.Role).Select(role => role.Value), Is.EqualTo((int[])[42, 36]));
-        Assert.That(Ordering.All.Select(one => (one.Role, one.Name)), Is.Unique);
+        Assert.That(Ordering.All.CountBy(ordering => ordering.Role).Select(role => role.Value), Is.EqualTo((int[])[42, 36]));
+        Assert.That(Ordering.All.Select(ordering => (ordering.Role, ordering.Name)), Is.Unique);
         Assert.That(Of(Restore, 80, true, 10).Name, Is.EqualTo("restore-after-activation-from-before-activation-new"));
     }
 
@@ -50,11 +50,11 @@ public sealed class OrderingTests
     {
         foreach ((OrderingEvent what, int at, bool isNew, int stateAt, bool diverges) in Scripted)
         {
-            Ordering one = Of(what, at, isNew, stateAt);
-            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), one) == OrderingOutcome.Diverges,
-                Is.EqualTo(diverges), one.Name);
-            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.ProtocolVersion), one),
-                Is.EqualTo(isNew ? OrderingOutcome.Correct : OrderingOutcome.Stops), one.Name);
+            Ordering ordering = Of(what, at, isNew, stateAt);
+            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), ordering) == OrderingOutcome.Diverges,
+                Is.EqualTo(diverges), ordering.Name);
+            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.ProtocolVersion), ordering),
+                Is.EqualTo(isNew ? OrderingOutcome.Correct : OrderingOutcome.Stops), ordering.Name);
         }
     }
 
@@ -69,12 +69,12 @@ public sealed class OrderingTests
     [Long]
     public void Every_strategy_but_a_spork_is_a_column()
     {
-        string[] names = [.. StrategySetup.All.Except([StrategySetup.Spork]).Select(one => one.Name)];
+        string[] names = [.. StrategySetup.All.Except([StrategySetup.Spork]).Select(setup => setup.Name)];
         Scenario scenario = ScenarioFile.Of("s.yaml",
             Text($"orderings: all, strategies: [{string.Join(", ", names)}]")).Scenarios[0];
-        Assert.That(scenario.Grid!.Text.Strategies.Select(one => one.Name.Text), Is.EqualTo(names));
-        Assert.That(scenario.Grid.Text.Cases.Select(one => one.Name.Text),
-            Is.SupersetOf(Ordering.All.Select(one => one.Name).Distinct()));
+        Assert.That(scenario.Grid!.Text.Strategies.Select(layer => layer.Name.Text), Is.EqualTo(names));
+        Assert.That(scenario.Grid.Text.Cases.Select(layer => layer.Name.Text),
+            Is.SupersetOf(Ordering.All.Select(ordering => ordering.Name).Distinct()));
     }
 
     [Test]

@@ -36,7 +36,7 @@ public sealed class OverloadTests
         (int code, string json, string error) = tiny.Call("run", "--workers", "1", "--json");
         Assert.That(code, Is.Zero, error);
         Assert.That(JsonDocument.Parse(json).RootElement.All("scenarios").Select(scenario => string.Join(' ',
-                scenario.All("problems").Select(one => $"{one.Text("kind")}:{one.Text("metric")}"))),
+                scenario.All("problems").Select(element => $"{element.Text("kind")}:{element.Text("metric")}"))),
             Is.EqualTo((string[])["overload:", "overload:execution-load"]));
         string output = tiny.AsTyped("run").Output;
         Assert.That(Regex.Count(output, @"\[overload\] +yes$", RegexOptions.Multiline), Is.EqualTo(2));

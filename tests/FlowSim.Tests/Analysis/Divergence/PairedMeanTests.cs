@@ -96,12 +96,12 @@ public sealed class PairedMeanTests
     [Test]
     public void A_halt_eliminates_no_arm_and_a_rare_one_does_not_prolong_the_study()
     {
-        StudyComparison judged = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
+        StudyComparison comparison = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, i == 0 ? 1.0 : 0))));
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Assert.That(result.Decision!.Winners, Is.EqualTo((string[])["safe"]));
-        Assert.That(result.Drawbacks.Select(one => one.Contrast.Metric), Is.EqualTo((string[])["halted"]));
-        Assert.That(judged.NextSeeds(500), Is.Null);
+        Assert.That(result.Drawbacks.Select(drawback => drawback.Contrast.Metric), Is.EqualTo((string[])["halted"]));
+        Assert.That(comparison.NextSeeds(500), Is.Null);
     }
 
     [Test]

@@ -47,8 +47,8 @@ public sealed class RiskFormulaTests
         {
             var summary = RiskCurveSummary.Of(curve);
             (int diverged, double expected) = (summary.Diverged, summary.Expected);
-            double deviation = Math.Sqrt(curve.Starts.GroupBy(one => one.Start.Run)
-                .Sum(run => Variance([.. run.Select(one => curve.At(one.SecondsBehind))])));
+            double deviation = Math.Sqrt(curve.Starts.GroupBy(exposedStart => exposedStart.Start.Run)
+                .Sum(run => Variance([.. run.Select(start => curve.At(start.SecondsBehind))])));
             string figures = Invariant($"{curve.Change.Share:P4}: {diverged} of {curve.Starts.Count} diverged, ")
                 + Invariant($"{expected:F1} ± {deviation:F1} expected");
             TestContext.Out.WriteLine(figures);
@@ -60,5 +60,5 @@ public sealed class RiskFormulaTests
     /// <summary>The variance of a run's divergences. Its nodes meet the same changed chunks, so if one diverges, all
     /// that are further behind do.</summary>
     private static double Variance(double[] risks) =>
-        risks.Sum(one => risks.Sum(other => Math.Min(one, other) - one * other));
+        risks.Sum(risk => risks.Sum(other => Math.Min(risk, other) - risk * other));
 }

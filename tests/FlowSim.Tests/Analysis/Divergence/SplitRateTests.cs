@@ -76,12 +76,12 @@ internal sealed class SplitRateTests
     [Test]
     public void A_restored_node_resumes_from_the_height_of_its_backup()
     {
-        DivergenceCase[] cases = [.. Simulated(Restored).Result.Arms[0].Cases.Select(one => one.Case)
-            .Where(one => one.Role == Role.Execution)];
-        Assert.That(cases.Where(one => one.Kind == CaseKind.Restore)
-                .Select(one => (one.Group, one.Divergence!.Height - one.StateHeight)),
+        DivergenceCase[] cases = [.. Simulated(Restored).Result.Arms[0].Cases.Select(windowed => windowed.Case)
+            .Where(nodeCase => nodeCase.Role == Role.Execution)];
+        Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Restore)
+                .Select(nodeCase => (nodeCase.Group, nodeCase.Divergence!.Height - nodeCase.StateHeight)),
             Is.Not.Empty.And.All.EqualTo(((CaseGroup?)TooNew, (ulong?)1)));
-        Assert.That(cases.Where(one => one.Kind == CaseKind.Upgrade).Select(one => (one.Group, one.StateHeight)),
+        Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Upgrade).Select(nodeCase => (nodeCase.Group, nodeCase.StateHeight)),
             Is.Not.Empty.And.All.EqualTo(((CaseGroup?)New, (ulong?)99)));
     }
 
@@ -109,9 +109,9 @@ internal sealed class SplitRateTests
             .But(("name: study", "name: tiny")));
         (int code, string output, _) = tiny.Run("--figures");
         JsonElement role = tiny.Result().GetProperty("divergenceRates").All("arms")[0].All("roles")
-            .Single(one => one.Text("role") is "execution");
-        JsonElement late = role.All("cases").Single(one => one.Text("kind") is "join").All("groups")
-            .Single(one => !one.GetProperty("isStateOld").GetBoolean());
+            .Single(json => json.Text("role") is "execution");
+        JsonElement late = role.All("cases").Single(json => json.Text("kind") is "join").All("groups")
+            .Single(json => !json.GetProperty("isStateOld").GetBoolean());
         int stuck = late.GetProperty("stuck").GetInt32();
         Assert.That((code, late.GetProperty("diverged").GetProperty("total").GetInt32()), Is.EqualTo((0, 0)));
         Assert.That(stuck, Is.Positive.And.EqualTo(role.GetProperty("stuck").GetProperty("events").GetInt32()));

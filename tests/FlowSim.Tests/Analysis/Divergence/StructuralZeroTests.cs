@@ -55,10 +55,10 @@ public sealed class StructuralZeroTests
             "processing: { load-state: 8s }");
         RunSpec plan = Plan.Of(ScenarioFile.Of("s.yaml", text))[0].Spec;
         DivergenceCase[] cases = [.. UpgradeTexts.Simulated(text).Runs[0].Divergence!.Cases];
-        Assert.That(cases.Where(one => one.Kind == CaseKind.Restart), Is.Not.Empty);
-        Assert.That(cases.Where(one => one is not { Divergence: null, Exposure: null })
-            .Where(one => StructuralZeros.Find([plan], one.Role, one.Kind,
-                one.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : one.Group) is not null), Is.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Restart), Is.Not.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase is not { Divergence: null, Exposure: null })
+            .Where(nodeCase => StructuralZeros.Find([plan], nodeCase.Role, nodeCase.Kind,
+                nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group) is not null), Is.Empty);
     }
 
     private static RunSpec PlanOf(string study) => SomeStudy.Runs($"strategies: {study}")[0].Spec;

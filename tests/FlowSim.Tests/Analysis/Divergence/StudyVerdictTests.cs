@@ -46,7 +46,7 @@ public sealed class StudyVerdictTests
         Assert.That(result.Texts("sets"), Is.EqualTo((string[])[Hcu, Versions]));
         Assert.That(result.GetProperty("decision").Texts("winners"), Is.EqualTo((string[])[Versions]));
         Assert.That(result.GetProperty("bestInFlowGo").Texts("winners"), Is.EqualTo((string[])[Hcu]));
-        JsonElement gain = result.All("contrasts").First(one => one.Text("metric") is "diverged-execution-share");
+        JsonElement gain = result.All("contrasts").First(json => json.Text("metric") is "diverged-execution-share");
         JsonElement nodes = result.GetProperty("divergenceRates").All("arms").First().All("roles")
             .First(role => role.Text("role") is "execution").GetProperty("diverged").GetProperty("share");
         Assert.That((gain.Text("set"), gain.Text("verdict")), Is.EqualTo((Versions, "better")));
@@ -81,10 +81,10 @@ public sealed class StudyVerdictTests
         (int code, _, string error) = tiny.Run();
         JsonElement result = tiny.Result();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed), error);
-        Assert.That(result.All("problems").Where(one => one.Text("kind") is "expectation-missed")
-            .Select(one => one.Text("set")), Is.EqualTo((string[])[Hcu, Hcu]), "also under the condition");
-        Assert.That(result.All("limits").Select(one => one.Text("set")), Is.Not.Empty.And.All.EqualTo(Hcu));
-        Assert.That(result.All("contrasts").Select(one => one.Text("condition")).Distinct(),
+        Assert.That(result.All("problems").Where(json => json.Text("kind") is "expectation-missed")
+            .Select(json => json.Text("set")), Is.EqualTo((string[])[Hcu, Hcu]), "also under the condition");
+        Assert.That(result.All("limits").Select(json => json.Text("set")), Is.Not.Empty.And.All.EqualTo(Hcu));
+        Assert.That(result.All("contrasts").Select(json => json.Text("condition")).Distinct(),
             Is.EqualTo((string[])["calm", "slow"]));
     }
 
@@ -102,8 +102,8 @@ public sealed class StudyVerdictTests
         int age = Array.IndexOf(rows[0], "backup-age"), share = Array.IndexOf(rows[0], "chunks-affected");
         Assert.That(rows.Where(row => row.Contains("halted"))
             .Select(row => $"{row[age]} {row[share]}"),
-            Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(one => (string[])
-                [one, one])));
+            Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(text => (string[])
+                [text, text])));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text,
             Does.Contain("Chunks affected 10%").And.Contain("protocol-version"));
 
@@ -157,7 +157,7 @@ public sealed class StudyVerdictTests
             FitRun.WithOnly(InputFile.BuiltIn("Profiles", "mainnet-2026.yaml"), "jitter=triple").Text);
         (int code, _, string error) = tiny.Call("sensitivity", "--workers", "1");
         Assert.That(code, Is.AnyOf(ExitCode.Ok, ExitCode.ExpectationMissed), error);
-        Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(one => one.Text("metric")),
+        Assert.That(tiny.Result().GetProperty("sensitivity").All("answers").Select(json => json.Text("metric")),
             Is.EquivalentTo(WindowMetrics.Primary));
     }
 }

@@ -27,7 +27,7 @@ public sealed class StageLoadTests
     public void A_run_is_overloaded_only_if_execution_cannot_keep_up(string name, bool isOverloaded)
     {
         ScenarioResult result = Simulate.Yaml(AnswerCases.Text(name)).Scenarios.Single();
-        Assert.That(result.Problems.Any(one => one.Kind is ProblemKind.Overload), Is.EqualTo(isOverloaded));
+        Assert.That(result.Problems.Any(problem => problem.Kind is ProblemKind.Overload), Is.EqualTo(isOverloaded));
         foreach (Measurement run in result.Samples[0].Runs)
         {
             Assert.That(run["execution-load"], isOverloaded ? Is.GreaterThan(5) : Is.EqualTo(1));

@@ -67,7 +67,7 @@ public sealed class StageTimesTests
     public void A_planted_delay_lengthens_its_own_stage_most(string stage, string switches, string more)
     {
         (LatencyBudget usual, LatencyBudget slow) = (Usual.Value, Budget(switches, more));
-        Assert.That(StageText.All.MaxBy(one => slow.Seconds(one.Stage) - usual.Seconds(one.Stage))!.Name,
+        Assert.That(StageText.All.MaxBy(text => slow.Seconds(text.Stage) - usual.Seconds(text.Stage))!.Name,
             Is.EqualTo(stage));
     }
 
@@ -121,11 +121,11 @@ public sealed class StageTimesTests
         foreach ((Observers single, TransactionId id) in watch.Singles.Zip(watch.Submitted.Keys))
         {
             if (!watch.Took.TryGetValue(id, out long nanoseconds)) continue;
-            LatencyBudget own = single.At(later)!;
-            Assert.That(own.Microseconds.Sum(), Is.EqualTo(nanoseconds / 1_000));
-            Assert.That(own.Microseconds, Has.None.Negative);
-            Assert.That(own.Seconds(LatencyStage.Execution), Is.Positive);
-            Assert.That(own.Seconds(LatencyStage.WaitForRequestTick),
+            LatencyBudget budget = single.At(later)!;
+            Assert.That(budget.Microseconds.Sum(), Is.EqualTo(nanoseconds / 1_000));
+            Assert.That(budget.Microseconds, Has.None.Negative);
+            Assert.That(budget.Seconds(LatencyStage.Execution), Is.Positive);
+            Assert.That(budget.Seconds(LatencyStage.WaitForRequestTick),
                 Is.AtMost(spec.Pipeline!.Verification.RequestInterval.TotalSeconds));
         }
     }
@@ -191,7 +191,7 @@ public sealed class StageTimesTests
         /// <summary>Each sealed transaction's time to seal, in nanoseconds.</summary>
         public Dictionary<TransactionId, long> Took { get; } = [];
 
-        public IEnumerable<IStageProbe> StageProbes => Singles.Prepend(All).Select(one => one.Stages);
+        public IEnumerable<IStageProbe> StageProbes => Singles.Prepend(All).Select(observers => observers.Stages);
 
         public void On(in TraceEvent entry)
         {

@@ -57,7 +57,7 @@ public sealed class ControllerChartTests
             + "during: 10s..30s } ]\n    sets:"));
         tiny.Run("--seed", "1");
         tiny.Run("--seed", "2");
-        JsonElement seed = tiny.Html().All("pictures").Single(one => one.Text("kind") is "controller").All("seeds")[0];
+        JsonElement seed = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller").All("seeds")[0];
         Assert.That(seed.GetProperty("seed").GetInt32(), Is.EqualTo(2), "the seed that the call asked for");
 
         PlannedRun planned = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
@@ -127,7 +127,7 @@ public sealed class ControllerChartTests
         Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over (s)" : $"over (s, {scale})"));
 
         static double[] Numbers(string text) =>
-            [.. text.Split(' ').Select(one => double.Parse(one, CultureInfo.InvariantCulture))];
+            [.. text.Split(' ').Select(candidate => double.Parse(candidate, CultureInfo.InvariantCulture))];
     }
 
     /// <remarks>The runs are noisier than real ones, and long enough that longer ones add nothing.</remarks>
@@ -142,11 +142,11 @@ public sealed class ControllerChartTests
                    (IReadOnlyList<FactorLevel>)[new("KI", $"{ki}", ki), new("KP", $"{kp}", kp)]),
         ];
         Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
-        var judged = StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
+        var comparison = StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
-        PageScenario page = new PageScenario("sweep", "", judged.Study.Sets, new PageCommand("s.yaml", ""),
-            [.. PageScenario.PicturesOf(judged, runs, null), chart, Sliders.Of(sets)!],
-            EffectSizeChart.Of(judged, new HashSet<string>())).With(SetEvaluation.Evaluate(judged), judged);
+        PageScenario page = new PageScenario("sweep", "", comparison.Study.Sets, new PageCommand("s.yaml", ""),
+            [.. PageScenario.PicturesOf(comparison, runs, null), chart, Sliders.Of(sets)!],
+            EffectSizeChart.Of(comparison, new HashSet<string>())).With(SetEvaluation.Evaluate(comparison), comparison);
         Assert.That(chart.Seeds[0].Sets.Select(lane => lane.IsCut), Is.All.True);
         Assert.That(SomePage.Of([page]), Has.Length.LessThan(5_000_000));
     }

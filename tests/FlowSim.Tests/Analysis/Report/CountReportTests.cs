@@ -133,10 +133,10 @@ public sealed class CountReportTests
     [Test]
     public void A_difference_of_counts_is_a_mean_without_an_interval()
     {
-        StudyComparison judged = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
-        Assert.That(CompareTable.Build(judged, metric => metric == Count).Rows.Single()[4],
+        StudyComparison comparison = Judge([.. Runs("a", 0, 0, 1, 0, 0), .. Runs("b", 6, 0, 0, 5, 0)]);
+        Assert.That(CompareTable.Build(comparison, metric => metric == Count).Rows.Single()[4],
             Is.EqualTo("mean +2.00; higher in 2, lower in 1 of 5 pairs"));
-        SummaryTable stacked = StackedTable.Build(judged, metric => metric == Count);
+        SummaryTable stacked = StackedTable.Build(comparison, metric => metric == Count);
         Assert.That(stacked.Header[1], Is.EqualTo("per run, n=5"));
         Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
     }

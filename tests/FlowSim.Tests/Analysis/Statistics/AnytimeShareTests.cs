@@ -31,7 +31,7 @@ public sealed class AnytimeShareTests
                 Estimate known = Proportion.Anytime(events, runs - unknown, unknown);
                 Estimate[] possible = whole[events..(events + unknown + 1)];
                 Assert.That((known.Low, known.High),
-                    Is.EqualTo((possible.Min(one => one.Low), possible.Max(one => one.High))));
+                    Is.EqualTo((possible.Min(estimate => estimate.Low), possible.Max(estimate => estimate.High))));
             }
         }
     }

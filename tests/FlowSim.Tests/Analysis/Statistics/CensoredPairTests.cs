@@ -25,10 +25,10 @@ public sealed class CensoredPairTests
     [TestCase(3, 8, VerdictKind.Undecided, 20)]
     [TestCase(5, 8, VerdictKind.Incomplete, null)]
     [TestCase(1, 12.05, VerdictKind.Incomplete, null)]
-    public void Seeds_are_added_while_they_can_decide(int censored, double wait, VerdictKind claim, int? next)
+    public void Seeds_are_added_while_they_can_decide(int censored, double wait, VerdictKind verdict, int? next)
     {
         StudyComparison study = Judge(10, seed => seed <= censored ? AtLeast(wait) : wait);
-        Assert.That((study.Metrics[0].Others[0].Verdict, study.NextSeeds(200)), Is.EqualTo((claim, next)));
+        Assert.That((study.Metrics[0].Others[0].Verdict, study.NextSeeds(200)), Is.EqualTo((verdict, next)));
     }
 
     [Test]
@@ -44,11 +44,11 @@ public sealed class CensoredPairTests
     [TestCase("halted", "other", VerdictKind.Incomplete)]
     [TestCase(CensoredValues.HaltedAtEnd, "other", VerdictKind.Incomplete)]
     [TestCase("halted", "base", VerdictKind.Better)]
-    public void Typical_runs_do_not_favour_the_set_that_halts(string halted, string set, VerdictKind claim)
+    public void Typical_runs_do_not_favour_the_set_that_halts(string halted, string set, VerdictKind verdict)
     {
         Measurement[] runs = [.. Judge(40, seed => seed == 1 ? AtLeast(8) : 8).Runs.Select(run =>
             (run.Key.Set, run.Key.Seed) == (set, 1) ? run with { Values = [.. run.Values, new(halted, 1)] } : run)];
-        Assert.That(Verdict(Pair(runs)), Is.EqualTo(claim));
+        Assert.That(Verdict(Pair(runs)), Is.EqualTo(verdict));
     }
 
     [Test]

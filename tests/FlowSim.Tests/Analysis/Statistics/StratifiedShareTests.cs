@@ -26,7 +26,7 @@ public sealed class StratifiedShareTests
                 new StratumCount(schedules[h], Binomial.Sample(random, risk, Runs), Runs))];
             total += Covers(StratifiedShare.Sum(strata, _ => true), Enumerable.Range(0, 4));
             part += Covers(StratifiedShare.Part(strata[0], Schedules, strata.Length), [0]);
-            rest += Covers(StratifiedShare.Sum(strata, one => one.Events == 0),
+            rest += Covers(StratifiedShare.Sum(strata, count => count.Events == 0),
                 Enumerable.Range(0, 4).Where(h => strata[h].Events == 0));
         }
 
@@ -118,7 +118,7 @@ public sealed class StratifiedShareTests
     public void Strata_that_are_too_rare_or_too_many_are_merged(int[] schedules, string expected)
     {
         IReadOnlyList<ScreenedStratum> strata = OrderingScreening.Merged(schedules);
-        Assert.That(string.Join('|', strata.Select(one => one.LostNodes)), Is.EqualTo(expected));
-        Assert.That(strata.Sum(one => one.Weight), Is.EqualTo(1).Within(1e-12));
+        Assert.That(string.Join('|', strata.Select(stratum => stratum.LostNodes)), Is.EqualTo(expected));
+        Assert.That(strata.Sum(stratum => stratum.Weight), Is.EqualTo(1).Within(1e-12));
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Tests.Generated;
 internal sealed record JudgedSample(string Set, string Row, string? Condition, IReadOnlyList<TraceJudge> Runs)
 {
     public IEnumerable<ClearSymptom> Clear => Runs.SelectMany(run => run.Clear)
-        .Where(one => !one.NeedsAllRuns || Runs.All(run => run.Clear.Any(same => same.Kind == one.Kind)));
+        .Where(symptom => !symptom.NeedsAllRuns || Runs.All(run => run.Clear.Any(same => same.Kind == symptom.Kind)));
 
     /// <summary>Whether any symptom would be a false alarm.</summary>
     public bool IsHealthy => Runs.All(run => run.Possible.Count == 0);
@@ -48,7 +48,7 @@ internal sealed class AnswerAudit
 
     /// <summary>The gravest symptom of each set and condition that has any.</summary>
     public IEnumerable<SymptomKind> Gravest =>
-        Samples.Where(sample => sample.Clear.Any()).Select(sample => sample.Clear.Min(one => one.Kind));
+        Samples.Where(sample => sample.Clear.Any()).Select(sample => sample.Clear.Min(symptom => symptom.Kind));
 
     public IEnumerable<string> Violations => Samples.SelectMany(sample =>
             sample.Clear.SelectMany(symptom => Omissions(sample, symptom)).Concat(FalseAlarms(sample))
@@ -128,7 +128,7 @@ internal sealed class AnswerAudit
 
     /// <summary>The symptoms that result.json gives a sample.</summary>
     private IEnumerable<SymptomKind> Health(JudgedSample sample) => result.Items("health")
-        .Single(one => (one.Text("set"), one.At("condition")?.GetString()) == (sample.Set, sample.Condition))
+        .Single(json => (json.Text("set"), json.At("condition")?.GetString()) == (sample.Set, sample.Condition))
         .Items("symptoms").Select(symptom => symptom.Text("kind")!.Replace("-", ""))
         .Select(name => Enum.Parse<SymptomKind>(name, ignoreCase: true));
 }

@@ -17,8 +17,8 @@ public sealed class FailedScriptTests
     {
         RestartedNetwork run = Run($"switches: {{ script-execution: {mode} }}");
 
-        Assert.That(run.Heard<Notice.ScriptAnswered>().Select(one => one.Notice.Height.Value)
-            .Concat(run.Heard<Notice.ScriptExecuted>().Select(one => one.Notice.At.Height.Value)), Does.Contain(0UL));
+        Assert.That(run.Heard<Notice.ScriptAnswered>().Select(entry => entry.Notice.Height.Value)
+            .Concat(run.Heard<Notice.ScriptExecuted>().Select(entry => entry.Notice.At.Height.Value)), Does.Contain(0UL));
         Assert.That((run.Metrics["scripts-refused"], run.Metrics["scripts-wrong"]), Is.EqualTo((0d, 0d)));
     }
 
@@ -26,7 +26,7 @@ public sealed class FailedScriptTests
     public void A_partition_fails_the_same_scripts_with_and_without_an_upgrade()
     {
         RestartedNetwork run = Run("clusters: 1", CutOff);
-        int failed = run.Heard<Notice.ScriptAnswered>().Count(one => one.Notice.State is null);
+        int failed = run.Heard<Notice.ScriptAnswered>().Count(entry => entry.Notice.State is null);
 
         Assert.That(failed, Is.GreaterThan(10));
         Assert.That(run.Metrics["scripts-refused"], Is.EqualTo(failed));
@@ -39,7 +39,7 @@ public sealed class FailedScriptTests
         RestartedNetwork run = Run("clusters: 1", "faults: [{ crash: { role: access }, during: 15s.. }]");
 
         Assert.That(run.Metrics["scripts-refused"],
-            Is.Positive.And.EqualTo(run.Heard<Notice.Unanswered>().Count(one => one.Notice.Call.IsScript)));
+            Is.Positive.And.EqualTo(run.Heard<Notice.Unanswered>().Count(entry => entry.Notice.Call.IsScript)));
     }
 
     [Test]
@@ -49,7 +49,7 @@ public sealed class FailedScriptTests
             + "{ name: bad, of: { role: verification }, sensitivity: 1 }]");
 
         Assert.That(run.Metrics["scripts-wrong"],
-            Is.Positive.And.EqualTo(run.Heard<Notice.ScriptAnswered>().Count(one => one.Notice.Height.Value > 0)));
+            Is.Positive.And.EqualTo(run.Heard<Notice.ScriptAnswered>().Count(entry => entry.Notice.Height.Value > 0)));
     }
 
     [Test]

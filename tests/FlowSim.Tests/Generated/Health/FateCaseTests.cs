@@ -100,7 +100,7 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated(Refusing, "seeds: 1..3", "decides: [sealing-lag]",
             "sets: [ { name: usual }, { name: fast, processing: { execute-block: 10ms } } ]");
-        FindingGroup loss = FindingCatalogue.DetectAll(result, isShort: true).Single(one => one.Code is LossFindings.Code);
+        FindingGroup loss = FindingCatalogue.DetectAll(result, isShort: true).Single(finding => finding.Code is LossFindings.Code);
         Assert.That(ProblemRows.List(result, loss).Single().Counts, Has.Count.EqualTo(2));
         Assert.That(result.Answer, Does.Not.Contain("refused"));
     }
@@ -115,7 +115,7 @@ public sealed class FateCaseTests
     }
 
     private static IEnumerable<ResultFinding> LossIn(ScenarioResult result) =>
-        result.Findings.Where(one => one.Code is LossFindings.Code);
+        result.Findings.Where(finding => finding.Code is LossFindings.Code);
 
     private sealed class Listener(IMeter meter) : IProbe
     {

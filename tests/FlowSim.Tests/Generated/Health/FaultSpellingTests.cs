@@ -41,7 +41,7 @@ public sealed class FaultSpellingTests
         Measurement open = Run(Written(Invariant($"{from}s..")));
 
         var same = spellings.Select(Invariant).Select(Written).Select(text => (Text: text, Run: Run(text)))
-            .Where(one => one.Run.Digest == open.Digest).ToArray();
+            .Where(entry => entry.Run.Digest == open.Digest).ToArray();
 
         Assert.That(same, Is.Not.Empty, Invariant($"seed {seed} compares nothing"));
         foreach ((string text, Measurement run) in same)
@@ -68,7 +68,7 @@ public sealed class FaultSpellingTests
         ScenarioResult result = Result("duration: 4m; parameters: { hotstuff-min-timeout: 5s }; "
             + $"faults: [ {{ crash: {{ role: consensus, count: 1 }}, during: {during} }} ]; "
             + "expect: [ { metric: symptoms, max: 0 }, { metric: schedule-drift, within: 1% } ]");
-        Assert.That(result.Bounds.Select(one => one.Verdict), Has.Exactly(2).EqualTo(BoundVerdict.Missed));
+        Assert.That(result.Bounds.Select(bound => bound.Verdict), Has.Exactly(2).EqualTo(BoundVerdict.Missed));
     }
 
     [Test]
@@ -89,7 +89,7 @@ public sealed class FaultSpellingTests
         string.Join(", ", periods.Split(' ').Select(during => $"{{ {kind}, during: {during} }}"));
 
     private static string Verdict(Measurement run) => string.Join("; ", Symptoms.Detect(run)
-        .Select(one => Invariant($"{one.Kind} {one.Size?.Value}"))
+        .Select(symptom => Invariant($"{symptom.Kind} {symptom.Size?.Value}"))
         .Append(Invariant($"drift {run.Find("schedule-drift")?.Value} {run.Find("schedule-drift")?.Censoring}")));
 
     private static ScenarioResult Result(string keys) =>

@@ -96,7 +96,7 @@ public sealed class LoadStepTests
             "processing: { execute-transaction: 1s }", "epoch: { views: 10000, target-view-time: 400ms }",
             "duration: 480s", "seeds: 1..3", "decides: [load-recovery]",
             $"sets: [ {{ name: usual }}, {{ name: early, pipeline: {{ switches: {{ {Early} }} }} }} ]");
-        Assert.That(result.Samples.Select(one => one.Runs[0]["tx-expired"] > 0), Is.EqualTo([false, true]));
+        Assert.That(result.Samples.Select(scope => scope.Runs[0]["tx-expired"] > 0), Is.EqualTo([false, true]));
         Assert.That((result.LosesMore("usual"), result.LosesMore("early")), Is.EqualTo((false, true)));
         Assert.That(ResultText.Of(result).Answer, Does.Match(@"Up to \d+ of \d+ transactions[^.]* with early"));
     }
@@ -146,15 +146,15 @@ public sealed class LoadStepTests
     private static (double At, ulong Id)[] Calls(string workload)
     {
         RunSpec spec = Planned(Load(workload))[0].Spec;
-        EventScheduler agenda = new(new TimingWheel());
-        Arrivals clients = new(agenda, spec.Pipeline!.Workload, spec.Nodes, new KeyedRandom(spec.Seed));
+        EventScheduler scheduler = new(new TimingWheel());
+        Arrivals clients = new(scheduler, spec.Pipeline!.Workload, spec.Nodes, new KeyedRandom(spec.Seed));
         clients.Begin();
         List<(double At, ulong Id)> calls = [];
-        while (agenda.TryPop(spec.Stop.Time, out Event due))
+        while (scheduler.TryPop(spec.Stop.Time, out Event due))
         {
             var call = (ClientCall)due.Payload!;
             clients.Came(call);
-            calls.Add((agenda.Now.TotalSeconds, call.Id));
+            calls.Add((scheduler.Now.TotalSeconds, call.Id));
         }
 
         return [.. calls];

@@ -51,7 +51,7 @@ public sealed class LossGateTests
         Measurement healthy = Measured("duration: 50s");
         Measurement run = With(ofRun, failedOf120);
         foreach (Measurement[] set in (Measurement[][])[[run], [run, healthy, healthy], [run, With(0.9, 100)]])
-            Assert.That(Symptoms.Detect(set).Any(one => one.Runs.Contains(run)), Is.EqualTo(isSymptom));
+            Assert.That(Symptoms.Detect(set).Any(symptom => symptom.Runs.Contains(run)), Is.EqualTo(isSymptom));
 
         Measurement With(double unsealed, int failed) => healthy with
         {
@@ -91,7 +91,7 @@ public sealed class LossGateTests
     public void A_script_that_waits_for_its_access_node_is_harmed_only_after_two_minutes(string fault, int symptoms)
     {
         Measurement run = Measured(Quick, Load("rate: 1, scripts: 1"), "duration: 6m", $"faults: [ {{ {fault} }} ]");
-        Assert.That(Symptoms.Detect(run).Count(one => one.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
+        Assert.That(Symptoms.Detect(run).Count(symptom => symptom.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
     }
 
     [Test]
@@ -115,7 +115,7 @@ public sealed class LossGateTests
         RunSymptom symptom = tiny.LastResult!.Samples[0].Symptoms.Single().Worst;
         Assert.That(symptom.Size!.Value.Value, Is.InRange(0.01, 0.1));
         Assert.That(symptom.Cause!.Cause, Is.EqualTo(StallCause.RefusedSubmissions));
-        Assert.That(tiny.LastResult.Findings.Single(one => one.Code is "unsealed-transactions").Message,
+        Assert.That(tiny.LastResult.Findings.Single(finding => finding.Code is "unsealed-transactions").Message,
             Does.Match(@"\(\d\d% in the worst two minutes\)"));
     }
 
@@ -164,9 +164,9 @@ public sealed class LossGateTests
         static double WorstShare(string yaml)
         {
             ScenarioResult result = Simulate.Yaml(yaml).Scenarios.Single();
-            ScopedRuns own = result.SamplesOf("own").Single();
-            Assert.That(own.Symptoms.Select(one => one.Kind), Has.Member(SymptomKind.UnsealedTransactions), yaml);
-            return own.Runs[0].Health!.WorstLoss!.Value.Share;
+            ScopedRuns scope = result.SamplesOf("own").Single();
+            Assert.That(scope.Symptoms.Select(symptom => symptom.Kind), Has.Member(SymptomKind.UnsealedTransactions), yaml);
+            return scope.Runs[0].Health!.WorstLoss!.Value.Share;
         }
     }
 

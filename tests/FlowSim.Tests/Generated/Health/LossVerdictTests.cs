@@ -17,7 +17,7 @@ public sealed class LossVerdictTests
             "expect: [ { metric: 'tx-seal-p99:during', set: lossy, min: 300s }, "
             + "{ metric: 'tx-seal-p99:during', set: waits, than: lossy, max: 0s } ]");
         Assert.That(result.Decision!.Winners, Is.EqualTo(["waits"]));
-        Assert.That(result.Bounds.Select(one => one.Cause), Is.All.EqualTo(UnknownCause.LostTransactions));
+        Assert.That(result.Bounds.Select(bound => bound.Cause), Is.All.EqualTo(UnknownCause.LostTransactions));
         Assert.That(result.Bounds.Select(BoundText.Value), Has.One.Null.And.One.StartsWith("never: "));
     }
 
@@ -26,7 +26,7 @@ public sealed class LossVerdictTests
     {
         ScenarioResult result = Simulated("seeds: 1..8", "decides: [tx-seal-p50:before]",
             $"sets: [ {Slow}, {Lossy}, {{ name: clean }} ]");
-        Assert.That(result.Health.Where(one => one.LosesMore).Select(one => one.Set), Is.EqualTo(["lossy"]));
+        Assert.That(result.Health.Where(health => health.LosesMore).Select(health => health.Set), Is.EqualTo(["lossy"]));
         Assert.That(result.Answer, Does.Contain("lossy also beats slow, but loses more transactions"));
     }
 
@@ -40,7 +40,7 @@ public sealed class LossVerdictTests
         ScenarioResult simulated = Simulated("duration: 50s");
         int accusing = Enumerable.Range(0, Studies)
             .Select(_ => WithLosses(simulated, [.. Enumerable.Range(0, 8).Select(Draw)]))
-            .Count(study => study.Samples.Any(one => study.LosesMoreIn(one)));
+            .Count(study => study.Samples.Any(scope => study.LosesMoreIn(scope)));
         Assert.That(accusing / (double)Studies, Is.InRange(least, most));
 
         int[] Draw(int set) => [.. Enumerable.Range(0, 10).Select(_ => random.Next(20, 40) + (set == 0 ? excess : 0))];
@@ -52,7 +52,7 @@ public sealed class LossVerdictTests
     {
         int[][] lost = [[47, 48, 52], [22, 29, 29], [19, 28, 27], [18, 27, 26], [17, 26, 25], [0, 0, 0]];
         ScenarioResult study = WithLosses(Simulated("duration: 50s"), lost);
-        Assert.That(study.Samples.Select(one => study.LosesMoreIn(one)),
+        Assert.That(study.Samples.Select(scope => study.LosesMoreIn(scope)),
             Is.EqualTo([true, true, true, true, true, false]));
     }
 

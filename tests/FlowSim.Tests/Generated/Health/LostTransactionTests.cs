@@ -21,8 +21,8 @@ public sealed class LostTransactionTests
         Assert.That(Causes("overload"), Has.Member("slow collection-size-limit"));
         Assert.That(result.Sets.Where(set => result.LosesMore(set)), Is.EqualTo(["tx", "guarantees"]));
 
-        IEnumerable<string> Causes(string code) => result.Findings.Where(one => one.Code == code)
-            .Select(one => $"{one.Scope.Set} {one.Causes!.Single().Cause}");
+        IEnumerable<string> Causes(string code) => result.Findings.Where(finding => finding.Code == code)
+            .Select(finding => $"{finding.Scope.Set} {finding.Causes!.Single().Cause}");
     }
 
     [TestCase("tx-limit: 20, builder-max-collection-size: 2")]
@@ -50,7 +50,7 @@ public sealed class LostTransactionTests
         ScenarioResult result = Simulated("epoch: { views: 10000, target-view-time: 400ms }", "duration: 300s",
             "faults: [ { crash: { role: execution }, during: 10s.. } ]", "decides: [tx-expired]",
             "sets: [ { name: sealed }, { name: finalized, pipeline: { switches: { reference-block: finalized } } } ]");
-        Assert.That(result.Samples.Select(one => Math.Sign(one.Runs[0]["tx-expired"]!.Value)), Is.EqualTo([1, 0]));
+        Assert.That(result.Samples.Select(scope => Math.Sign(scope.Runs[0]["tx-expired"]!.Value)), Is.EqualTo([1, 0]));
     }
 
     [Test]
@@ -61,7 +61,7 @@ public sealed class LostTransactionTests
             + "governance: [ { at: 30s, freeze-period: 10 } ] }", "duration: 200s",
             "warmup-views: 0", "faults: [ { crash: { role: verification }, during: 25s.. } ]");
         Assert.That(result.Samples[0].Runs[0]["tx-unfinished"], Is.EqualTo(1));
-        Assert.That(result.Findings.Select(one => one.Code),
+        Assert.That(result.Findings.Select(finding => finding.Code),
             Does.Contain("halt").And.Not.Contain("unsealed-transactions"));
     }
 }

@@ -27,7 +27,7 @@ public sealed class OrderedExitTests
         };
         Assert.That(run.Starts.CountBy(start => start.Node).Max(node => node.Value),
             Is.AtLeast(3), "starts of one node");
-        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Not.Contain(SymptomKind.CrashLoop));
+        Assert.That(Symptoms.Detect(run).Select(symptom => symptom.Kind), Does.Not.Contain(SymptomKind.CrashLoop));
     }
 
     [TestCase(130, 3, false)]
@@ -37,7 +37,7 @@ public sealed class OrderedExitTests
         Measurement run =
             Run(1, bug: $"{{ name: leak, chance: 1, effect: crash, when: warm, memory: {Text(memory)} }}");
         Assert.That(run["chunk-crashes"], Is.EqualTo(crashes), "of three execution nodes");
-        Assert.That(Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.CrashLoop), Is.EqualTo(isLoop));
+        Assert.That(Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.CrashLoop), Is.EqualTo(isLoop));
     }
 
     private static Measurement Run(int seed, string? key = null, string? operators = null, string? bug = null,

@@ -21,10 +21,10 @@ public sealed class OverloadCauseTests
     [Test]
     public void The_verifiers_capacity_is_their_workers_divided_by_the_time_for_a_chunk_and_its_copies()
     {
-        Overload one = Measured(Load("rate: 10", "chunk-workers: 2"), Fast).Health!.Overloads.Single();
-        Assert.That((one.Stage, one.Cause), Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
-        Assert.That(one.PerChunk.Total, Is.EqualTo(1).Within(0.01), "one request interval");
-        Assert.That(one.Capacity, Is.EqualTo(5 * 2 / (3 * 1.0)).Within(5).Percent);
+        Overload overload = Measured(Load("rate: 10", "chunk-workers: 2"), Fast).Health!.Overloads.Single();
+        Assert.That((overload.Stage, overload.Cause), Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
+        Assert.That(overload.PerChunk.Total, Is.EqualTo(1).Within(0.01), "one request interval");
+        Assert.That(overload.Capacity, Is.EqualTo(5 * 2 / (3 * 1.0)).Within(5).Percent);
         Assert.That(Symptoms.Detect(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
             Is.Empty);
     }
@@ -37,10 +37,10 @@ public sealed class OverloadCauseTests
     [TestCase("max-guarantee-per-block: 1", StallCause.GuaranteeLimit, 1.25)]
     public void A_limit_is_named_with_the_capacity_that_it_leaves(string switches, object cause, double capacity)
     {
-        Overload one =
+        Overload overload =
             Measured(Load("rate: 6, size: 1kB", switches), Fast, "duration: 60s").Health!.Overloads.Single();
-        Assert.That(one.Cause, Is.EqualTo(cause));
-        Assert.That(one.Capacity, Is.EqualTo(capacity).Within(5).Percent);
+        Assert.That(overload.Cause, Is.EqualTo(cause));
+        Assert.That(overload.Capacity, Is.EqualTo(capacity).Within(5).Percent);
     }
 
     [Test]
@@ -57,7 +57,7 @@ public sealed class OverloadCauseTests
     {
         Measurement run = Measured(Load("rate: 5", $"{Limiter}min-sealing-lag: 40, {Limiter}max-sealing-lag: 40"),
             "processing: { execute-transaction: 600ms }");
-        Assert.That(Symptoms.Detect(run).Select(one => (one.Kind, one.Cause?.Cause)),
+        Assert.That(Symptoms.Detect(run).Select(symptom => (symptom.Kind, symptom.Cause?.Cause)),
             Does.Contain((SymptomKind.CollectionStall, StallCause.Throttle))
                 .And.Contain((SymptomKind.Overload, StallCause.SlowExecution)));
     }
@@ -66,7 +66,7 @@ public sealed class OverloadCauseTests
     [TestCase("rate: 5", "10s", StallCause.SlowVerification)]
     public void Work_is_the_cause_if_nothing_waits(string workload, string verifying, object cause) => Assert.That(
         Measured(Load(workload), $"processing: {{ execute-transaction: 100ms, verify-chunk: {verifying} }}")
-            .Health!.Overloads.Select(one => one.Cause), Is.EqualTo([cause]));
+            .Health!.Overloads.Select(overload => overload.Cause), Is.EqualTo([cause]));
 
     [Test]
     public void The_execution_capacity_is_the_sustainable_rate_at_any_load([Values(10, 40)] int rate) => Assert.That(
@@ -90,7 +90,7 @@ public sealed class OverloadCauseTests
     public void A_stall_excuses_no_earlier_stage_or_growth(string role, string during) => Assert.That(
         Measured("processing: { execute-block: 1s }", "duration: 100s",
                 $"faults: [ {{ crash: {{ role: {role} }}, during: {during} }} ]")
-            .Health!.Overloads.Select(one => (one.Stage, one.Unit)),
+            .Health!.Overloads.Select(overload => (overload.Stage, overload.Unit)),
         Is.EqualTo([(LoadedStage.Execution, WorkUnit.Blocks)]));
 
     [Test]
@@ -102,7 +102,7 @@ public sealed class OverloadCauseTests
             "upgrade: { images: [ { name: old, version: 0.41.0 }, { name: new, version: 0.42.0, schema: 0 } ], "
                 + "rollouts: [ { image: new, from: 5s, window: 20s, of: { role: access } } ], "
                 + "operators: { downtime: 1s } }");
-        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.CrashLoop));
+        Assert.That(Symptoms.Detect(run).Select(symptom => symptom.Kind), Does.Contain(SymptomKind.CrashLoop));
     }
 
     /// <summary>Execution and verification both run at about 70% of their capacity.</summary>
@@ -124,7 +124,7 @@ public sealed class OverloadCauseTests
 
         using var cached = JsonDocument.Parse(tiny.Call("run", "--json").Output);
         JsonElement stored = cached.RootElement.All("scenarios").Single().All("health").Single();
-        Assert.That(stored.All("overloads").Select(one => (one.Text("stage"), one.Text("cause"))),
+        Assert.That(stored.All("overloads").Select(json => (json.Text("stage"), json.Text("cause"))),
             Is.EqualTo([("execution", "slow-execution")]));
 
         static string Flat(string text) => Regex.Replace(text, @"\s+", " ");

@@ -25,7 +25,7 @@ public sealed class ScheduleCaseTests
     {
         ScenarioResult result = Result($"{Fixed}; duration: 90s; seeds: 1..2; {Healthy}");
         Assert.That(result.Status, Is.Not.EqualTo(ResultStatus.Ok));
-        Assert.That(result.Samples[0].Symptoms.Single().Each.Select(one => one.Size!.Value.Value),
+        Assert.That(result.Samples[0].Symptoms.Single().Each.Select(symptom => symptom.Size!.Value.Value),
             Has.Exactly(2).Items.And.All.GreaterThan(0.4));
     }
 
@@ -33,7 +33,7 @@ public sealed class ScheduleCaseTests
     public void Earlier_views_do_not_vouch_for_a_lasting_fault_near_the_end()
     {
         Measurement run = Run("faults: [ { slow-link: { extra: 1s }, during: 120s.. } ]; duration: 190s");
-        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
+        Assert.That(Symptoms.Detect(run).Select(symptom => symptom.Kind), Does.Contain(SymptomKind.OffSchedule));
         Assert.That(run["schedule-drift"], Is.Not.Zero);
     }
 
@@ -43,7 +43,7 @@ public sealed class ScheduleCaseTests
     {
         Measurement run = Run("parameters: { hotstuff-min-timeout: 3s }; faults: [ { slow-link: { extra: 500ms }, "
             + $"during: 0s.. }}, {{ slow-link: {{ extra: 1ms }}, during: {during} }} ]; duration: {duration}");
-        Assert.That(Symptoms.Detect(run).Select(one => one.Kind), Does.Contain(SymptomKind.OffSchedule));
+        Assert.That(Symptoms.Detect(run).Select(symptom => symptom.Kind), Does.Contain(SymptomKind.OffSchedule));
     }
 
     [TestCase("clock-skew: -2m, of: { role: consensus, count: 1 }, during: 5s..6s")]
@@ -113,7 +113,7 @@ public sealed class ScheduleCaseTests
             + "{ metric: off-schedule, max: 0 }, { metric: schedule-drift, within: 1% } ]"));
         Assert.That(job.AsTyped("run").Output, Does.Not.Contain("[off-schedule]").And.Not.Contain("lengthen"));
         ScenarioResult result = Simulate.Yaml(File.ReadAllText(job.Scenario)).Scenarios[0];
-        Assert.That(result.Bounds.Select(one => (one.Verdict, one.Cause)),
+        Assert.That(result.Bounds.Select(bound => (bound.Verdict, bound.Cause)),
             Is.EqualTo(new (BoundVerdict, UnknownCause?)[]
             {
                 (BoundVerdict.Met, null), (BoundVerdict.Met, null), (BoundVerdict.Unknown, UnknownCause.NoSchedule),

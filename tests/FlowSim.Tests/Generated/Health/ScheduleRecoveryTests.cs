@@ -31,7 +31,7 @@ public sealed class ScheduleRecoveryTests
     {
         Decision decision = Simulate.Yaml(FileOf(Outage)).Scenarios[0].Decision!;
         Assert.That(decision.Winners, Is.EqualTo(["wide"]));
-        Assert.That(decision.Gains.Select(one => one.Condition), Is.EqualTo(["outage"]));
+        Assert.That(decision.Gains.Select(contrast => contrast.Condition), Is.EqualTo(["outage"]));
     }
 
     [Test]

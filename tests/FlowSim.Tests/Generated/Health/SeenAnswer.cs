@@ -85,7 +85,7 @@ internal sealed class SeenAnswer
             return parts.CellsOf($"Longest stall of {stalled}")
                 .Any(cell => IsOfSet(cell.Key) && cell.Value.Says(asAlarm ? MinuteOrMore : @"\d"));
         return parts.ProblemsShown()
-            .Any(one => IsOfSet(one.Place) && Says(one.Label, kind) && !one.Label.Says("cause: "));
+            .Any(problem => IsOfSet(problem.Place) && Says(problem.Label, kind) && !problem.Label.Says("cause: "));
 
         bool IsOfSet(string place) => label is null || Regex.IsMatch(place, $@"(^|=){Regex.Escape(label)}( |\+|$)");
     }

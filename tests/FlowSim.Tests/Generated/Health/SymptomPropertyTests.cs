@@ -55,12 +55,12 @@ public sealed class SymptomPropertyTests
             // These crashes also stall sealing. CrashLoopTests has a crash loop as the only symptom.
             // These overloads also cost transactions. OverloadCauseTests has milder ones.
             // These clients send no scripts. LossGateTests has failed ones.
-            Assert.That(all.SelectMany(one => one.Audit.Gravest)
+            Assert.That(all.SelectMany(entry => entry.Audit.Gravest)
                     .Union([SymptomKind.CrashLoop, SymptomKind.Overload, SymptomKind.FailedScripts]),
                 Is.EquivalentTo(Enum.GetValues<SymptomKind>()));
-            Assert.That(all.Where(one => one.Audit.Gravest.Any()).Select(one => one.Kind).Distinct(),
+            Assert.That(all.Where(entry => entry.Audit.Gravest.Any()).Select(entry => entry.Kind).Distinct(),
                 Is.EquivalentTo(Enum.GetValues<StudyKind>()));
-            Assert.That(all.Sum(one => one.Audit.Samples.Count(sample => sample.IsHealthy)),
+            Assert.That(all.Sum(entry => entry.Audit.Samples.Count(sample => sample.IsHealthy)),
                 Is.AtLeast(Usual.Count() * 10 / Count), "healthy controls");
         }
     }

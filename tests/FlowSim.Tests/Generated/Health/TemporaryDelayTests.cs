@@ -49,7 +49,7 @@ public sealed class TemporaryDelayTests
     }
 
     private static bool IsOffSchedule(string text) => Simulate.Yaml(text).Scenarios[0].Samples[0].Symptoms
-        .Any(one => one.Kind is SymptomKind.OffSchedule);
+        .Any(symptom => symptom.Kind is SymptomKind.OffSchedule);
 
     private static string Text(int seed, int from, int until, int end, string keys) => ConditionCases.File(
         "nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }; may-halt: true; "

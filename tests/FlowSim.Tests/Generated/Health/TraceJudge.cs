@@ -68,7 +68,7 @@ internal sealed class TraceJudge
 
     /// <summary>The symptoms that an answer must show.</summary>
     public IEnumerable<ClearSymptom> Clear =>
-        clear.Select(one => one with { ToldBy = [.. one.ToldBy.Where(possible.Contains)] });
+        clear.Select(symptom => symptom with { ToldBy = [.. symptom.ToldBy.Where(possible.Contains)] });
 
     /// <summary>The symptoms that an answer may show.</summary>
     public IReadOnlySet<SymptomKind> Possible => possible;
@@ -111,7 +111,7 @@ internal sealed class TraceJudge
     private void JudgeSeals()
     {
         // If a release changes the rules, the trace alone does not say from which block they are correct.
-        bool hasNewRules = spec.Upgrade?.Images.Any(image => image.Behaviours.Any(one => one.Behaviour.ChangesChunks))
+        bool hasNewRules = spec.Upgrade?.Images.Any(image => image.Behaviours.Any(imageBehaviour => imageBehaviour.Behaviour.ChangesChunks))
             is true;
         Rate(SymptomKind.IncorrectSeal, hasNewRules && trace.HasDisagreement, !hasNewRules && trace.SealsOtherRules);
         Rate(SymptomKind.UnverifiedSeals, spec.Pipeline?.Sealing.RequiredApprovals is 0, trace.SealsUnverified);
@@ -133,7 +133,7 @@ internal sealed class TraceJudge
             gap with { From = trace.Submissions.FirstOrDefault(at => at > gap.From, gap.Until) })];
         Rate(SymptomKind.CollectionStall, idle.Any(gap => gap.Length > Stall.Healthy), false);
         JudgeStage(SymptomKind.CollectionStall, waited,
-            [.. finalization, .. sealing.Where(one => one.Length > CatchUp)]);
+            [.. finalization, .. sealing.Where(period => period.Length > CatchUp)]);
     }
 
     /// <summary>Judges the part of each stall that no earlier stage explains, and returns the stalls.</summary>
@@ -199,27 +199,27 @@ internal sealed class TraceJudge
     /// <summary>Replays the workload without a network, so that no offline node can delay a client's clock.</summary>
     private IEnumerable<(ulong Id, double At)> FirstCalls(Workload workload)
     {
-        EventScheduler agenda = new(new TimingWheel());
-        Arrivals clients = new(agenda, workload, spec.Nodes, new KeyedRandom(spec.Seed));
+        EventScheduler scheduler = new(new TimingWheel());
+        Arrivals clients = new(scheduler, workload, spec.Nodes, new KeyedRandom(spec.Seed));
         clients.Begin();
-        while (agenda.TryPop(SimTime.Zero + SimDuration.FromSeconds((long)trace.End), out Event due))
+        while (scheduler.TryPop(SimTime.Zero + SimDuration.FromSeconds((long)trace.End), out Event due))
         {
             var call = (ClientCall)due.Payload!;
             clients.Came(call);
-            if (!call.IsScript) yield return (call.Id, agenda.Now.TotalSeconds);
+            if (!call.IsScript) yield return (call.Id, scheduler.Now.TotalSeconds);
         }
     }
 
     private void JudgeNode(int node)
     {
         Rate(SymptomKind.CrashLoop, trace.ErrorExits.Count(node.Equals) > 1, trace.BugCrashes.Count(node.Equals) > 2);
-        Climb own = trace.Nodes[node];
+        Climb climb = trace.Nodes[node];
         double lag = LagAt(trace.End);
-        bool hasFailed = trace.Failures.TryGetValue(node, out double failedAt) && own.Last.At <= failedAt + 1;
+        bool hasFailed = trace.Failures.TryGetValue(node, out double failedAt) && climb.Last.At <= failedAt + 1;
         bool isHeld = spec.NodeFaults.Any(fault => fault.Effect.KeepsAway && fault.Nodes.Contains(node)
             && fault.During.Until.TotalSeconds > trace.End - Minute);
         bool isOnline = !trace.IsDown(node)
-            && !trace.Restarts.Exists(one => one.Node == node && one.Down.Until > trace.End - Minute);
+            && !trace.Restarts.Exists(restart => restart.Node == node && restart.Down.Until > trace.End - Minute);
         bool isFar = !isHeld && lag > Lag.Broken && Stays(lag, LagAt(trace.End - Minute));
         bool isAwaited = trace.End - failedAt < waits.SwapDelay + waits.Downtime + Minute && trace.IsDown(node);
         Rate(SymptomKind.StuckNodes,
@@ -228,7 +228,7 @@ internal sealed class TraceJudge
         Rate(SymptomKind.NodesBehind, lag > Lag.Healthy && (!isHeld || spec.NodeFaults.All(IsOver)),
             isFar && isOnline && !hasFailed, [SymptomKind.StuckNodes, SymptomKind.UnsealedTransactions, .. Stalls]);
 
-        double LagAt(double time) => (double)trace.Finalized.LastBy(time).Height - own.LastBy(time).Height;
+        double LagAt(double time) => (double)trace.Finalized.LastBy(time).Height - climb.LastBy(time).Height;
 
         bool IsOver(NodeFault fault) => !fault.Nodes.Contains(node) || fault.During.Until.TotalSeconds < trace.End;
     }
@@ -246,7 +246,7 @@ internal sealed class TraceJudge
         double ErrorAt(double time)
         {
             (double at, ulong view) = trace.Views.LastBy(time);
-            EpochTiming epoch = spec.Epochs.LastOrDefault(one => one.FirstView.Value <= view, spec.Epochs[0]);
+            EpochTiming epoch = spec.Epochs.LastOrDefault(timing => timing.FirstView.Value <= view, spec.Epochs[0]);
             double viewsLeft = epoch.FinalView.Value + 1.0 - view;
             return Math.Abs(at + (viewsLeft * epoch.TargetViewTimeSeconds) - epoch.TargetEnd);
         }

@@ -37,7 +37,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
     [
         .. study.DetailBlocks.SelectMany(TextsOf), .. study.DetailCells.Select(cell => cell.Text),
         .. Pattern(@"\S+\s+more\s+blocks|Runs with node outages: .*")
-            .Matches(study.Details.Split("\nDetails\n")[^1]).Select(one => one.Value),
+            .Matches(study.Details.Split("\nDetails\n")[^1]).Select(match => match.Value),
         .. study.Details.Replace("\n  ", " ").Split('\n').Where(line => line.Says("^(Warning|Note): ")),
     ];
 
@@ -73,11 +73,11 @@ internal sealed class AnswerFigures(RenderedStudy study)
     {
         string text = FiguresOf(sentence);
         IEnumerable<string> counts =
-            Pattern(Ratio).Matches(text).Where(one => !IsCounted(one) && !IsStallInAllRuns(one, sentence))
-                .Select(one => one.Value);
+            Pattern(Ratio).Matches(text).Where(match => !IsCounted(match) && !IsStallInAllRuns(match, sentence))
+                .Select(match => match.Value);
         IEnumerable<string> values = AmountsIn(Pattern(Ratio).Replace(text, ""))
-            .Where(one => !ShownAmounts.Concat(DetailedAmounts).Any(one.Matches) && !IsInput(one))
-            .Select(one => one.Text);
+            .Where(amount => !ShownAmounts.Concat(DetailedAmounts).Any(amount.Matches) && !IsInput(amount))
+            .Select(amount => amount.Text);
         return counts.Concat(values).Select(figure => $"'{figure}' is in no table: {sentence}");
     }
 
@@ -113,7 +113,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
     }
 
     private IEnumerable<string> RepeatedFacts() =>
-        from same in study.Sentences.SelectMany(one => FactsOf(one).Distinct(), Tuple.Create)
+        from same in study.Sentences.SelectMany(sentence => FactsOf(sentence).Distinct(), Tuple.Create)
             .GroupBy(told => told.Item2, told => told.Item1)
         where same.Count() > 1
         select $"'{same.Key}' is repeated: {string.Join(" | ", same)}";
@@ -143,7 +143,7 @@ internal sealed class AnswerFigures(RenderedStudy study)
 
     /// <summary>Finds the measured values that more sentences quote than the tables have.</summary>
     private IEnumerable<string> RepeatedValues() =>
-        from same in study.Sentences.Select(WithoutRival).SelectMany(one => AmountsIn(FiguresOf(one)).Distinct())
+        from same in study.Sentences.Select(WithoutRival).SelectMany(text => AmountsIn(FiguresOf(text)).Distinct())
             .CountBy(amount => amount)
         where same.Value > 1 && same.Key.Unit is not "" && !IsInput(same.Key)
         where same.Value > Math.Max(ShownAmounts.Count(same.Key.Matches), InDetailBlocks(same.Key))

@@ -72,9 +72,9 @@ internal sealed class AnswerLists(RenderedStudy study)
     private IEnumerable<string> MoreBlocks(string heading, string item)
     {
         string[] sets = [.. data.NamedBy(heading).Select(sample => sample.Set)];
-        bool isMeasured = data.Contrasts.Where(one => one.Text("metric") is "block-rate")
-            .Where(one => sets.Contains(one.Text("set")))
-            .Any(one => PrintedNumber.In(item)[0].Is(one.Number("difference.value") / one.Number("referenceValue")));
+        bool isMeasured = data.Contrasts.Where(contrast => contrast.Text("metric") is "block-rate")
+            .Where(contrast => sets.Contains(contrast.Text("set")))
+            .Any(contrast => PrintedNumber.In(item)[0].Is(contrast.Number("difference.value") / contrast.Number("referenceValue")));
         return isMeasured ? [] : ["wrong share of blocks"];
     }
 
@@ -85,7 +85,7 @@ internal sealed class AnswerLists(RenderedStudy study)
         foreach (string fact in sides[1].Split("; "))
         {
             Match told = Pattern($@"^(?<count>{Count}) (?<what>.*?)( \(calculated risk: (?<risk>.*)\))?$").Match(fact);
-            string metric = Array.Find(Counted, one => told.Groups["what"].Value.Says($"^{one.Words}$")).Metric;
+            string metric = Array.Find(Counted, entry => told.Groups["what"].Value.Says($"^{entry.Words}$")).Metric;
             if (!Has(sample, metric, told.Groups["count"].Value)) yield return $"wrong count '{fact}'";
             if (told.Groups["risk"] is { Success: true } risk && !Has(sample, $"{metric}:calculated", risk.Value))
                 yield return "wrong calculated risk";
@@ -106,12 +106,12 @@ internal sealed class AnswerLists(RenderedStudy study)
         if (data.Result.Text("kind") is "tune" or "sensitivity" or "robustness") return [];
         string[] clauses = line.Split("In today's flow-go, ");
         if (data.Result.At(clauses is [_] ? "decision" : "bestInFlowGo") is not { } decision) return [];
-        string[] behind = [.. decision.Items("ranking").Where(one => one.Text("place") is not ("winner" or "unbeaten"))
-            .Select(one => one.Text("set")!)];
+        string[] behind = [.. decision.Items("ranking").Where(json => json.Text("place") is not ("winner" or "unbeaten"))
+            .Select(json => json.Text("set")!)];
         return from known in Decisions
                from told in Pattern(known.Words).Matches(clauses[^1])
                let named = told.Groups["sets"] is { Success: true } sets ? data.NamedBy(sets.Value) : []
-               where !Same(decision.Text("outcome"), known.Outcome) || named.Any(one => behind.Contains(one.Set))
+               where !Same(decision.Text("outcome"), known.Outcome) || named.Any(sample => behind.Contains(sample.Set))
                select $"not the decision: {line}";
     }
 }

@@ -73,16 +73,16 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
     private IEnumerable<string> GravestProblem(string set)
     {
-        DataSample[] own = Array.FindAll(data.Samples, sample => Same(sample.Set, set));
+        DataSample[] ownSamples = Array.FindAll(data.Samples, sample => Same(sample.Set, set));
 
         // Crashes on a diverged state are that divergence.
         bool crashesDiverged = study.Parts.Problems!.Rows.Any(row => row.Label.Says("on their diverged state"));
-        KnownHarm? gravest = Array.Find(KnownHarm.All, harm => own.Any(sample => sample.Findings.Contains(harm.Code))
+        KnownHarm? gravest = Array.Find(KnownHarm.All, harm => ownSamples.Any(sample => sample.Findings.Contains(harm.Code))
             && !(harm.Code is "crash-loop" && crashesDiverged));
         if (gravest is null) return [];
-        bool isTold = study.Sentences.Any(one => (one.Says(gravest.Words)
-                || (gravest.Code is "unsealed-transactions" && one.Says("w(as|ere) (refused|lost)")))
-            && (own.Length == data.Samples.Length || one.Says(@"every set|\d others") || own[0].Words.All(one.Names)));
+        bool isTold = study.Sentences.Any(sentence => (sentence.Says(gravest.Words)
+                || (gravest.Code is "unsealed-transactions" && sentence.Says("w(as|ere) (refused|lost)")))
+            && (ownSamples.Length == data.Samples.Length || sentence.Says(@"every set|\d others") || ownSamples[0].Words.All(sentence.Names)));
         return isTold ? [] : [$"{set} is praised without its {gravest.Code}"];
     }
 
@@ -94,7 +94,7 @@ internal sealed class AnswerSentences(RenderedStudy study)
         from clause in sentence.Split("; ")
         where !clause.Says("at best")
         // Each clause of a set's line has its own outcome.
-        from harm in KnownHarm.All.Where(one => (ofLine is "" ? sentence : clause).Says(one.Words)).Take(1)
+        from harm in KnownHarm.All.Where(knownHarm => (ofLine is "" ? sentence : clause).Says(knownHarm.Words)).Take(1)
         from count in Pattern(Count).Matches(clause)
         where !count.Value.Says("with the others")
         from sample in data.NamedBy(
@@ -110,13 +110,13 @@ internal sealed class AnswerSentences(RenderedStudy study)
         (int least, int most) = ProblemCounts.RunsOf(data, sample, code);
         if (runs < least || runs > most) return false;
         return !count.Groups["m"].Success || count.Whole("m") == sample.Runs.Length
-            || sample.Findings[code].Any(one => one.Number("evidence.ofRuns") == count.Whole("m"));
+            || sample.Findings[code].Any(json => json.Number("evidence.ofRuns") == count.Whole("m"));
     }
 
     /// <summary>Checks a value beside the name of its metric, and those that it is compared with.</summary>
     private IEnumerable<string> Estimates(string sentence)
     {
-        var patterns = Phrases.Select(one => ($@"(?<![\d.])(?<value>{Quantity}) {one.Words}", one.Metric)).Concat(
+        var patterns = Phrases.Select(phrase => ($@"(?<![\d.])(?<value>{Quantity}) {phrase.Words}", phrase.Metric)).Concat(
             from metric in data.Metrics
             where sentence.Names(metric.DisplayName) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
             let name = Regex.Escape(metric.DisplayName)
@@ -154,8 +154,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
         from told in Pattern($"(?<verb>lowers|raises) (?<what>.*?) by (?<size>{Quantity})").Matches(sentence)
         let sign = told.Groups["verb"].Value is "lowers" ? -1 : 1
         let samples = data.NamedBy(Pattern(" than ").Split(sentence[..told.Index]))
-        where !data.Contrasts.Any(one => IsOf(one, told.Groups["what"].Value, samples)
-            && In(told.Groups["size"].Value)[0].Is(sign * one.Number("difference.value")))
+        where !data.Contrasts.Any(contrast => IsOf(contrast, told.Groups["what"].Value, samples)
+            && In(told.Groups["size"].Value)[0].Is(sign * contrast.Number("difference.value")))
         select $"wrong change: {sentence}";
 
     private bool IsOf(JsonElement contrast, string metric, DataSample[] samples) =>

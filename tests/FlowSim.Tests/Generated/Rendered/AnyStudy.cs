@@ -51,11 +51,11 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
         + string.Concat(keys.Select(key => $"    {key}\n"));
 
     private static Func<int, AnyStudy> Troubled(StudyKind kind) => round => new AnyStudy(
-        Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed)).Where(one => one.Kind == kind)
+        Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed)).Where(scenario => scenario.Kind == kind)
             .ElementAt(round).Yaml);
 
     private static Func<int, AnyStudy> Combined(ScenarioShape shape) => round => new AnyStudy(
-        Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed)).Where(one => one.Shape == shape)
+        Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed)).Where(scenario => scenario.Shape == shape)
             .ElementAt(round).Yaml, ComparesFormats: true);
 
     private static Func<int, AnyStudy> Drawn(

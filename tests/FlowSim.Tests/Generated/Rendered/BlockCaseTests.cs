@@ -108,7 +108,7 @@ public sealed class BlockCaseTests
         Assert.That(study.Blocks[0].Rows.Select(row => row.Verdict), Is.EqualTo(["", "likely better", "likely worse"]));
         Assert.That(study.Parts.Answer[1], Does.StartWith("fast is likely better than defaults"));
         Assert.That(study.Data.Result.Word("decision.outcome"), Is.EqualTo("inconclusive"));
-        Assert.That(study.Data.Contrasts.Select(one => one.Text("verdict")), Has.None.Match("better|worse"));
+        Assert.That(study.Data.Contrasts.Select(contrast => contrast.Text("verdict")), Has.None.Match("better|worse"));
     }
 
     [TestCase("seeds: 1..40; sets: [{ name: same }, { name: longer, hotstuff-min-timeout: 1100ms }]",

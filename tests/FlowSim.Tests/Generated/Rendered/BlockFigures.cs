@@ -40,7 +40,7 @@ internal sealed class BlockFigures(RenderedStudy study)
     /// <summary>The title has the margin of each change, in the same unit.</summary>
     private IEnumerable<string> Margin(ResultBlock block)
     {
-        foreach (ShownCell cell in ShownCell.In(block).Where(one => one.InBlock!.Change is not ""))
+        foreach (ShownCell cell in ShownCell.In(block).Where(shownCell => shownCell.InBlock!.Change is not ""))
         {
             (JsonElement contrast, double scale) = ContrastOf(cell);
             if (contrast.Number("margin") is not { } margin) continue;
@@ -56,7 +56,7 @@ internal sealed class BlockFigures(RenderedStudy study)
     private (JsonElement Contrast, double Scale) ContrastOf(ShownCell cell)
     {
         (string metric, DataSample sample) = (MetricOf(cell), cells.SamplesOf(cell)[0]);
-        if (Find(metric, sample) is { } own) return (own, 1);
+        if (Find(metric, sample) is { } json) return (json, 1);
         if (metric is not "diverged-per-upgrade") return default;
         return (Find("diverged-execution-share", sample) ?? default, PrintedNumber.In(cell.Heading)[0].Value);
     }
@@ -64,12 +64,12 @@ internal sealed class BlockFigures(RenderedStudy study)
     private JsonElement? Find(string metric, DataSample sample)
     {
         IEnumerable<JsonElement?> beside = data.Result.Items("estimates").Where(IsOwn)
-            .Select(one => one.At("versusBaseline") ?? one.At("versusBaseCase"));
+            .Select(json => json.At("versusBaseline") ?? json.At("versusBaseCase"));
         IEnumerable<JsonElement?> others = data.Contrasts.Where(IsOwn)
-            .Where(one => Same(one.Text("reference"), data.Result.Texts("sets").First())).Cast<JsonElement?>();
-        return beside.Concat(others).FirstOrDefault(one => one is not null);
+            .Where(contrast => Same(contrast.Text("reference"), data.Result.Texts("sets").First())).Cast<JsonElement?>();
+        return beside.Concat(others).FirstOrDefault(json => json is not null);
 
-        bool IsOwn(JsonElement one) => Same(one.Word("metric"), metric) && data.ScopeOf(one) == sample.Scope;
+        bool IsOwn(JsonElement json) => Same(json.Word("metric"), metric) && data.ScopeOf(json) == sample.Scope;
     }
 
     private bool HasChange(ShownCell cell, JsonElement contrast, double scale)
@@ -85,7 +85,7 @@ internal sealed class BlockFigures(RenderedStudy study)
     {
         string metric = MetricOf(cell) + (cell.Heading.Says("^absolute") ? ":absolute" : "");
         DataScope baseline = data.ScopeOf(contrast) with { Set = contrast.Word("reference") };
-        return data.Samples.Where(one => one.Scope == baseline).SelectMany(one => data.EstimatesOf(metric, one))
+        return data.Samples.Where(sample => sample.Scope == baseline).SelectMany(sample => data.EstimatesOf(metric, sample))
             .FirstOrDefault()?.FindNumber("value");
     }
 

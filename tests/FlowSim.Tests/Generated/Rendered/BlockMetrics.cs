@@ -20,9 +20,9 @@ internal static class BlockMetrics
     {
         string words = TextSearch.Pattern("^absolute ").Replace(title, "");
         HashSet<string> exported = [.. data.Estimates.Select(rows => rows.Key.Split(':')[0])];
-        return MetricCatalogue.Known.Where(one => exported.Contains(one.Name))
-            .Select(one => (Words: one.DisplayName, Metric: one.Name)).Concat(Aliases)
-            .Where(one => words.StartsWith(one.Words, StringComparison.OrdinalIgnoreCase))
-            .OrderByDescending(one => one.Words.Length).FirstOrDefault().Metric;
+        return MetricCatalogue.Known.Where(metric => exported.Contains(metric.Name))
+            .Select(metric => (Words: metric.DisplayName, Metric: metric.Name)).Concat(Aliases)
+            .Where(entry => words.StartsWith(entry.Words, StringComparison.OrdinalIgnoreCase))
+            .OrderByDescending(entry => entry.Words.Length).FirstOrDefault().Metric;
     }
 }

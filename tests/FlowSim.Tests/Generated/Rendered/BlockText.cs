@@ -43,8 +43,8 @@ internal static class BlockText
     private static string Under(Match[] headings, Match piece)
     {
         if (piece.Index <= LabelIndent) return piece.Value;
-        Match? above = Array.Find(headings, one =>
-            one.Value is "verdict" ? one.Index == piece.Index : one.Index + one.Length == piece.Index + piece.Length);
+        Match? above = Array.Find(headings, match =>
+            match.Value is "verdict" ? match.Index == piece.Index : match.Index + match.Length == piece.Index + piece.Length);
         return Cells([$"{above}"], [piece.Value]);
     }
 

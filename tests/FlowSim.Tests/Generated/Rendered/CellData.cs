@@ -96,7 +96,7 @@ internal sealed class CellData(StudyData data)
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
-        return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(one => $"{one}").FirstOrDefault(""));
+        return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(json => $"{json}").FirstOrDefault(""));
     }
 
     public IEnumerable<Datum> OfMetric(ShownCell cell, string metric)
@@ -106,8 +106,8 @@ internal sealed class CellData(StudyData data)
         metric = ChangeIn(cell) ?? cell.InPeriod(metric);
         if (cell.Heading.Says("paired|^vs "))
         {
-            return Own(data.Contrasts, cell with { Heading = "" }).Where(one => Same(one.Text("metric"), metric))
-                .Select(one => Datum.Of(one.At("difference")));
+            return Own(data.Contrasts, cell with { Heading = "" }).Where(json => Same(json.Text("metric"), metric))
+                .Select(json => Datum.Of(json.At("difference")));
         }
 
         if (cell.Heading.Says("^absolute")) return OfAbsolute(cell, metric);
@@ -118,8 +118,8 @@ internal sealed class CellData(StudyData data)
     public string? MetricOf(ShownCell cell)
     {
         if (cell.InBlock is not null) return BlockMetrics.Of(cell.Heading, data);
-        return Named(cell.Heading) ?? Named(cell.Row) ?? data.Metrics.FirstOrDefault(one =>
-            cell.Caption.Says($"^{Regex.Escape(one.DisplayName)}([:,]| by | in the | over )"))?.Name;
+        return Named(cell.Heading) ?? Named(cell.Row) ?? data.Metrics.FirstOrDefault(metric =>
+            cell.Caption.Says($"^{Regex.Escape(metric.DisplayName)}([:,]| by | in the | over )"))?.Name;
     }
 
     /// <summary>The name in estimates.csv of a change from before a rollout; null for another cell.</summary>
@@ -131,47 +131,47 @@ internal sealed class CellData(StudyData data)
     public DataSample[] SamplesOf(ShownCell cell) => data.NamedBy(cell.Row, cell.Heading, cell.Caption, "base case");
 
     private string? Named(string words) => Array.Find(Aliases, alias => words.Says(alias.Words)).Metric
-        ?? data.Metrics.Where(one => Same(words, one.Name) || (words.Names(one.DisplayName)
-                && words.Says($@"(^|: |^absolute ){Regex.Escape(one.DisplayName)}($|[:,]| [(\[]| over | in a )")))
-            .MaxBy(one => one.DisplayName.Length)?.Name;
+        ?? data.Metrics.Where(metric => Same(words, metric.Name) || (words.Names(metric.DisplayName)
+                && words.Says($@"(^|: |^absolute ){Regex.Escape(metric.DisplayName)}($|[:,]| [(\[]| over | in a )")))
+            .MaxBy(metric => metric.DisplayName.Length)?.Name;
 
     /// <summary>Those parts of result.json that are about a cell's set and condition.</summary>
     private IEnumerable<JsonElement> Own(JsonElement[] all, ShownCell cell)
     {
         HashSet<DataScope> scopes = [.. SamplesOf(cell).Select(sample => sample.Scope)];
-        return all.Where(one => scopes.Contains(data.ScopeOf(one)));
+        return all.Where(json => scopes.Contains(data.ScopeOf(json)));
     }
 
     private IEnumerable<Datum> OfMap(ShownCell cell) =>
-        from one in result.Items("map.cells")
-        where (one.Text("x"), one.Text("y")) == (cell.Heading, cell.Row)
-        select new Datum(one.Number("met.events"), one.Number("met.total"), one.Number("met.share.low"),
-            one.Number("met.share.high"));
+        from json in result.Items("map.cells")
+        where (json.Text("x"), json.Text("y")) == (cell.Heading, cell.Row)
+        select new Datum(json.Number("met.events"), json.Number("met.total"), json.Number("met.share.low"),
+            json.Number("met.share.high"));
 
     private IEnumerable<Datum> OfScores(ShownCell cell) =>
-        from one in result.Items("scoreboard")
-        where (one.Text("strategy"), one.Text("criterion")) == (cell.Heading, cell.Row)
-        select new Datum(one.Number("met"), one.Number("seeds"));
+        from json in result.Items("scoreboard")
+        where (json.Text("strategy"), json.Text("criterion")) == (cell.Heading, cell.Row)
+        select new Datum(json.Number("met"), json.Number("seeds"));
 
     private IEnumerable<Datum> OfRareCause(ShownCell cell) =>
-        from one in Own(result.Items("rareCause.risks"), cell)
-        let outcome = one.Text("outcome")!
+        from json in Own(result.Items("rareCause.risks"), cell)
+        let outcome = json.Text("outcome")!
         where cell.Row.Says(outcome is "attributed-divergence" ? "^from the" : outcome.Replace('-', ' '))
         let scale = (int)PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value
-        select Datum.Of(one.At("risk"), scale).Outwards().After(one.Number("events"), one.Number("runs"));
+        select Datum.Of(json.At("risk"), scale).Outwards().After(json.Number("events"), json.Number("runs"));
 
     private IEnumerable<Datum> OfStratum(ShownCell cell) =>
-        from one in Own(result.Items("rareCause.risks"), cell)
-        where one.Text("outcome") is "divergence"
-        from risk in (Datum[])[Datum.Of(one.At("risk")), Datum.Of(one.At("risk")).Outwards()]
-        select cell.Row.Says("without") ? risk.After(one.Number("events"), one.Number("runs"))
+        from json in Own(result.Items("rareCause.risks"), cell)
+        where json.Text("outcome") is "divergence"
+        from risk in (Datum[])[Datum.Of(json.At("risk")), Datum.Of(json.At("risk")).Outwards()]
+        select cell.Row.Says("without") ? risk.After(json.Number("events"), json.Number("runs"))
             : new Datum(risk.Numbers[cell.Text.Says("^below") ? 2 : 0]);
 
     private IEnumerable<Datum> OfTotalRisk(ShownCell cell) =>
-        from one in result.Items("rareCause.totals")
-        where one.Text("stratum") is "total" && Same(one.Text("set"), SamplesOf(cell)[0].Set)
-            && cell.Heading.Says(one.Text("outcome")!.Replace('-', ' '))
-        let risk = Datum.Of(one.At("risk")).Outwards()
+        from json in result.Items("rareCause.totals")
+        where json.Text("stratum") is "total" && Same(json.Text("set"), SamplesOf(cell)[0].Set)
+            && cell.Heading.Says(json.Text("outcome")!.Replace('-', ' '))
+        let risk = Datum.Of(json.At("risk")).Outwards()
         select cell.Text.Says("^below") ? new Datum(risk.Numbers[2]) : risk;
 
     /// <summary>The median of absolute values, from the runs. The ends of its interval are two of them.</summary>
@@ -200,9 +200,9 @@ internal sealed class CellData(StudyData data)
 
     private IEnumerable<Datum> OfSensitivity(ShownCell cell) =>
         from answer in result.Items("sensitivity.answers").Take(1)
-        from one in answer.Items("variants").Append(answer.GetProperty("assumed"))
-        where Same(one.Text("name"), cell.Row)
-        select Datum.Of(one.At(cell.Heading.Says("shift") ? "shift" : "estimate"));
+        from json in answer.Items("variants").Append(answer.GetProperty("assumed"))
+        where Same(json.Text("name"), cell.Row)
+        select Datum.Of(json.At(cell.Heading.Says("shift") ? "shift" : "estimate"));
 
     private IEnumerable<Datum> OfRobustness(ShownCell cell)
     {
@@ -210,20 +210,20 @@ internal sealed class CellData(StudyData data)
         if (cell.Heading is "cases lost")
         {
             return [new Datum(
-                cases.Count(one => one.Items("losses").Any(loss => Same(loss.Word("set"), cell.Row))), cases.Length)];
+                cases.Count(json => json.Items("losses").Any(loss => Same(loss.Word("set"), cell.Row))), cases.Length)];
         }
 
         Datum[] all = [.. data.NamedBy(cell.Row, cell.Heading)
             .SelectMany(sample => data.EstimatesOf(MetricOf(cell)!, sample)).Select(Datum.Of)];
-        return all.OrderByDescending(one => one.Numbers[0]).Take(1);
+        return all.OrderByDescending(datum => datum.Numbers[0]).Take(1);
     }
 
     private IEnumerable<Datum> OfOrderings(ShownCell cell) =>
-        from one in result.Items("limitations.mechanisms")
-        where cell.Heading.Names(one.Text("name")!)
-        let all = one.Items("orderings")
+        from json in result.Items("limitations.mechanisms")
+        where cell.Heading.Names(json.Text("name")!)
+        let all = json.Items("orderings")
         let outcome = cell.Row.Says("unsafe") ? "diverges" : "stuck"
-        select cell.Row.Says("paused") ? new Datum(one.Number("executionPausedSeconds"))
+        select cell.Row.Says("paused") ? new Datum(json.Number("executionPausedSeconds"))
             : new Datum(all.Count(ordering => Same(ordering.Text("outcome"), outcome)), all.Length);
 
     private IEnumerable<Datum> OfHaltRisk(ShownCell cell)
@@ -232,7 +232,7 @@ internal sealed class CellData(StudyData data)
         if (cell.Heading.Says("^as written")) return [Datum.Of(arm.At("asWritten.risk"))];
         if (PrintedNumber.In(cell.Heading) is not [var share])
             return [new Datum(arm.Number("criticalChunks"), arm.Number("mostCriticalChunks"))];
-        return arm.Items("byShare").Where(one => share.Is(one.Number("share"))).Select(one => Datum.Of(one.At("risk")));
+        return arm.Items("byShare").Where(json => share.Is(json.Number("share"))).Select(json => Datum.Of(json.At("risk")));
     }
 
     private IEnumerable<Datum> OfKindOfStart(ShownCell cell)
@@ -251,10 +251,10 @@ internal sealed class CellData(StudyData data)
     }
 
     private IEnumerable<Datum> OfRules(ShownCell cell) =>
-        from one in Own(result.Items("ruleRollouts"), cell)
+        from json in Own(result.Items("ruleRollouts"), cell)
         from outcome in (string[])["Dispute", "Divergence", "Stall", "Halt"]
         where cell.Heading.Says(outcome[..4])
-        select new Datum(one.Number($"runsWith{outcome}"), one.Number("runs"));
+        select new Datum(json.Number($"runsWith{outcome}"), json.Number("runs"));
 
     /// <summary>Such a cell has the range of the runs, or its upper end.</summary>
     private IEnumerable<Datum> OfLiveness(ShownCell cell)

@@ -23,14 +23,14 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
                 "compare" => Named("Differences"),
                 "divergence" => [.. Named("By set").Concat(Named("By condition")).Concat(Named("Divergence")).Take(1)],
                 "sweep" or "halt-risk" => [.. OfKind("curves")
-                    .Where(one => one.Text("factor") is HaltRiskSweep.Factor == (Name is "halt-risk"))],
+                    .Where(json => json.Text("factor") is HaltRiskSweep.Factor == (Name is "halt-risk"))],
                 "map" => [.. OfKind("map")],
                 _ => OfKind("tradeoff").Any() ? [.. OfKind("tradeoff")] : TradeOffs,
             };
 
-            IEnumerable<JsonElement> OfKind(string kind) => all.Where(one => one.Text("kind") == kind);
+            IEnumerable<JsonElement> OfKind(string kind) => all.Where(json => json.Text("kind") == kind);
 
-            JsonElement[] Named(string name) => [.. OfKind("intervals").Where(one => one.Text("name") == name)];
+            JsonElement[] Named(string name) => [.. OfKind("intervals").Where(json => json.Text("name") == name)];
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
     public IEnumerable<string> Faults()
     {
         bool isBySet = Name is "divergence" && Figure.Has("Divergence by set");
-        if (isBySet && Charts.All(one => one.Text("name") is "Divergence"))
+        if (isBySet && Charts.All(chart => chart.Text("name") is "Divergence"))
             return IsAmongValues() ? [] : ["the report's values lack its rows"];
         if (Charts is []) return ["the report has no such chart"];
         IEnumerable<string> texts = [Page.Text("question")!, "nodes", "seed", .. Charts.SelectMany(TextsOf)];
@@ -71,7 +71,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
             .Select(chart => JsonSerializer.SerializeToElement(chart, JsonSerializerOptions.Web))];
 
     private static T[] Read<T>(JsonElement chart, string name) =>
-        [.. chart.Items(name).Select(one => one.Deserialize<T>(JsonSerializerOptions.Web)!)];
+        [.. chart.Items(name).Select(json => json.Deserialize<T>(JsonSerializerOptions.Web)!)];
 
     private IEnumerable<string> TextsOf(JsonElement chart)
     {
@@ -95,8 +95,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
 
     /// <summary>Both formats name a swept set by its factors, and may put a description after a name.</summary>
     private IEnumerable<string> PartsOf(string label) => label.Split([" (", ", "], StringSplitOptions.None)
-        .Select(part => Page.At("labels") is { } all && all.TryGetProperty(part, out JsonElement own)
-            ? own.Text("whole")! : part);
+        .Select(part => Page.At("labels") is { } all && all.TryGetProperty(part, out JsonElement json)
+            ? json.Text("whole")! : part);
 
     /// <summary>The marks of each panel in the order of drawing, with the axis along which they lie.</summary>
     private IEnumerable<(Mark[] Across, Mark[] Up, TradeView? View)> Panels()
@@ -105,8 +105,8 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
             .GroupBy(view => view.Title).SelectMany(views => views))
         {
             var both = view.Across.Rows.Zip(view.Up.Rows, (x, y) => x.Marks.Zip(y.Marks))
-                .SelectMany(one => one).ToArray();
-            yield return ([.. both.Select(one => one.First)], [.. both.Select(one => one.Second)], view);
+                .SelectMany(entries => entries).ToArray();
+            yield return ([.. both.Select(entry => entry.First)], [.. both.Select(entry => entry.Second)], view);
         }
 
         Facet[] facets = [.. Charts.SelectMany(chart => Read<Facet>(chart, "facets"))];
@@ -124,7 +124,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
     {
         // A single panel of curves has its labels on its lines.
         int legend = Name is not ("sweep" or "halt-risk") || Panels().Count() == 1 ? 0
-            : Read<Series>(Charts[0], "series").Count(one => one.Name.Length > 0);
+            : Read<Series>(Charts[0], "series").Count(series => series.Name.Length > 0);
         var drawn = Figure.Marks[legend..];
         int count = Panels().Sum(panel => Math.Max(panel.Across.Length, panel.Up.Length));
         if (drawn.Length != count) return [$"has {drawn.Length} marks, not {count}"];

@@ -31,7 +31,7 @@ internal sealed class ExportedEstimates(RenderedStudy study)
         if (row["metric"].Says("^criterion:")) return row.Has("set", cell.Heading);
         if (data.Result.At("sensitivity") is not null) return true;
         if (data.Result.At("robustness") is not null) return row.Has("set", cell.Row);
-        return cells.SamplesOf(cell).Any(one => row.Has("set", one.Set) && row.Has("condition", one.Scope.Condition));
+        return cells.SamplesOf(cell).Any(sample => row.Has("set", sample.Set) && row.Has("condition", sample.Scope.Condition));
     }
 
     private static IEnumerable<double?> NumbersOf(CsvRow row, ShownCell cell)
@@ -41,7 +41,7 @@ internal sealed class ExportedEstimates(RenderedStudy study)
             scale = PrintedNumber.In(cell.Caption.Split('(')[0])[^1].Value;
         IEnumerable<double?> numbers = Datum.Of(row).Numbers;
         if (row["metric"].Says("^risk:")) numbers = numbers.Concat(Datum.Of(row).Outwards().Numbers);
-        return [.. numbers.Select(one => scale * one), row.FindNumber("events"), row.FindNumber("total")];
+        return [.. numbers.Select(number => scale * number), row.FindNumber("events"), row.FindNumber("total")];
     }
 
     /// <summary>A pattern for the names of the rows that have a cell's numbers.</summary>

@@ -12,7 +12,7 @@ internal sealed class ExportedFigure(string svg)
 
     public string Svg => svg;
 
-    public string Text => field ??= Regex.Replace(string.Join(' ', Texts.Select(one => one.Value)), @"\s+", " ").Trim();
+    public string Text => field ??= Regex.Replace(string.Join(' ', Texts.Select(element => element.Value)), @"\s+", " ").Trim();
 
     /// <summary>The centres of the estimates, and of the legend's symbols before them.</summary>
     public (double X, double Y, bool IsHollow)[] Marks =>
@@ -26,15 +26,15 @@ internal sealed class ExportedFigure(string svg)
     /// <summary>The two ends of each confidence interval.</summary>
     public (double X, double Y)[][] Whiskers => [.. Stroked(PlotCanvas.WhiskerWidth).Select(PointsOf)];
 
-    private IEnumerable<XElement> Texts => root.Descendants().Where(one => one.Name.LocalName is "text");
+    private IEnumerable<XElement> Texts => root.Descendants().Where(element => element.Name.LocalName is "text");
 
     public static ExportedFigure Of(Tiny tiny, string name) =>
         new(File.ReadAllText(Path.Combine(tiny.Derived, $"{name}.svg")));
 
-    public static ExportedFigure Of(PlotImage picture)
+    public static ExportedFigure Of(PlotImage image)
     {
         using MemoryStream stream = new();
-        picture.WriteSvg(stream);
+        image.WriteSvg(stream);
         return new ExportedFigure(Encoding.UTF8.GetString(stream.ToArray()));
     }
 
@@ -43,16 +43,16 @@ internal sealed class ExportedFigure(string svg)
 
     /// <summary>The horizontal centre of a tick's label.</summary>
     public double TickAt(string label) => PointsIn(
-        Texts.First(one => one.Value.Trim() == label).Attribute("transform")!.Value)[0].X;
+        Texts.First(element => element.Value.Trim() == label).Attribute("transform")!.Value)[0].X;
 
     private static string Packed(string text) => text.Replace(" ", "");
 
     private static (double X, double Y)[] PointsOf(XElement path) => PointsIn(path.Attribute("d")!.Value);
 
     private static (double X, double Y)[] PointsIn(string text) => [.. Regex.Matches(text, @"-?[\d.]+")
-        .Select(one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Chunk(2)
+        .Select(match => double.Parse(match.Value, CultureInfo.InvariantCulture)).Chunk(2)
         .Select(pair => (pair[0], pair[1])).Distinct()];
 
     private IEnumerable<XElement> Stroked(float width) =>
-        root.Descendants().Where(one => (float?)one.Attribute("stroke-width") == width);
+        root.Descendants().Where(element => (float?)element.Attribute("stroke-width") == width);
 }

@@ -39,7 +39,7 @@ internal sealed class FigureCaveats(RenderedStudy study)
     {
         // Other statistics may follow the estimate.
         string text = Pattern(@"[;,] (?![\d+-]+\S*\])| \(n=| \([≥≤ ]*[+-][^ ]*\)").Split(cell.Text)[0];
-        if (measured.FirstOrDefault(one => one.IsIn(text)) is not { } datum) return [$"not in the data: {cell}"];
+        if (measured.FirstOrDefault(candidate => candidate.IsIn(text)) is not { } datum) return [$"not in the data: {cell}"];
         return
             from bound in Bounds
             where datum.Qualifiers is { } all && all.Names(bound.Qualifier) != text.Says(bound.Mark)
@@ -49,9 +49,9 @@ internal sealed class FigureCaveats(RenderedStudy study)
     private IEnumerable<string> Caveats(ShownCell cell)
     {
         string labels = $"{cell.Caption}; {cell.Row}; {cell.Heading}; {cell.Text}";
-        string qualifiers = string.Join(' ', cells.OfResults(cell).Select(one => one.Qualifiers));
+        string qualifiers = string.Join(' ', cells.OfResults(cell).Select(datum => datum.Qualifiers));
         if (qualifiers.Names("until-halt") && !labels.Says("until halt")) yield return $"no 'until halt': {cell}";
-        if (qualifiers.Names("compression-bias") && !study.Parts.Problems!.Sentences.Any(one => one.Says("compress")))
+        if (qualifiers.Names("compression-bias") && !study.Parts.Problems!.Sentences.Any(sentence => sentence.Says("compress")))
             yield return $"no word on the compression: {cell}";
         DataSample sample = cells.SamplesOf(cell)[0];
 
@@ -80,8 +80,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
         if (metric is null || metric.Says(":")) return null;
         if (metric.Says("^(wait-to|tx)-"))
         {
-            return data.Result.Items("faultPeriods").Where(one => Same(one.Text("condition"), sample.Scope.Condition))
-                .Max(one => one.Number("runSeconds"));
+            return data.Result.Items("faultPeriods").Where(json => Same(json.Text("condition"), sample.Scope.Condition))
+                .Max(json => json.Number("runSeconds"));
         }
 
         JsonElement[] arms = data.Result.Items("divergenceRates.arms");

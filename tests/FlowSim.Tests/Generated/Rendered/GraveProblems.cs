@@ -14,7 +14,7 @@ internal static class GraveProblems
     /// <param name="result">The scenario in result.json.</param>
     public static IEnumerable<string> Violations(JsonElement result, IReadOnlyList<string> answer) =>
         from harm in All
-        where result.Items("findings").Any(one => TextSearch.Same(one.Text("code"), harm.Code))
+        where result.Items("findings").Any(json => TextSearch.Same(json.Text("code"), harm.Code))
         where !answer.Any(line => Tells(line, harm))
         select $"the Answer lacks its {harm.Code}";
 

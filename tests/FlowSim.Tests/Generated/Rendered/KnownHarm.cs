@@ -30,5 +30,5 @@ internal sealed record KnownHarm(string Code, string Words, params string[] Colu
         new("wrong-rules", "wrong rules|by chance"),
     ];
 
-    public static KnownHarm? Of(string code) => Array.Find(All, one => TextSearch.Same(one.Code, code));
+    public static KnownHarm? Of(string code) => Array.Find(All, harm => TextSearch.Same(harm.Code, code));
 }

@@ -30,7 +30,7 @@ public sealed class LayoutCaseTests
         AnswerParts parts = answer.Parts;
 
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
-            Is.SupersetOf(answer.Result.Findings.Select(one => one.Code)
+            Is.SupersetOf(answer.Result.Findings.Select(finding => finding.Code)
                 .Union(["halt", "unsealed-transactions", "divergence"])));
         Assert.That(ResultText.Of(answer.Result).Appendix.Blocks.RowsOf("diverged-execution-share")[1].Value,
             Does.StartWith("≥"));
@@ -84,9 +84,9 @@ public sealed class LayoutCaseTests
         Answered answer = Rejoins.Value;
         string rolling = answer.Result.Sets[^1];
 
-        Assert.That(answer.Result.Contrasts.Where(one => one.Set.Names(rolling) || one.Reference.Names(rolling))
-            .Select(one => one.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
-        Assert.That(answer.Result.Contrasts.Select(one => one.Metric), Has.Member("diverged-per-rejoin"));
+        Assert.That(answer.Result.Contrasts.Where(contrast => contrast.Set.Names(rolling) || contrast.Reference.Names(rolling))
+            .Select(contrast => contrast.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
+        Assert.That(answer.Result.Contrasts.Select(contrast => contrast.Metric), Has.Member("diverged-per-rejoin"));
         Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
             Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
         Assert.That(answer.Table.Blocks.RowsOf("diverged-per-rejoin")[^1].Value, Does.Match(@"\d of \d"));
@@ -144,7 +144,7 @@ public sealed class LayoutCaseTests
             "  - { crash: { role: collection, count: 2 }, during: 250s..280s }",
             "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% }, "
             + "rollout: { roles: [verification] } }");
-        double? lost = answer.Result.Findings.Single(one => one.Code is "unsealed-transactions").Evidence.Value;
+        double? lost = answer.Result.Findings.Single(finding => finding.Code is "unsealed-transactions").Evidence.Value;
 
         Assert.That(lost, Is.InRange(0.1, 0.2));
         Assert.That(Label(answer, "[unsealed-transactions]"), Does.StartWith("Transactions were not sealed"));
@@ -238,7 +238,7 @@ public sealed class LayoutCaseTests
     private static string[] Cells(Answered answer, string words)
     {
         KeyTable problems = answer.Parts.Problems!;
-        int row = problems.Rows.Index().First(one => one.Item.Label.Names(words)).Index;
+        int row = problems.Rows.Index().First(entry => entry.Item.Label.Names(words)).Index;
         return [.. problems.Columns.Select(column => column.Cells[row].Text.Split(" of ")[0])];
     }
 }

@@ -17,7 +17,7 @@ internal static class MarkLegends
         .. from cell in study.Figures.Concat(study.DetailCells)
            where cell.Text.Says(@"\*") && !study.Details.Says(@"(?m)^\*(?!.*(bound|at least|censored))")
            select $"an asterisk for a bound, or without a legend: {cell}",
-        .. from cell in study.Figures.Where(one => one.InBlock is null)
+        .. from cell in study.Figures.Where(shownCell => shownCell.InBlock is null)
            where cell.Text.Says(@"\([\d.+-]+(-| to )[\d.+-]+%?\)") && !$"{cell.Caption} {cell.Heading}".Says(@"\d% CI")
            select $"an interval without its level: {cell}",
     ];

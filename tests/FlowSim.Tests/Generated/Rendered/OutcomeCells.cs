@@ -36,7 +36,7 @@ internal sealed class OutcomeCells(RenderedStudy study)
     private IEnumerable<string> InSample(DataSample sample)
     {
         KeyColumn? column = table.Columns
-            .FirstOrDefault(one => data.NamedBy(one.Group, one.Heading, table.Caption).SequenceEqual([sample]));
+            .FirstOrDefault(keyColumn => data.NamedBy(keyColumn.Group, keyColumn.Heading, table.Caption).SequenceEqual([sample]));
         (KeyRow Row, string Text)[] cells =
             column is null ? [] : [.. table.Rows.Zip(column.Cells, (row, cell) => (row, cell.Text))];
         return [.. Stalls(sample, cells), .. Losses(FatesOf(sample), cells), .. Waits(sample, cells)];
@@ -50,8 +50,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
         {
             JsonElement[] stalls =
                 [.. sample.Stalls.Where(stall => stall.Text("stage") == stage && stall.Number("seconds") > 10)];
-            string[] shown = [.. cells.Where(one => one.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
-                .Select(one => one.Text).Where(text => PrintedNumber.In(text) is not [])];
+            string[] shown = [.. cells.Where(entry => entry.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
+                .Select(entry => entry.Text).Where(text => PrintedNumber.In(text) is not [])];
             double? longest = stalls.Max(stall => stall.Number("seconds"));
             if (longest is null ? listsAll && shown is not []
                 : (listsAll || longest > 60) && !shown.Any(text => PrintedNumber.In(text)[0].Is(longest)))
@@ -74,7 +74,7 @@ internal sealed class OutcomeCells(RenderedStudy study)
     private static IEnumerable<string> Waits(DataSample sample, (KeyRow Row, string Text)[] cells) =>
         from cell in cells
         where cell.Row.Label.Says("^Median ") && cell.Text is not ("-" or "never" or ['≥', ..])
-        let latency = Array.Find(Latencies, one => cell.Row.Label.Says(one.Label)).Metric
+        let latency = Array.Find(Latencies, entry => cell.Row.Label.Says(entry.Label)).Metric
         where !PrintedNumber.In(cell.Text)[0].Is(MedianOf(sample, $"{latency}-p50"))
         select $"{cell.Row.Label} is not {cell.Text}";
 
@@ -88,8 +88,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
     private static double? Failed(JsonElement fates) => fates.Number("refused") + fates.Number("lost");
 
     private JsonElement[] FatesOf(DataSample sample) => [.. data.Result.Items("health")
-        .Where(one => data.ScopeOf(one) with { Stratum = sample.Scope.Stratum } == sample.Scope)
-        .SelectMany(one => one.Items("transactions"))
+        .Where(json => data.ScopeOf(json) with { Stratum = sample.Scope.Stratum } == sample.Scope)
+        .SelectMany(json => json.Items("transactions"))
         .Where(fates => sample.Runs.Any(run => run.Has("seed", fates.Word("seed")!)))];
 
     private IEnumerable<string> Absences()

@@ -16,9 +16,9 @@ internal readonly record struct PrintedNumber(double Value, double Rounding)
         MatchCollection all = TextSearch
             .Pattern($@"(?<![\w.%])(?<ratio>(?<=/))?(?<digits>{Numeric})(?<unit>%| pp\b|{Time})?(?<ratio>/)?")
             .Matches(TextSearch.Pattern(@"(?<=^(≥|at least )?\d+) of (?=\d)").Replace(text, "/"));
-        string shared = all.Select(one => one.Groups["unit"].Value).FirstOrDefault(unit => unit is not "", "");
-        return [.. all.Select(one => Of(one.Groups["digits"].Value,
-            one.Groups["unit"].Success || one.Groups["ratio"].Success ? one.Groups["unit"].Value : shared))];
+        string shared = all.Select(match => match.Groups["unit"].Value).FirstOrDefault(unit => unit is not "", "");
+        return [.. all.Select(match => Of(match.Groups["digits"].Value,
+            match.Groups["unit"].Success || match.Groups["ratio"].Success ? match.Groups["unit"].Value : shared))];
     }
 
     public double Least => Value - Rounding;
@@ -57,6 +57,6 @@ internal static class TextSearch
         int.Parse(match.Groups[group].Value, NumberStyles.Integer | NumberStyles.AllowThousands,
             CultureInfo.InvariantCulture);
 
-    public static bool Same(string? one, string? other) =>
-        string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
+    public static bool Same(string? text, string? other) =>
+        string.Equals(text, other, StringComparison.OrdinalIgnoreCase);
 }

@@ -42,13 +42,13 @@ internal sealed class ProblemCounts(RenderedStudy study)
     /// has its runs, so <see cref="ControlPropertyTests"/> checks it.</summary>
     public static KeyTable OfSets(KeyTable table)
     {
-        if (table.Columns is not [{ Heading: "as written" } own, _]) return Upright(table);
+        if (table.Columns is not [{ Heading: "as written" } column, _]) return Upright(table);
         int[] rows = [.. Enumerable.Range(0, table.Rows.Count).Where(row =>
-            !own.Cells[Enumerable.Range(0, row + 1).Last(above => !table.Rows[above].IsPart)].Text.Says("^0 of"))];
+            !column.Cells[Enumerable.Range(0, row + 1).Last(above => !table.Rows[above].IsPart)].Text.Says("^0 of"))];
         return table with
         {
             Rows = [.. rows.Select(row => table.Rows[row])],
-            Columns = [new KeyColumn("", [.. rows.Select(row => own.Cells[row])])],
+            Columns = [new KeyColumn("", [.. rows.Select(row => column.Cells[row])])],
         };
     }
 
@@ -77,8 +77,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
     }
 
     /// <summary>The words for a cause in result.json.</summary>
-    public static CauseRow CauseOf(JsonElement one) =>
-        Enum.GetValues<StallCause>().FirstOrDefault(cause => Same(Strings.NameOf(cause), one.Word("cause"))).Row();
+    public static CauseRow CauseOf(JsonElement json) =>
+        Enum.GetValues<StallCause>().FirstOrDefault(cause => Same(Strings.NameOf(cause), json.Word("cause"))).Row();
 
     public IEnumerable<string> Violations() =>
     [
@@ -102,7 +102,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         Regex counts = Pattern(@"(?<what>[^;]*?) in (?<runs>\d+) of \d+ runs?(?<where>[^(;]*)");
         string text = study.Details.Replace("\n  ", " ");
-        foreach (string line in text.Split('\n').Where(one => one.Says("^(Warning|Note): ") && !data.IsOfOrderings))
+        foreach (string line in text.Split('\n').Where(candidate => candidate.Says("^(Warning|Note): ") && !data.IsOfOrderings))
         {
             string code = CodeIn(line);
             if (KnownHarm.Of(code)?.Columns is not [_, ..]) continue;
@@ -116,10 +116,10 @@ internal sealed class ProblemCounts(RenderedStudy study)
 
     private bool IsTrue(Match count, string code, DataSample sample)
     {
-        JsonElement[] alike = [.. sample.Findings[code].Where(one => RunsIn(one) == count.Whole("runs"))];
+        JsonElement[] alike = [.. sample.Findings[code].Where(json => RunsIn(json) == count.Whole("runs"))];
         if (code is not "outage")
             return alike is [_, ..] || InWholeRuns(data, sample, code).Least == count.Whole("runs");
-        return alike.Any(one => PrintedNumber.In(count.Groups["what"].Value)[^1].Is(one.Number("evidence.value")));
+        return alike.Any(json => PrintedNumber.In(count.Groups["what"].Value)[^1].Is(json.Number("evidence.value")));
     }
 
     private IEnumerable<string> Codes()
@@ -131,14 +131,14 @@ internal sealed class ProblemCounts(RenderedStudy study)
             yield return "no row for the halts after the window";
         string[] counted = [.. isLate[false]];
         string[] shown = [.. isLate[true].Except(counted).Concat(counted).Order(StringComparer.Ordinal)];
-        SortedSet<string> found = new(findings.Select(one => one.Text("code")!), StringComparer.Ordinal);
+        SortedSet<string> found = new(findings.Select(finding => finding.Text("code")!), StringComparer.Ordinal);
         if (!shown.SequenceEqual(found))
             yield return $"the rows are {string.Join(' ', shown)} instead of {string.Join(' ', found)}";
         // The stages' rows have the stalls.
-        foreach (string sentence in table.Sentences.Where(one =>
-            KnownHarm.Of(CodeIn(one))?.Columns is [_, ..] && !CodeIn(one).Says("outage")))
+        foreach (string sentence in table.Sentences.Where(text =>
+            KnownHarm.Of(CodeIn(text))?.Columns is [_, ..] && !CodeIn(text).Says("outage")))
             yield return $"no cells for: {sentence}";
-        foreach (string code in findings.Where(one => one.Text("status") is not "ok").Select(one => one.Text("code")!))
+        foreach (string code in findings.Where(finding => finding.Text("status") is not "ok").Select(finding => finding.Text("code")!))
         {
             if (!table.Notes.Any(note => note.Says("fails") && note.Names(code)))
                 yield return $"no note says that {code} fails the scenario";
@@ -148,7 +148,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private IEnumerable<string> Finding(int row)
     {
         string code = CodeIn(table.Rows[row].Label);
-        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(one => one.IsPart).Count())
+        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(keyRow => keyRow.IsPart).Count())
             .Where(part => !table.Rows[part].Label.Says("in the worst run$|^off its|^load,"))];
         HashSet<DataSample> unshown = [.. data.Samples.Where(sample => sample.Findings.Contains(code))];
         List<string> violations = [];
@@ -175,7 +175,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
         (int late, bool isLate) = (LateRuns(data, sample, code), table.Rows[row].Label.Says(Late));
         (int least, int most) = isLate ? (late, late) : RunsOf(data, sample, code);
         if (runs < least || runs > most) yield return $"wrong count {column.Cells[row].Text} of {code}";
-        double? expected = data.IsOfOrderings ? sample.Runs.Length : findings.Max(one => one.Number("evidence.ofRuns"));
+        double? expected = data.IsOfOrderings ? sample.Runs.Length : findings.Max(finding => finding.Number("evidence.ofRuns"));
         if (total != (expected ?? total)) yield return $"wrong total of {code}";
 
         // result.json has the kinds and causes only of whole runs.
@@ -186,8 +186,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
             yield return $"wrong count of '{table.Rows[part].Label}'";
 
         // result.json does not tell whether a cause followed crashes.
-        var causes = findings.SelectMany(one => one.Items("causes")).ToLookup(
-            one => Pattern("^cause ").Replace(CauseOf(one).Name, ""), one => (int)one.Number("runs")!);
+        var causes = findings.SelectMany(finding => finding.Items("causes")).ToLookup(
+            json => Pattern("^cause ").Replace(CauseOf(json).Name, ""), json => (int)json.Number("runs")!);
         foreach (int part in isCause[true])
         {
             string name = table.Rows[part].Label[Cause.Length..];

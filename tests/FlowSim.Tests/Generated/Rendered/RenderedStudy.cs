@@ -29,7 +29,7 @@ internal sealed record ShownCell(string Caption, string Row, string Heading, str
     public string InPeriod(string metric)
     {
         string? period =
-            Array.Find(Periods, one => $"{Row}\n{Heading}".Says($"(?m){one.Words}|(^|, ){one.Name}$")).Name;
+            Array.Find(Periods, entry => $"{Row}\n{Heading}".Says($"(?m){entry.Words}|(^|, ){entry.Name}$")).Name;
         return period is not null && PeriodMetrics.IsLatency(metric) ? $"{metric}:{period}" : metric;
     }
 
@@ -39,8 +39,8 @@ internal sealed record ShownCell(string Caption, string Row, string Heading, str
     /// <summary>The text columns complete the labels of their rows.</summary>
     private static IEnumerable<ShownCell> InGrid(KeyTable table) =>
         from row in table.Rows.Index()
-        let labels = table.Columns.Where(one => one.IsLabel).Select(one => one.Cells[row.Index].Text)
-        let label = table.Rows.Take(row.Index + 1).LastOrDefault(one => one.Label is not "", row.Item).Label
+        let labels = table.Columns.Where(keyColumn => keyColumn.IsLabel).Select(keyColumn => keyColumn.Cells[row.Index].Text)
+        let label = table.Rows.Take(row.Index + 1).LastOrDefault(keyRow => keyRow.Label is not "", row.Item).Label
         let name = Joined([row.Item.Group, label, .. labels])
         from column in table.Columns
         where !column.IsLabel

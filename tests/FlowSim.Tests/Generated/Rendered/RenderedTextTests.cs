@@ -32,9 +32,9 @@ public sealed class RenderedTextTests
     [Test]
     public void An_exported_figure_has_every_label_and_mark_of_its_chart()
     {
-        var all = Seeds.SelectMany(seed => SimulatedStudy.Of(AnyStudy.Of(seed)).Figures, (seed, one) => (seed, one));
+        var all = Seeds.SelectMany(seed => SimulatedStudy.Of(AnyStudy.Of(seed)).Figures, (seed, agreement) => (seed, agreement));
         string[] faults =
-            [.. all.SelectMany(at => at.one.Faults(), (at, fault) => $"{at.seed} {at.one.Name}: {fault}")];
+            [.. all.SelectMany(at => at.agreement.Faults(), (at, fault) => $"{at.seed} {at.agreement.Name}: {fault}")];
         Assert.That(faults, Is.Empty, string.Join('\n', faults));
     }
 
@@ -42,11 +42,11 @@ public sealed class RenderedTextTests
     public void The_usual_seeds_have_every_kind_of_study_and_of_table()
     {
         SimulatedStudy[] all = [.. AnyStudy.Usual.Select(AnyStudy.Of).Select(SimulatedStudy.Of)];
-        Assert.That(Enum.GetValues<AnswerSubject>().Except(all.Select(one => one.Subject)), Is.Empty);
-        Assert.That(all.Select(one => one.Result.Text("kind")),
+        Assert.That(Enum.GetValues<AnswerSubject>().Except(all.Select(study => study.Subject)), Is.Empty);
+        Assert.That(all.Select(study => study.Result.Text("kind")),
             Is.SupersetOf(Enum.GetValues<FlowSim.Analysis.Result.StudyKind>().Select(kind => Strings.NameOf(kind))));
 
-        Assert.That(all.SelectMany(one => one.Figures).Select(one => one.Name), Is.SupersetOf(ChartAgreement.Names));
+        Assert.That(all.SelectMany(study => study.Figures).Select(agreement => agreement.Name), Is.SupersetOf(ChartAgreement.Names));
 
         (string Name, Func<RenderedStudy, bool> IsIn)[] features =
         [
@@ -61,6 +61,6 @@ public sealed class RenderedTextTests
             ("problems by mechanism", study => study is { Data.IsOfOrderings: true, Parts.Problems.Rows.Count: > 0 }),
         ];
         Assert.That(
-            features.Where(one => !all.Any(study => one.IsIn(study.Rendered))).Select(one => one.Name), Is.Empty);
+            features.Where(feature => !all.Any(study => feature.IsIn(study.Rendered))).Select(feature => feature.Name), Is.Empty);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class StallFigures(RenderedStudy study)
 
     private static bool IsExact(JsonElement stall) => stall.Text("bound") is "none";
 
-    private static bool IsNear(double? one, double? other) => Math.Abs(one - other ?? 1) <= 0.001;
+    private static bool IsNear(double? value, double? other) => Math.Abs(value - other ?? 1) <= 0.001;
 
     private static bool Tells(string time, Match told, JsonElement stall)
     {
@@ -48,9 +48,9 @@ internal sealed class StallFigures(RenderedStudy study)
         from run in sample.Runs
         let longest = run.FindNumber("finalization-stall")
         let isCompressed = run.FindNumber("time-compression") > 1
-        let own = sample.Stalls.Where(one => (one.Word("seed"), one.Text("stage")) == (run["seed"], "finalization"))
-        where longest > 0 && !own.Any(one => IsNear(one.Number("seconds"), longest)
-            || (isCompressed && one.Text("ending") is "open" && one.Number("seconds") > longest))
+        let elements = sample.Stalls.Where(stall => (stall.Word("seed"), stall.Text("stage")) == (run["seed"], "finalization"))
+        where longest > 0 && !elements.Any(json => IsNear(json.Number("seconds"), longest)
+            || (isCompressed && json.Text("ending") is "open" && json.Number("seconds") > longest))
         select $"all-runs.csv has an unlisted stall: {sample.Scope}, seed {run["seed"]}";
 
     private IEnumerable<string> InTimeline() =>

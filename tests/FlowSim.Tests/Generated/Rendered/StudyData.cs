@@ -30,7 +30,7 @@ internal sealed record DataSample(
     };
 
     /// <summary>The number of runs in which any of some columns is positive.</summary>
-    public int RunsWith(params string[] columns) => Runs.Count(run => columns.Any(one => run.FindNumber(one) > 0));
+    public int RunsWith(params string[] columns) => Runs.Count(run => columns.Any(column => run.FindNumber(column) > 0));
 }
 
 /// <summary>The data files of one scenario, read without the code that composes answers.</summary>
@@ -60,11 +60,11 @@ internal sealed class StudyData
     public bool IsOfOrderings => Result.At("limitations") is not null;
 
     public MetricDefinition[] Metrics =>
-        field ??= [.. MetricCatalogue.Known.Where(one => Estimates.Contains(one.Name))];
+        field ??= [.. MetricCatalogue.Known.Where(metric => Estimates.Contains(metric.Name))];
 
     /// <summary>Every paired comparison of two sets in result.json.</summary>
     public JsonElement[] Contrasts => field ??=
-        [.. Result.Descendants().Where(one => one.At("reference") is not null && one.At("difference") is not null)];
+        [.. Result.Descendants().Where(json => json.At("reference") is not null && json.At("difference") is not null)];
 
     /// <summary>The samples that some words speak of. Words that name no set or no condition speak of all.</summary>
     /// <param name="phrases">The nearest first. A later one only chooses among the samples that are left.</param>
@@ -84,9 +84,9 @@ internal sealed class StudyData
     }
 
     /// <summary>The scope of a part of result.json that has a set, and perhaps a condition.</summary>
-    public DataScope ScopeOf(JsonElement one) => new(
-        IsOfOrderings ? one.Word("set")?.Split('+')[0] : one.Word("set"), one.Word("condition") ?? "calm",
-        one.Word("lostNodes.min") ?? one.Word("stratum"));
+    public DataScope ScopeOf(JsonElement json) => new(
+        IsOfOrderings ? json.Word("set")?.Split('+')[0] : json.Word("set"), json.Word("condition") ?? "calm",
+        json.Word("lostNodes.min") ?? json.Word("stratum"));
 
     public IEnumerable<CsvRow> EstimatesOf(string metric, DataSample sample) =>
         Estimates[metric].Where(row => new DataScope(row["set"], row["condition"]) == sample.Scope);
@@ -116,12 +116,12 @@ internal sealed class StudyData
         string label = Result.Items("arms").Where(arm => Same(arm.Text("set"), scope.Set))
             .Select(arm => arm.Text("label")).FirstOrDefault(scope.Set)!;
         JsonElement[] stalls = [.. Result.Items("health")
-            .Where(one => ScopeOf(one) with { Stratum = scope.Stratum } == scope).SelectMany(one => one.Items("stalls"))
+            .Where(json => ScopeOf(json) with { Stratum = scope.Stratum } == scope).SelectMany(json => json.Items("stalls"))
             .Where(stall => runs.Any(run => run.Has("seed", stall.Word("seed")!)))];
-        var byScope = Result.Items("findings").ToLookup(one => ScopeOf(one.GetProperty("scope")));
-        bool isPooled = byScope[scope with { Set = null }].Any(one => one.Text("code") is "halt");
+        var byScope = Result.Items("findings").ToLookup(json => ScopeOf(json.GetProperty("scope")));
+        bool isPooled = byScope[scope with { Set = null }].Any(json => json.Text("code") is "halt");
         var findings = byScope[scope].Concat(isPooled ? HaltsOfCell(runs, stalls) : [])
-            .ToLookup(one => one.Text("code")!);
+            .ToLookup(json => json.Text("code")!);
         return new DataSample(scope, [.. label.Split('+').Select(part => part.Split('=')[^1])], runs, findings, stalls);
     }
 }

@@ -52,10 +52,10 @@ internal sealed class UntabledFigures(RenderedStudy study)
 
     private static bool IsCounted(Match told, DataSample sample)
     {
-        JsonElement[] own = [.. sample.Stalls
+        JsonElement[] stalls = [.. sample.Stalls
             .Where(stall => Same(stall.Text("stage"), told.Groups["stage"].Value) && stall.Number("seconds") > 10)];
-        int listed = own.DistinctBy(stall => stall.Word("seed")).Count();
-        int grave = own.Where(stall => stall.Is("isSymptom")).DistinctBy(stall => stall.Word("seed")).Count();
+        int listed = stalls.DistinctBy(stall => stall.Word("seed")).Count();
+        int grave = stalls.Where(stall => stall.Is("isSymptom")).DistinctBy(stall => stall.Word("seed")).Count();
 
         // result.json leaves out an upgrade's short stalls without a cause, and does not say which were planned.
         // Nor does it say whether transactions waited for a short obstacle to collection.

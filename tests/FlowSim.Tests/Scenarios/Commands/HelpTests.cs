@@ -88,8 +88,8 @@ public sealed class HelpTests
         var profile = Profile.Read(file);
         string[] shown =
         [
-            file.Name, .. profile.Assumed.Select(one => one.Because),
-            .. profile.Calibrations.SelectMany(one => (string[])[one.FittedOn, one.Predicts]),
+            file.Name, .. profile.Assumed.Select(assumption => assumption.Because),
+            .. profile.Calibrations.SelectMany(calibration => (string[])[calibration.FittedOn, calibration.Predicts]),
         ];
         Assert.That(shown.Where(text => SourcePath.IsMatch(text)), Is.Empty);
     }

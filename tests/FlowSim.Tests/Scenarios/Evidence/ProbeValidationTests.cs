@@ -106,7 +106,7 @@ internal sealed class ProbeValidationTests
         bench.DoAll(Testnet.Id, 1, CancellationToken.None);
         ValidationResult[] findings = [.. compare().Findings];
         double Simulated(string value) => findings
-            .Single(one => one.Target.Id == $"testnet-calm-{value}").Simulated.Value;
+            .Single(result => result.Target.Id == $"testnet-calm-{value}").Simulated.Value;
 
         foreach (string quantile in (string[])["p10", "p50", "p90"])
         {

@@ -10,10 +10,10 @@ public sealed class ShowcaseTests
     [Test]
     public void It_opens_with_the_tour_and_keeps_the_released_names()
     {
-        Scenario[] own = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.Variant is null)];
-        string[] names = [.. own.Select(scenario => scenario.Name)];
-        Assert.That(own.Where(one => one.Tags is ["tour"]).Select(one => one.Name), Is.EqualTo(names[..3]));
-        Assert.That(own.Where(one => one.Tags is ["main"]).Select(one => one.Name),
+        Scenario[] scenarios = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.Variant is null)];
+        string[] names = [.. scenarios.Select(scenario => scenario.Name)];
+        Assert.That(scenarios.Where(scenario => scenario.Tags is ["tour"]).Select(scenario => scenario.Name), Is.EqualTo(names[..3]));
+        Assert.That(scenarios.Where(scenario => scenario.Tags is ["main"]).Select(scenario => scenario.Name),
             Is.EqualTo((string[])["cruise-control", "divergence", "whole-network"]));
         Assert.That(names, Is.SupersetOf((string[])
         [
@@ -27,7 +27,7 @@ public sealed class ShowcaseTests
     [TestCase("upgrade-strategies"), TestCase("hundreds-of-nodes")]
     public void An_upgrade_of_the_tour_has_its_profiles_load_and_no_bug(string name)
     {
-        Scenario study = Written.Load(Text).Scenarios.Single(one => one.Name == name);
+        Scenario study = Written.Load(Text).Scenarios.Single(scenario => scenario.Name == name);
         string rate = FlowText.Inner(KeyPath.Values(study.OfProfile, "pipeline.workload.rate").Single());
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,

@@ -51,7 +51,7 @@ public sealed class FailedWriteTests
     ];
 
     private static IEnumerable<TestCaseData> Cases =>
-        Writers.Select(one => new TestCaseData(one.Before, one.Command, one.Code));
+        Writers.Select(writer => new TestCaseData(writer.Before, writer.Command, writer.Code));
 
     /// <summary>A file that <c>--to</c> names may be replaced, and <c>new</c> replaces nothing.</summary>
     private static IEnumerable<TestCaseData> Repeatable => Writers

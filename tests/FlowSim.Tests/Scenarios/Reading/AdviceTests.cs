@@ -21,10 +21,10 @@ public sealed class AdviceTests
         ];
         Assert.That(defaults, Has.Length.GreaterThan(100));
         Assert.That(
-            from one in defaults
-            let section = new Section<bool>("a section", [one.Field], _ => true)
-            where !section.Takes(YamlText.Parse(new InputFile("s.yaml", [], $"{one.Field.Key}: {one.Value}")))
-            select $"{one.Field.Key}: {one.Value}", Is.Empty);
+            from entry in defaults
+            let section = new Section<bool>("a section", [entry.Field], _ => true)
+            where !section.Takes(YamlText.Parse(new InputFile("s.yaml", [], $"{entry.Field.Key}: {entry.Value}")))
+            select $"{entry.Field.Key}: {entry.Value}", Is.Empty);
 
         void Visit(YamlShape shape)
         {

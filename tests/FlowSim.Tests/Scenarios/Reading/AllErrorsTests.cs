@@ -78,9 +78,9 @@ public sealed class AllErrorsTests
     private static void AssertAll((string From, string To, int Line, string Words)[] errors)
     {
         string[] reported =
-            Reported(errors.Aggregate(Study, (text, one) => Contradictory.Edited(text, one.From, one.To)));
-        Assert.That(LinesOf(reported), Is.EqualTo(errors.Select(one => one.Line)), string.Join('\n', reported));
-        foreach ((string line, string words) in reported.Zip(errors.Select(one => one.Words)))
+            Reported(errors.Aggregate(Study, (text, entry) => Contradictory.Edited(text, entry.From, entry.To)));
+        Assert.That(LinesOf(reported), Is.EqualTo(errors.Select(error => error.Line)), string.Join('\n', reported));
+        foreach ((string line, string words) in reported.Zip(errors.Select(error => error.Words)))
             Assert.That(line, Does.Contain(words));
     }
 
@@ -178,7 +178,7 @@ public sealed class AllErrorsTests
                 || path.Contains("Studies")))
         {
             YamlNode file = YamlText.Parse(new SourceFiles(path).Root);
-            Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(one => one.Message), Is.Empty);
+            Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(exception => exception.Message), Is.Empty);
         }
     }
 

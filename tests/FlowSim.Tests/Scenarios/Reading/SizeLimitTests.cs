@@ -41,7 +41,7 @@ public sealed class SizeLimitTests
     ];
 
     private static IEnumerable<TestCaseData> TooLarge =>
-        Files.Select(one => new TestCaseData(one.Keys, one.Error).SetArgDisplayNames(one.Name));
+        Files.Select(file => new TestCaseData(file.Keys, file.Error).SetArgDisplayNames(file.Name));
 
     [TestCaseSource(nameof(TooLarge))]
     public void A_file_above_a_limit_is_not_planned(string[] keys, string error)

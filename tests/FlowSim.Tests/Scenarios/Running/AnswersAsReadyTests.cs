@@ -92,9 +92,9 @@ public sealed class AnswersAsReadyTests
         string page = File.ReadAllText(Path.Combine(tiny.Results, "s.html"));
         (int again, string details, _) = tiny.Run("--details");
         Assert.That((again, File.ReadAllText(Path.Combine(tiny.Results, "s.html"))), Is.EqualTo((code, page)));
-        string one = tiny.Run("--scenario", "fine").Output;
-        Assert.That(one, Does.Contain("\nResults: ").And.Match("\nReport: .*\nStory of a run: .*\n\\z"));
-        Assert.That(details, Does.StartWith(one[..one.IndexOf("Results: ", StringComparison.Ordinal)]));
+        string text = tiny.Run("--scenario", "fine").Output;
+        Assert.That(text, Does.Contain("\nResults: ").And.Match("\nReport: .*\nStory of a run: .*\n\\z"));
+        Assert.That(details, Does.StartWith(text[..text.IndexOf("Results: ", StringComparison.Ordinal)]));
     }
 
     [Test]

@@ -27,7 +27,7 @@ public sealed class LargeObjectTests
             """))[0];
         using Allocations allocations = new();
         new RunRecorder("id", run.Spec, run.Scenario.WarmupViews)
-            .Simulate(run.Key, isWatched: true, [], TestHooks.Default, CancellationToken.None);
+            .Simulate(run.Key, checksInvariants: true, [], TestHooks.Default, CancellationToken.None);
         Assert.That(allocations.LargeOnThisThread(), Is.Empty);
     }
 
@@ -47,7 +47,7 @@ public sealed class LargeObjectTests
             while (large.TryTake(out (long Thread, string Type) next, TimeSpan.FromMinutes(2)))
             {
                 if (next.Type.Contains(nameof(Marker), StringComparison.Ordinal))
-                    return [.. earlier.Where(one => one.Thread == next.Thread).Select(one => one.Type)];
+                    return [.. earlier.Where(entry => entry.Thread == next.Thread).Select(entry => entry.Type)];
                 earlier.Add(next);
             }
 

@@ -44,7 +44,7 @@ public sealed class WorkerTests
         using Tiny tiny = new();
         var file = ScenarioFile.Load(tiny.Scenario);
         PlannedRun run = Plan.Of(file)[0];
-        using WorkSlot beside = new(RunWork.Order(file, isWatched: true) with { Build = "another" }, null);
+        using WorkSlot beside = new(RunWork.Order(file, checksInvariants: true) with { Build = "another" }, null);
         Reply reply = beside.Do(RunWork.Piece(run), "", CancellationToken.None);
         Assert.That(reply, Is.EqualTo(new Reply(null, Failure.OtherBuild)));
         Assert.That(reply.Failure?.IsLost, Is.True);

@@ -17,9 +17,9 @@ public sealed class ContractQueryTests
     public void Three_silent_nodes_are_tried_for_three_seconds_each_before_the_backoff([Range(1, 5)] int seed)
     {
         List<(double At, int To)> sent = Queries(HeadWith(0, 1, 2, 4, 5), seed, refuses: false);
-        Assert.That(sent.Select(one => one.At), Is.EqualTo(new[] { 0, 3, 6, 10, 13, 16 }));
-        Assert.That(sent.Take(3).Select(one => one.To), Is.Unique);
-        Assert.That(sent.Select(one => one.To), Has.None.EqualTo(3));
+        Assert.That(sent.Select(entry => entry.At), Is.EqualTo(new[] { 0, 3, 6, 10, 13, 16 }));
+        Assert.That(sent.Take(3).Select(entry => entry.To), Is.Unique);
+        Assert.That(sent.Select(entry => entry.To), Has.None.EqualTo(3));
     }
 
     [Test]

@@ -58,7 +58,7 @@ public sealed class TroubledEpochTests
                 seeds: [1]
                 duration: 400s
             """).Single());
-        Assert.That(run.Disruptions!.Select(one => one.Obstacle.Cause), Does.Contain(StallCause.MissingBeaconKeys));
+        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause), Does.Contain(StallCause.MissingBeaconKeys));
     }
 
     [Test]
@@ -91,7 +91,7 @@ public sealed class TroubledEpochTests
     [TestCase(2, "{ crash: { role: access }, during: 100s.. }")]
     public void Fallback_mode_names_the_access_nodes_that_blocked_the_dkg(int access, string fault) =>
         Assert.That(WithFault(access, fault).Select(run => run.Disruptions!
-            .Single(one => one.Obstacle.Cause is StallCause.EpochFallback).Obstacle.Nodes
+            .Single(disruption => disruption.Obstacle.Cause is StallCause.EpochFallback).Obstacle.Nodes
             .Count(node => node.Name.StartsWith("access", StringComparison.Ordinal))), Is.All.EqualTo(access));
 
     [TestCase("", true)]

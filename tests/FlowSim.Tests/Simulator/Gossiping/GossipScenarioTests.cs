@@ -62,8 +62,8 @@ public sealed class GossipScenarioTests
     {
         using Tiny alone = With("profile: mainnet-2026");
         Assert.That(First(alone).Spec.Pipeline, Is.Null);
-        using Tiny some = new(Tiny.Text.Replace(Profile, "profile: mainnet-2025").Replace("access: 0", "access: 1"));
-        Assert.That(some.Run().Error, Does.Contain("profile mainnet-2025 has transactions, so it needs 3 collection"));
+        using Tiny tiny = new(Tiny.Text.Replace(Profile, "profile: mainnet-2025").Replace("access: 0", "access: 1"));
+        Assert.That(tiny.Run().Error, Does.Contain("profile mainnet-2025 has transactions, so it needs 3 collection"));
     }
 
     [Test]

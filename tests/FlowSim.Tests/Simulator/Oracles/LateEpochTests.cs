@@ -42,14 +42,14 @@ public sealed class LateEpochTests
     [TestCase(10, 16, "its timeout was at 15.000000000 s")]
     public void A_timeout_is_due_when_the_timer_first_fires_in_a_known_epoch(int learns, int timesOut, string? broken)
     {
-        CheckedNodes cast = Ignorant();
-        TimeoutsAreDue invariant = new(cast);
+        CheckedNodes checkedNodes = Ignorant();
+        TimeoutsAreDue invariant = new(checkedNodes);
         View view = new(5);
         invariant.On(new TraceEvent(SimTime.Zero, Late,
             new Notice.EnteredView(view, new View(4), false, SimDuration.FromSeconds(2))));
-        cast.Teach(Late, new View(100), SimTime.FromSeconds(learns));
+        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(learns));
         Assert.That(ViolationOf(() => invariant.On(new TraceEvent(SimTime.FromSeconds(timesOut), Late,
-            new Notice.TimedOut(new Message.Timeout(view, cast.Root.Qc, null, Late, 0))))),
+            new Notice.TimedOut(new Message.Timeout(view, checkedNodes.Root.Qc, null, Late, 0))))),
             broken is null ? Is.Null : Does.Contain(broken));
     }
 
@@ -57,13 +57,13 @@ public sealed class LateEpochTests
     [TestCase(11, null)]
     public void A_node_must_catch_up_with_a_block_if_it_knew_its_epoch_when_it_became_final(int learns, string? broken)
     {
-        CheckedNodes cast = Ignorant();
-        LaggardsCatchUp invariant = new(cast, new Stabilization(cast));
-        Block block = cast.Root;
+        CheckedNodes checkedNodes = Ignorant();
+        LaggardsCatchUp invariant = new(checkedNodes, new Stabilization(checkedNodes));
+        Block block = checkedNodes.Root;
         while (block.Height.Value < 16) block = Block.On(block.View.Next, block, block.Qc, default, 0, null, true);
         foreach (int node in (int[])[0, 1, 3])
             invariant.On(new TraceEvent(SimTime.FromSeconds(10), new NodeId(node), new Notice.Finalized(block)));
-        cast.Teach(Late, new View(100), SimTime.FromSeconds(learns));
+        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(learns));
         Assert.That(ViolationOf(() => invariant.End(SimTime.FromSeconds(1_000))),
             broken is null ? Is.Null : Does.Contain(broken));
     }
@@ -71,23 +71,23 @@ public sealed class LateEpochTests
     [Test]
     public void Each_view_is_known_since_the_first_news_of_it_after_the_last_restore()
     {
-        CheckedNodes cast = Ignorant();
-        SimTime Since(ulong view) => cast.KnownSince(Late, new View(view));
-        cast.Teach(Late, new View(100), SimTime.FromSeconds(1));
-        cast.Teach(Late, new View(200), SimTime.FromSeconds(2));
-        cast.Teach(Late, new View(200), SimTime.FromSeconds(3));
+        CheckedNodes checkedNodes = Ignorant();
+        SimTime Since(ulong view) => checkedNodes.KnownSince(Late, new View(view));
+        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(1));
+        checkedNodes.Teach(Late, new View(200), SimTime.FromSeconds(2));
+        checkedNodes.Teach(Late, new View(200), SimTime.FromSeconds(3));
         Assert.That((Since(100), Since(101), Since(201)),
             Is.EqualTo((SimTime.FromSeconds(1), SimTime.FromSeconds(2), SimTime.Never)));
-        cast.Unteach(Late);
-        cast.Teach(Late, new View(100), SimTime.FromSeconds(4));
+        checkedNodes.Unteach(Late);
+        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(4));
         Assert.That((Since(100), Since(101)), Is.EqualTo((SimTime.FromSeconds(4), SimTime.Never)));
     }
 
     private static CheckedNodes Ignorant()
     {
-        CheckedNodes cast = new(World);
-        cast.Unteach(Late);
-        return cast;
+        CheckedNodes checkedNodes = new(World);
+        checkedNodes.Unteach(Late);
+        return checkedNodes;
     }
 
     private static string? ViolationOf(Action check)

@@ -24,18 +24,18 @@ public sealed class ProcedureTests
     [Long]
     public void The_drains_happy_path_has_the_pause_of_the_built_in_drain(int seed)
     {
-        Performed own = InStudy($"{Hcu}, procedure: {{ name: own-drain, within: 2m }}", $"seeds: [{seed}]");
+        Performed performed = InStudy($"{Hcu}, procedure: {{ name: own-drain, within: 2m }}", $"seeds: [{seed}]");
         Performed builtIn = InStudy($"{Hcu}, drain: {{ window: 1m }}", $"seeds: [{seed}]");
-        Assert.That(Pause(own), Is.EqualTo(Pause(builtIn)).And.GreaterThan(30));
+        Assert.That(Pause(performed), Is.EqualTo(Pause(builtIn)).And.GreaterThan(30));
         foreach (Role role in (Role[])[Role.Execution, Role.Verification])
-            Assert.That(own.Times<Notice.Started>(role), Is.EqualTo(builtIn.Times<Notice.Started>(role)));
-        Assert.That(own.Symptoms, Is.Empty);
-        Assert.That((own.Measured[Overrun], own.Measured[Left]), Is.EqualTo((0d, 0d)));
+            Assert.That(performed.Times<Notice.Started>(role), Is.EqualTo(builtIn.Times<Notice.Started>(role)));
+        Assert.That(performed.Symptoms, Is.Empty);
+        Assert.That((performed.Measured[Overrun], performed.Measured[Left]), Is.EqualTo((0d, 0d)));
 
         static double Pause(Performed run) => run.Measured.Health!.Stalls.Concat(
-            run.Measured.Upgrade!.Layers.SelectMany(layer => layer.Standstills).Select(one =>
-                new Stall(StalledStage.Sealing, one.From, one.Until!.Value - one.From, false)))
-            .Max(one => one.Length.TotalSeconds);
+            run.Measured.Upgrade!.Layers.SelectMany(layer => layer.Standstills).Select(outage =>
+                new Stall(StalledStage.Sealing, outage.From, outage.Until!.Value - outage.From, false)))
+            .Max(stall => stall.Length.TotalSeconds);
     }
 
     [Test]
@@ -106,7 +106,7 @@ public sealed class ProcedureTests
     {
         Performed run =
             InStudy(Paused, $"{Rolling}, change: {{ chunks-affected: 0% }}, recovery: {{ for: 30s, diagnosis: 10s }}");
-        Assert.That(run.Trace.Count(one => one.Notice is Notice.IncidentNoticed), Is.EqualTo(alerts));
+        Assert.That(run.Trace.Count(entry => entry.Notice is Notice.IncidentNoticed), Is.EqualTo(alerts));
 
         Steps Paused(Operators operators)
         {
@@ -121,9 +121,9 @@ public sealed class ProcedureTests
     {
         Performed run = InStudy(Careless, $"{Faulty}, recovery: {{ for: 30s, diagnosis: 10s }}",
             Upgrades.RunbookWorld.QuickLoad);
-        SimTime diagnosed = run.Trace.First(one => one.Notice is Notice.Diagnosed).At;
-        SimTime step = run.Trace.Where(one => one.Notice is Notice.StepTaken).Skip(1).First().At;
-        SimTime[] notes = [.. run.Trace.Where(one => one.Notice is Notice.ProcedureNote).Select(one => one.At)];
+        SimTime diagnosed = run.Trace.First(entry => entry.Notice is Notice.Diagnosed).At;
+        SimTime step = run.Trace.Where(entry => entry.Notice is Notice.StepTaken).Skip(1).First().At;
+        SimTime[] notes = [.. run.Trace.Where(entry => entry.Notice is Notice.ProcedureNote).Select(entry => entry.At)];
         Assert.That(notes.Where(at => at < diagnosed), Is.Not.Empty);
         Assert.That(notes.Where(at => at > diagnosed && at < step), Is.Empty);
         Assert.That(step - diagnosed, Is.GreaterThan(SimDuration.FromSeconds(2)));
@@ -263,7 +263,7 @@ public sealed class ProcedureTests
     {
         using Tiny tiny = new(SomeStudy.Text($"{Rolling}, procedure: mine", Nodes, "seeds: 1..2"));
         ResultFinding left = With(_ => [], () => Answered.Of(tiny)).Result.Findings
-            .Single(one => one.Code is "plan-deviation");
+            .Single(finding => finding.Code is "plan-deviation");
         Assert.That((left.Evidence.Runs, left.Evidence.OfRuns), Is.EqualTo((2, 2)));
         Assert.That(left.Message, Does.Contain("on the old image").And.Contain("up to 3 nodes"));
     }
@@ -292,7 +292,7 @@ public sealed class ProcedureTests
     {
         Performed run = InStudy($"strategies: {strategy}, change: {{ chunks-affected: 0% }}, {Quick}, "
             + "procedure: { name: one-at-a-time, within: 4m }");
-        Assert.That(run.Trace.Where(one => one.Notice is Notice.Installed).DistinctBy(one => one.Node).Count(),
+        Assert.That(run.Trace.Where(entry => entry.Notice is Notice.Installed).DistinctBy(entry => entry.Node).Count(),
             Is.EqualTo(13));
         Assert.That((run.Measured[Overrun], run.Measured["skipped-operator-actions"]), Is.EqualTo((0d, 0d)));
         Assert.That(run.Symptoms, Is.Empty);

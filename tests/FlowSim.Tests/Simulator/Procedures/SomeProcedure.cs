@@ -135,12 +135,12 @@ internal sealed class Performed
         string.Join('\n', RunStory.Of(Spec, Measured, RecordedTimeline.Of(Measured.Course)!).Lines(99));
 
     public IEnumerable<SymptomKind> Symptoms =>
-        FlowSim.Analysis.Comparison.Symptoms.Detect(Measured).Select(one => one.Kind);
+        FlowSim.Analysis.Comparison.Symptoms.Detect(Measured).Select(symptom => symptom.Kind);
 
     /// <summary>When a role's nodes gave a kind of notice, in seconds.</summary>
     public double[] Times<T>(Role role) where T : Notice =>
     [
-        .. Trace.Where(one => one.Notice is T && Spec.Nodes[one.Node.Index].Role == role)
-            .Select(one => one.At.TotalSeconds),
+        .. Trace.Where(entry => entry.Notice is T && Spec.Nodes[entry.Node.Index].Role == role)
+            .Select(entry => entry.At.TotalSeconds),
     ];
 }

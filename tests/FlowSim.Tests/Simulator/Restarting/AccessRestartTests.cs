@@ -46,7 +46,7 @@ public sealed class AccessRestartTests
         Assert.That(Told(TransactionStatus.Executed, 69), Is.SupersetOf(Told(TransactionStatus.Finalized, 60)));
 
         IEnumerable<TransactionId> Told(TransactionStatus status, int by) => run.Heard<Notice.StatusChanged>()
-            .Where(one => one.Notice.Status == status && one.At < by).Select(one => one.Notice.TransactionId);
+            .Where(entry => entry.Notice.Status == status && entry.At < by).Select(entry => entry.Notice.TransactionId);
     }
 
     [Test]
@@ -55,8 +55,8 @@ public sealed class AccessRestartTests
         RestartedNetwork run = new(RestartedNetwork.Usual, "seeds: [1], duration: 130s", Describe("spork", 20));
 
         // The collection nodes are back at 50 s, and sealing resumes 15 s later.
-        TransactionId[] first = [.. run.Heard<Notice.Submitted>().Where(one => one.At is >= 50 and < 70)
-            .Select(one => one.Notice.Transaction.Id)];
+        TransactionId[] first = [.. run.Heard<Notice.Submitted>().Where(entry => entry.At is >= 50 and < 70)
+            .Select(entry => entry.Notice.Transaction.Id)];
         Assert.That(first, Is.Not.Empty.And.SubsetOf(run.SealedOnChain(130)));
     }
 
@@ -66,18 +66,18 @@ public sealed class AccessRestartTests
         RestartedNetwork run = new(
             RestartedNetwork.Usual.Replace("rate: 4", "rate: 8, scripts: 90%", StringComparison.Ordinal),
             "seeds: [1], duration: 45s", $"faults: [{Crash("{ role: access }", 30, 32)}]");
-        Assert.That(run.Heard<Notice.ScriptAnswered>().Where(one => one.At > 30).Select(one => one.Notice.State),
+        Assert.That(run.Heard<Notice.ScriptAnswered>().Where(entry => entry.At > 30).Select(entry => entry.Notice.State),
             Is.Not.Empty.And.All.Not.Null);
     }
 
     private static void AssertClientsAgreeWithChain(RestartedNetwork run, int seconds)
     {
         ILookup<TransactionId, TransactionStatus> told = run.Heard<Notice.StatusChanged>()
-            .ToLookup(one => one.Notice.TransactionId, one => one.Notice.Status);
+            .ToLookup(entry => entry.Notice.TransactionId, entry => entry.Notice.Status);
         TransactionId[] onChain = run.SealedOnChain(seconds);
         Assert.That(onChain, Has.Length.GreaterThan(100).And.Unique, run.Yaml);
         foreach (TransactionId id in onChain) Assert.That(told[id], Is.EqualTo(AllStatuses), run.Yaml);
-        Assert.That(told.Where(one => one.Contains(TransactionStatus.Sealed)).Select(one => one.Key),
+        Assert.That(told.Where(group => group.Contains(TransactionStatus.Sealed)).Select(group => group.Key),
             Is.SubsetOf(run.SealedOnChain(double.MaxValue)), run.Yaml);
     }
 

@@ -38,8 +38,8 @@ internal sealed class RestartedNetwork : IProbe
     /// <summary>The clients' transactions in the blocks that are sealed by some time.</summary>
     public TransactionId[] SealedOnChain(double seconds)
     {
-        Block[] blocks = [.. Heard<Notice.Finalized>().Where(one => one.At <= seconds)
-            .Select(one => one.Notice.Block).DistinctBy(block => block.Id)];
+        Block[] blocks = [.. Heard<Notice.Finalized>().Where(entry => entry.At <= seconds)
+            .Select(entry => entry.Notice.Block).DistinctBy(block => block.Id)];
         Height lastSealed = blocks.Max(block => ((Payload.Main)block.Payload!).LastSeal.Height);
         return [.. blocks.Where(block => block.Height <= lastSealed)
             .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees)

@@ -28,7 +28,7 @@ public sealed class BuildLateTests
         }, lead);
         SimTime[] times = Publications(spec);
 
-        Assert.That(times.Zip(times[1..], (one, next) => (next - one).TotalSeconds), Is.All.EqualTo(viewTime));
+        Assert.That(times.Zip(times[1..], (time, next) => (next - time).TotalSeconds), Is.All.EqualTo(viewTime));
         // The last leader enters its view early, which shortens the mean view time by one part in 1,400.
         Assert.That(spec.Measure()["protocol-runtime"], Is.EqualTo(0.06).Within(0.001));
     }

@@ -12,7 +12,7 @@ public sealed class BuiltInRuleTests
     {
         RunSpec spec = (Some.World(10, views: 500) with { Network = Some.Network(SimDuration.Zero) })
             .Without(8, 9).Under(rule);
-        ulong[] finalized = [.. spec.Trace().FinalizedBy(0).Select(one => one.Block.View.Value)];
+        ulong[] finalized = [.. spec.Trace().FinalizedBy(0).Select(entry => entry.Block.View.Value)];
         var drawn = new NodeDirectory(spec);
         ulong[] views = [.. Enumerable.Range(1, (int)finalized[^1]).Select(view => (ulong)view)];
 
@@ -94,7 +94,7 @@ public sealed class BuiltInRuleTests
     public void An_offline_leader_fails_again_only_after_its_penalty()
     {
         RunSpec spec = Some.World(7, views: 1_000).Without(6).Under("all");
-        ulong[] finalized = [.. spec.Trace().FinalizedBy(0).Select(one => one.Block.View.Value)];
+        ulong[] finalized = [.. spec.Trace().FinalizedBy(0).Select(entry => entry.Block.View.Value)];
         ulong[] failed = [.. Enumerable.Range(1, (int)finalized[^1]).Select(view => (ulong)view).Except(finalized)];
         ulong[] gaps = [.. failed.Zip(failed.Skip(1), (first, next) => next - first)];
 
@@ -110,7 +110,7 @@ public sealed class BuiltInRuleTests
             NodeFaults = [new NodeFault.Crash(new Window(SimTime.Zero, SimTime.FromSeconds(60)), new NodeSet(4, [0]))],
         };
         List<TraceEvent> trace = spec.Under(new ConsensusRules { LeaderPenalty = 100_000 }).Trace();
-        Block[] chain = [.. trace.FinalizedBy(1).Select(one => one.Block)];
+        Block[] chain = [.. trace.FinalizedBy(1).Select(entry => entry.Block)];
 
         Assert.That(chain[^1].History!.Own.Get(new NodeId(0)), Has.Property("Count").Positive);
         Assert.That(chain.TakeLast(100).Count(block => block.Proposer.Index == 0), Is.GreaterThan(10));
@@ -129,7 +129,7 @@ public sealed class BuiltInRuleTests
     {
         Dictionary<BlockId, SimTime> published = trace.Where(entry => entry.Notice is Notice.Published)
             .ToDictionary(entry => ((Notice.Published)entry.Notice).Block.Id, entry => entry.At);
-        SimDuration[] all = [.. trace.FinalizedBy(node).Select(one => one.At - published[one.Block.Id])];
+        SimDuration[] all = [.. trace.FinalizedBy(node).Select(entry => entry.At - published[entry.Block.Id])];
         Assert.That(all, Has.Length.GreaterThan(150));
         return all;
     }

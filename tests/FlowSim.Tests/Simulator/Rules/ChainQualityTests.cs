@@ -34,7 +34,7 @@ public sealed class ChainQualityTests
             """);
         Assert.That(result.Find(Share, "shipped")!.Estimate!.Value, Is.EqualTo(1));
         Assert.That(result.Find(Share, "all")!.Estimate!.Value, Is.LessThan(0.2));
-        Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric)),
+        Assert.That(result.Drawbacks.Select(drawback => (drawback.Contrast.Set, drawback.Contrast.Metric)),
             Does.Contain(("all", Share)));
     }
 
@@ -42,7 +42,7 @@ public sealed class ChainQualityTests
     public void Chance_and_offline_nodes_are_no_shortfall([Range(1, 5)] int seed)
     {
         RunSpec spec = Some.World(20, views: 160).Without(18, 19) with { Seed = (ulong)seed };
-        int[] blocks = [.. spec.Trace().FinalizedBy(0).CountBy(one => one.Block.Proposer).Select(one => one.Value)];
+        int[] blocks = [.. spec.Trace().FinalizedBy(0).CountBy(entry => entry.Block.Proposer).Select(pair => pair.Value)];
         Assert.That(blocks.Min() / blocks.Average(), Is.LessThan(0.7));
         Assert.That(spec.Measure()[Share], Is.EqualTo(1));
     }

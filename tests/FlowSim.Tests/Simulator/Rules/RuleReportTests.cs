@@ -53,7 +53,7 @@ public sealed class RuleReportTests
         ResultFinding? finding = RuleRegistry.During(rules => rules.Timeouts<AtLimits>("mine"), () => Simulate.Yaml(
             SomeRules.Scenario($"parameters: {{ hotstuff-min-timeout: {least}, rules: {{ timeouts: mine }}, "
                 + "cruise-ctl-enabled: false, constants: { max-timeout: 3s } }")))
-            .Scenarios[0].Findings.SingleOrDefault(one => one.Code is "rule-clamped");
+            .Scenarios[0].Findings.SingleOrDefault(resultFinding => resultFinding.Code is "rule-clamped");
         Assert.That(finding?.Message, end is null ? Is.Null : Does.Contain($"to the {end} timeout in 100%"));
     }
 

@@ -23,7 +23,7 @@ public sealed class RuleRolloutTests
     public void Reputation_needs_a_protocol_version_and_its_disputes_are_divergences()
     {
         ScenarioResult result = Simulate.Yaml(Study("leaders: reputation")).Scenarios.Single();
-        Assert.That(result.RuleRollouts!.Select(one => (one.IsNodeByNode, one.Runs, one.RunsWithDispute)),
+        Assert.That(result.RuleRollouts!.Select(rollout => (rollout.IsNodeByNode, rollout.Runs, rollout.RunsWithDispute)),
             Is.EqualTo(((bool, int, int)[])[(true, 2, 2), (false, 2, 0)]));
         Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
         Assert.That(result.PrimaryMetrics, Is.EquivalentTo((string[])["leader-disputes", "halted"]));
@@ -31,7 +31,7 @@ public sealed class RuleRolloutTests
             Is.EqualTo((string[][])
                 [["rolling (not in flow-go)", "2/2", "2/2"], ["protocol-version (not in flow-go)", "0/2", "0/2"]]));
         Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
-            arm.Cases.Select(one => one.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
+            arm.Cases.Select(windowed => windowed.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
         Assert.That(found, Is.EqualTo((Detector[][])[[Detector.LeaderMismatch], []]));
         Assert.That(result.Problems.Select(problem => problem.Kind), Has.None.EqualTo(ProblemKind.InternalError));
     }
@@ -54,7 +54,7 @@ public sealed class RuleRolloutTests
             () => Plan.Of(Written.Load(Study("broadcast-qc: true, leaders: turns, timeouts: twice",
                 "strategies: [protocol-version]")))[0].Spec);
         List<TraceEvent> trace = spec.Trace();
-        ILookup<bool, Block> isNew = trace.FinalizedBy(0).Select(one => one.Block)
+        ILookup<bool, Block> isNew = trace.FinalizedBy(0).Select(entry => entry.Block)
             .ToLookup(block => ((KeyValueSnapshot)block.State!).Version == 3);
         View activation = isNew[true].First().View;
         var drawn = new NodeDirectory(spec).Epochs;

@@ -61,7 +61,7 @@ public sealed class RuleSafetyTests
             .Under(new ConsensusRules { BroadcastsQc = true, FinalizesOnQc = true, LeaderPenalty = 1_000 });
         List<TraceEvent> trace = spec.Trace();
         int last = trace.FindLastIndex(entry => notice.IsInstanceOfType(entry.Notice));
-        Block[] after = [.. trace[last..].FinalizedBy(trace[last].Node.Index).Select(one => one.Block)];
+        Block[] after = [.. trace[last..].FinalizedBy(trace[last].Node.Index).Select(entry => entry.Block)];
 
         Assert.That(after, Has.Length.GreaterThan(10));
         Assert.That(after[^1].History!.Basis.Get(new NodeId(offline)).Count, Is.Positive);

@@ -86,7 +86,7 @@ public sealed class RulesFormatTests
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: base }, "
             + "{ name: alone, rules: { finalize-on-qc: true } }, "
             + "{ name: both, rules: { finalize-on-qc: true, broadcast-qc: true } } ]")).Scenarios.Single();
-        Assert.That(result.Findings.Where(one => one.Code is "leader-only-finality").Select(one => one.Scope.Set),
+        Assert.That(result.Findings.Where(finding => finding.Code is "leader-only-finality").Select(finding => finding.Scope.Set),
             Is.EqualTo(["alone"]));
     }
 
@@ -96,13 +96,13 @@ public sealed class RulesFormatTests
         using Tiny tiny = new(SomeRules.Scenario("decides: [wait-to-finality-p50]\n    sets: [ { name: base }, "
             + "{ name: new, rules: { broadcast-qc: true, finalize-on-qc: true, leaders: reputation } } ]"));
         ScenarioResult result = Simulate.Yaml(File.ReadAllText(tiny.Scenario)).Scenarios.Single();
-        Assert.That(result.Estimates.Select(one => one.Qualifiers.Contains(Qualifier.NotInFlowGo)),
-            Is.EqualTo(result.Estimates.Select(one => one.Set is "new")));
+        Assert.That(result.Estimates.Select(estimate => estimate.Qualifiers.Contains(Qualifier.NotInFlowGo)),
+            Is.EqualTo(result.Estimates.Select(estimate => estimate.Set is "new")));
 
         // A view that flow-go gives to the offline node, long after its first failure.
         RunSpec spec = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0].Spec;
         int view = Enumerable.Range(100, 50)
-            .First(one => new NodeDirectory(spec).LeaderOf(new View((ulong)one)) == new NodeId(6));
+            .First(number => new NodeDirectory(spec).LeaderOf(new View((ulong)number)) == new NodeId(6));
         string[] which = ["--set", "new", "--seed", "1"];
         Assert.That(tiny.Call("explain", [$"{view}", .. which]).Output,
             Does.Contain("The leader rule (not in flow-go) chose it instead of consensus-007")

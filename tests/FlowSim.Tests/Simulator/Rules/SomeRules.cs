@@ -18,7 +18,7 @@ internal static class SomeRules
     public static RunSpec Under(this RunSpec spec, ConsensusRules rules) => spec with
     {
         Parameters = spec.Parameters with { Rules = rules },
-        ImageParameters = [.. spec.ImageParameters.Select(own => own with { Rules = rules })],
+        ImageParameters = [.. spec.ImageParameters.Select(parameters => parameters with { Rules = rules })],
     };
 
     /// <summary>The same with nodes that are offline throughout.</summary>

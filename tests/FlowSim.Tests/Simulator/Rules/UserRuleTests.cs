@@ -50,7 +50,7 @@ public sealed class UserRuleTests
     public void A_leader_rule_decides_who_proposes()
     {
         RunSpec spec = Some.World().Under(new ConsensusRules { Leaders = new("", "", () => new InTurn()) });
-        Block[] chain = [.. spec.Trace().FinalizedBy(0).Select(one => one.Block)];
+        Block[] chain = [.. spec.Trace().FinalizedBy(0).Select(entry => entry.Block)];
         Assert.That(chain.Select(block => block.Proposer.Index),
             Is.EqualTo(Enumerable.Range(1, chain.Length).Select(view => view % 7)).And.Not.Empty);
     }
@@ -89,13 +89,13 @@ public sealed class UserRuleTests
     public void A_rule_that_differs_only_between_runs_is_named_with_its_first_other_answer(string key, string kind)
     {
         using Tiny tiny = new(Scenario($"{key}: mine"));
-        string[] one = ["--set", "new", "--seed", "1"];
+        string[] texts = ["--set", "new", "--seed", "1"];
         Action<RuleRegistry> register =
             rules => rules.Timeouts<Outer>("mine").Controller<Outer>("mine").Leaders<Outer>("mine");
         Outer.IsChanged = false;
         (string first, (int Code, string Output, string Error)[] calls) = RuleRegistry.During(register, () =>
         {
-            tiny.Run(one);
+            tiny.Run(texts);
             Outer.IsChanged = true;
             RunSpec spec = Plan.Of(ScenarioFile.Load(tiny.Scenario)).First(run => run.Set.Name is "new").Spec;
             (TraceEvent entry, View? view) = spec.Trace().Select(entry => (entry, View: entry.Notice switch
@@ -106,7 +106,7 @@ public sealed class UserRuleTests
                 _ => (View?)null,
             })).First(found => found.View is not null);
             return ($"{spec.Nodes[entry.Node.Index].Name} in view {view}",
-                new[] { tiny.Run([.. one, "--fresh"]), tiny.Call("replay", [.. one, "--views", "5"]) });
+                new[] { tiny.Run([.. texts, "--fresh"]), tiny.Call("replay", [.. texts, "--views", "5"]) });
         });
         Assert.That(calls.Select(call => call.Code), Is.All.EqualTo(ExitCode.BadInput));
         Assert.That(calls.Select(call => call.Error), Is.All.Contain(
@@ -117,7 +117,7 @@ public sealed class UserRuleTests
     public void A_rule_that_answers_as_before_is_not_blamed_for_another_result() => RuleRegistry.During(
         rules => rules.Timeouts<Twice>("mine"), () =>
         {
-            PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine"))).First(one => one.Set.Name is "new");
+            PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine"))).First(planned => planned.Set.Name is "new");
             RunRecord record = RunWork.Simulate(run, [], TestHooks.Default, CancellationToken.None);
             Assert.That(() => UnrepeatableRules.Check(run, [record], CancellationToken.None), Throws.Nothing);
             RunRecord ofShard = record with { Measurement = record.Measurement with { RuleAnswers = null } };
@@ -131,8 +131,8 @@ public sealed class UserRuleTests
     {
         ViewSeries[] views = [.. RuleRegistry.During(rules => rules.Controller<Pid>("pid"),
             () => Measured("controller: pid")).Select(run => run.Views)];
-        Assert.That(views.Select(one => (one.Rows.Any(row => double.IsFinite(row.ITermSeconds)),
-            one.Settings.Single().IsOwnRule)), Is.EqualTo(((bool, bool)[])[(true, false), (false, true)]));
+        Assert.That(views.Select(series => (series.Rows.Any(row => double.IsFinite(row.ITermSeconds)),
+            series.Settings.Single().IsOwnRule)), Is.EqualTo(((bool, bool)[])[(true, false), (false, true)]));
     }
 
     [TestCase("reputation", "that name is taken")]

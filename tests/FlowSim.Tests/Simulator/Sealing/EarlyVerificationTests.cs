@@ -64,6 +64,6 @@ public sealed class EarlyVerificationTests
     {
         Assert.That(world.Certified.Except(world.Chain.Select(block => block.Id)).Count(), Is.GreaterThan(8), "forks");
         Assert.That(world.LastLag, Is.LessThan(15));
-        Assert.That(world.Approvals.Select(one => one.Key), Is.Unique, "no chunk is verified twice");
+        Assert.That(world.Approvals.Select(approval => approval.Key), Is.Unique, "no chunk is verified twice");
     }
 }

@@ -22,8 +22,8 @@ public sealed class BugConditionTests
             .SelectMany(run => Diverged(Measured(run)))];
 
         AssertBinomial(diverged.Length, seeds, 1 - Math.Pow(1 - chance, memory));
-        Assert.That(diverged.Select(one => (one.Node, one.Kind)), Is.All.EqualTo(("execution-001", CaseKind.Restart)));
-        Assert.That(diverged.Select(one => one.Divergence!.Trigger!.Blocks), Is.All.InRange(1, memory));
+        Assert.That(diverged.Select(nodeCase => (nodeCase.Node, nodeCase.Kind)), Is.All.EqualTo(("execution-001", CaseKind.Restart)));
+        Assert.That(diverged.Select(nodeCase => nodeCase.Divergence!.Trigger!.Blocks), Is.All.InRange(1, memory));
     }
 
     [Test]
@@ -70,7 +70,7 @@ public sealed class BugConditionTests
                 restarted == 0 ? null : $"role: execution, count: {restarted}"))).Divergence!.Arms[0];
             if (arm.Halts is [var halt]) return halt.Kind is HaltKind.ExecutionFork ? Fork : Halt;
             if (arm.RunsWithWrongSeal.Events + arm.LateWrongSeals > 0) return Seal;
-            return arm.Cases.Count(one => one.Case.Divergence is not null) switch { 0 => Nothing, 1 => One, _ => "" };
+            return arm.Cases.Count(windowed => windowed.Case.Divergence is not null) switch { 0 => Nothing, 1 => One, _ => "" };
         }
     }
 
@@ -80,7 +80,7 @@ public sealed class BugConditionTests
         Assert.That(Verifiers("when: cold", null), Is.Empty, "the first processes are old");
         Assert.That(Verifiers("when: warm, of: { except: [execution-002, execution-003] }", null), Is.Empty);
         DivergenceCase[] cold = Verifiers("when: cold", "role: verification");
-        Assert.That(cold.Select(one => one.Kind), Is.Not.Empty.And.All.EqualTo(CaseKind.Restart));
+        Assert.That(cold.Select(nodeCase => nodeCase.Kind), Is.Not.Empty.And.All.EqualTo(CaseKind.Restart));
 
         static DivergenceCase[] Verifiers(string bug, string? restarted) => Diverged(
             Measured(Runs(Text(3, "[1]", Scripted($"{Block50}, {bug}", 60, restarted)))[0]), Role.Verification);
@@ -92,11 +92,11 @@ public sealed class BugConditionTests
         Assert.That(Nodes("nodes: [execution-002]", "[1]").Single(), Is.EqualTo(["execution-002"]));
         string[][] drawn = Nodes("role: execution, count: 1", "1..6");
         Assert.That(drawn, Has.All.Length.EqualTo(1));
-        Assert.That(drawn.Select(one => one[0]).Distinct().Count(), Is.GreaterThan(1));
+        Assert.That(drawn.Select(texts => texts[0]).Distinct().Count(), Is.GreaterThan(1));
 
         static string[][] Nodes(string of, string seeds) =>
             [.. Runs(Text(5, seeds, Scripted($"{Block50}, of: {{ {of} }}", 50)))
-                .Select(run => Diverged(Measured(run)).Select(one => one.Node).ToArray())];
+                .Select(run => Diverged(Measured(run)).Select(nodeCase => nodeCase.Node).ToArray())];
     }
 
     [TestCase("when: cold", @"execution-001 diverges at block 50, \d+ blocks after a restart on image only\.")]

@@ -42,9 +42,9 @@ internal static class BugWorld
         PlannedRun run = Runs(yaml)[0];
         Measurement measured = Measured(run);
         RunStory story = RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.Course)!);
-        return string.Join('\n', story.Events.Select(one => one.Text).Prepend(story.Headline));
+        return string.Join('\n', story.Events.Select(storyEvent => storyEvent.Text).Prepend(story.Headline));
     }
 
     public static DivergenceCase[] Diverged(Measurement run, Role role = Role.Execution) =>
-        [.. run.Divergence!.Cases.Where(one => one.Role == role && one.Divergence is not null)];
+        [.. run.Divergence!.Cases.Where(nodeCase => nodeCase.Role == role && nodeCase.Divergence is not null)];
 }

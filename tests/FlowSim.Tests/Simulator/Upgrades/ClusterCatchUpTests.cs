@@ -26,7 +26,7 @@ public sealed class ClusterCatchUpTests
             "epoch: { views: 150, target-view-time: 800ms }\n    protocol: "
             + "{ staking-views: 20, dkg-phase-views: 20, safety-threshold: 20, extension-views: 100 }", from: 100);
 
-        SimTime switchover = run.Trace.First(one => one.Notice is Notice.OfCluster { Cluster.Index: 1 }).At;
+        SimTime switchover = run.Trace.First(entry => entry.Notice is Notice.OfCluster { Cluster.Index: 1 }).At;
         Assert.That(switchover.TotalSeconds, Is.InRange(100, 130));
         AssertEachCanVoteBeforeTheNextStops(run, stops: 2);
     }
@@ -43,19 +43,19 @@ public sealed class ClusterCatchUpTests
     /// <summary>A node may count as caught up just before it votes, so this asks for the block that it needs.</summary>
     private static void AssertEachCanVoteBeforeTheNextStops(Performed run, int stops)
     {
-        TraceEvent[] stopped = [.. run.Trace.Where(one => one.Notice is Notice.Stopped)];
+        TraceEvent[] stopped = [.. run.Trace.Where(entry => entry.Notice is Notice.Stopped)];
         Assert.That(stopped, Has.Length.EqualTo(stops));
         foreach ((TraceEvent previous, TraceEvent next) in stopped.Zip(stopped.Skip(1)))
         {
             var clusters =
-                from one in run.Trace.TakeWhile(one => one.At <= next.At)
-                let said = one.Notice as Notice.OfCluster
+                from entry in run.Trace.TakeWhile(candidate => candidate.At <= next.At)
+                let said = entry.Notice as Notice.OfCluster
                 where said?.Inner is Notice.Incorporated
-                group (one.Node, ((Notice.Incorporated)said!.Inner).Block) by said!.Cluster;
+                group (entry.Node, ((Notice.Incorporated)said!.Inner).Block) by said!.Cluster;
             foreach (var blocks in clusters)
             {
-                Assert.That(blocks.Where(one => one.Node == previous.Node).Select(one => one.Block.Id),
-                    Does.Contain(blocks.MaxBy(one => one.Block.View.Value).Block.ParentId));
+                Assert.That(blocks.Where(block => block.Node == previous.Node).Select(entry => entry.Block.Id),
+                    Does.Contain(blocks.MaxBy(entry => entry.Block.View.Value).Block.ParentId));
             }
         }
     }

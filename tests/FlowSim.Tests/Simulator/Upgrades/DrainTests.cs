@@ -19,7 +19,7 @@ public sealed class DrainTests
     {
         Drained run = Drain("");
         Assert.That(run.Steps, Is.EqualTo([StopSet, Stopped, Sealed, VerifiersDown]));
-        double seal = run.Trace.First(one => one.Notice is Notice.Finalized { Block.Payload: Payload.Main payload }
+        double seal = run.Trace.First(entry => entry.Notice is Notice.Finalized { Block.Payload: Payload.Main payload }
             && payload.LastSeal.Height.Next == run.Height).At.TotalSeconds;
         Assert.That(run.Stops(Role.Verification), Has.Length.EqualTo(4).And.All.InRange(seal, seal + 21));
         Assert.That(run.Stops(Role.Execution), Has.Length.EqualTo(3).And.All.EqualTo(run.Stops(Role.Verification)[3]));
@@ -47,8 +47,8 @@ public sealed class DrainTests
     {
         Drained run = Drain("", "faults: [ { pause: { nodes: [execution-001] }, during: 70s..160s } ]");
         Assert.That(run.Stops(Role.Execution).Select(at => at > 160), Is.EqualTo([false, false, true]));
-        Assert.That(run.Trace.Select(one => one.Notice).OfType<Notice.Executed>()
-            .GroupBy(one => one.Result.BlockId, one => one.Result.Id).Max(ids => ids.Distinct().Count()),
+        Assert.That(run.Trace.Select(entry => entry.Notice).OfType<Notice.Executed>()
+            .GroupBy(executed => executed.Result.BlockId, executed => executed.Result.Id).Max(ids => ids.Distinct().Count()),
             Is.EqualTo(1));
     }
 
@@ -103,7 +103,7 @@ public sealed class DrainTests
     {
         Measurement run = Drain($"absent-verifiers: 4, {late}").Measured;
         Assert.That(run["execution-pause"], Is.GreaterThan(70));
-        Assert.That(Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.ExecutionStall), Is.EqualTo(isOutage));
+        Assert.That(Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.ExecutionStall), Is.EqualTo(isOutage));
     }
 
     [Test, Long]
@@ -111,7 +111,7 @@ public sealed class DrainTests
     {
         Drained run = Drain("deadline: 5m", "faults: [ { pause: { role: verification }, during: 80s..1h } ]");
         Assert.That(run.Times(SealOverdue).Single() - run.Times(Stopped)[0], Is.EqualTo(300).Within(1));
-        Assert.That(run.Trace.Any(one => one.Notice is Notice.Executed done && done.Result.Height > run.Height));
+        Assert.That(run.Trace.Any(entry => entry.Notice is Notice.Executed done && done.Result.Height > run.Height));
     }
 
     [Test, Long]
@@ -190,18 +190,18 @@ public sealed class DrainTests
             new PlayedRun(Measured, spec).Nodes.Where(node => node.Role is Role.Execution);
 
         public IEnumerable<DrainStep> Steps =>
-            Trace.Select(one => one.Notice).OfType<Notice.Draining>().Select(one => one.Step).Distinct();
+            Trace.Select(entry => entry.Notice).OfType<Notice.Draining>().Select(drain => drain.Step).Distinct();
 
         public Height LastSealed => ((Payload.Main)Trace.At<Notice.Finalized>(0)[^1].Block.Payload!).LastSeal.Height;
 
         public bool IsUpgraded => LastSealed.Value > Height.Value + 50;
 
-        public double[] Times(DrainStep step) => Times(one => one.Notice is Notice.Draining own && own.Step == step);
+        public double[] Times(DrainStep step) => Times(entry => entry.Notice is Notice.Draining drain && drain.Step == step);
 
         public double[] Stops(Role role) =>
-            Times(one => one.Notice is Notice.Ending && spec.Nodes[one.Node.Index].Role == role);
+            Times(entry => entry.Notice is Notice.Ending && spec.Nodes[entry.Node.Index].Role == role);
 
         private double[] Times(Func<TraceEvent, bool> isIt) =>
-            [.. Trace.Where(isIt).Select(one => one.At.TotalSeconds)];
+            [.. Trace.Where(isIt).Select(entry => entry.At.TotalSeconds)];
     }
 }

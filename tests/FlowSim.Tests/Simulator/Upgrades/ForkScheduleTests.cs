@@ -43,7 +43,7 @@ public sealed class ForkScheduleTests(string strategy)
     public void Only_the_node_that_missed_the_release_diverges(string first, string second, int seconds)
     {
         Measurement measured = Measured(Of(AllButOne, first, second));
-        DivergenceCase diverged = measured.Divergence!.Cases.Single(one => one.Divergence is not null);
+        DivergenceCase diverged = measured.Divergence!.Cases.Single(nodeCase => nodeCase.Divergence is not null);
         Assert.That((diverged.Node, diverged.Kind), Is.EqualTo(("execution-003", CaseKind.OldVersion)));
         Assert.That(diverged.Divergence!.At.TotalSeconds, Is.InRange(seconds - 1, seconds + 3));
         Assert.That(measured.Divergence.WrongSealAt, Is.Null);
@@ -56,7 +56,7 @@ public sealed class ForkScheduleTests(string strategy)
         string text = Of("rollouts: [ { image: r1, of: { nodes: [execution-003] }, from: 15s, window: 0s } ]",
             "a@20", "a@35").Replace("downtime: 2s", "downtime: 8s");
         DivergenceLog log = Measured(text).Divergence!;
-        Assert.That(log.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
+        Assert.That(log.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
             Is.EqualTo(["execution-003"]));
         Assert.That(log.WrongSealAt, Is.Null);
     }
@@ -71,7 +71,7 @@ public sealed class ForkScheduleTests(string strategy)
     {
         string text = Of("initial: [ { image: r1, of: { nodes: [execution-003] } } ]", "a@20", "a@35")
             .Replace("0.42.1", "0.42.0+b");
-        Assert.That(Measured(text).Divergence!.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
+        Assert.That(Measured(text).Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
             Is.EqualTo(["execution-003"]));
     }
 
@@ -92,7 +92,7 @@ public sealed class ForkScheduleTests(string strategy)
         Measurement measured = Measured(Of("initial: [ { image: r1, of: { role: execution } }, { image: r1, of: { "
             + "role: verification } } ], mistakes: [ { act: swap, image: r0, of: { nodes: [execution-003] }, at: 28s "
             + "} ]", "", "a@15 small@25"));
-        Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null).Select(one => one.Node),
+        Assert.That(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
             Is.EqualTo(new[] { "execution-003" }));
     }
 
@@ -111,7 +111,7 @@ public sealed class ForkScheduleTests(string strategy)
     public void A_release_that_comes_too_late_moves_nothing(string first, string second)
     {
         string text = Of("rollouts: [ { image: r1, from: 25s, of: { nodes: [execution-003] } } ]", first, second);
-        DivergenceCase diverged = Measured(text).Divergence!.Cases.Single(one => one.Divergence is not null);
+        DivergenceCase diverged = Measured(text).Divergence!.Cases.Single(nodeCase => nodeCase.Divergence is not null);
         Assert.That((diverged.Node, diverged.Kind), Is.EqualTo(("execution-003", CaseKind.Upgrade)));
         Assert.That(Notes(text), Does.Contain($"'a' still activates at {(IsByTime ? "" : "height ")}")
             .And.Contain("no node is planned to get that image before " + (IsByTime ? "20s" : "height 25")));
@@ -142,7 +142,7 @@ public sealed class ForkScheduleTests(string strategy)
             .Replace("name: base", "name: base, cruise-ctl-enabled: false, "
                 + "cruise-ctl-fallback-proposal-duration: 300ms");
         string[] diverged = [.. Measured(text).Divergence!.Cases
-            .Where(one => one is { Divergence: not null, Role: Role.Execution }).Select(one => one.Node)];
+            .Where(nodeCase => nodeCase is { Divergence: not null, Role: Role.Execution }).Select(nodeCase => nodeCase.Node)];
         string[] expected = IsByTime ? ["execution-001", "execution-002"] : ["execution-003"];
         Assert.That(diverged, Is.EquivalentTo(expected));
     }

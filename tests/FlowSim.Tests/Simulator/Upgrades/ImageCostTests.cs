@@ -15,7 +15,7 @@ public sealed class ImageCostTests
     public void Every_cost_can_be_multiplied_or_replaced_and_the_others_stay(
         [ValueSource(typeof(ProcessingFormat), nameof(ProcessingFormat.Keys))] string key)
     {
-        Setting<ProcessingSpec, Quantiles> cost = ProcessingFormat.Costs.Single(one => one.Field.Key == key);
+        Setting<ProcessingSpec, Quantiles> cost = ProcessingFormat.Costs.Single(setting => setting.Field.Key == key);
         foreach ((string written, long expected) in ((string, long)[])[("1.5x", 6), ("x2", 8), ("3ms", 3)])
         {
             RunSpec spec = Planned(Text(Images($"processing: {{ {key}: {written} }}"), 40,

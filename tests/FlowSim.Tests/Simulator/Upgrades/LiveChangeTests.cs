@@ -42,7 +42,7 @@ public sealed class LiveChangeTests
     {
         Trace trace = new(Set(At("8s", Off), At("12s", "cruise-ctl-enabled: true")));
         ControllerObservation[] seen = trace.Observations(node: 0);
-        ControllerObservation last = seen.Last(one => one.At.TotalSeconds < 12), next = seen[seen.IndexOf(last) + 1];
+        ControllerObservation last = seen.Last(observation => observation.At.TotalSeconds < 12), next = seen[seen.IndexOf(last) + 1];
 
         Assert.That(last.At.TotalSeconds, Is.InRange(7, 8));
         Assert.That(next.View.Value - last.View.Value, Is.GreaterThan(8));
@@ -67,11 +67,11 @@ public sealed class LiveChangeTests
     [Test]
     public void The_maximum_prevails_over_a_greater_minimum() => Assert.That(
         new Trace(Set(At("0s", $"{Faster}, cruise-ctl-min-view-duration: 2s"))).Observations(node: 0)
-            .Select(one => one.Target.TotalSeconds).Distinct(), Is.EqualTo(new[] { 0.5 }));
+            .Select(observation => observation.Target.TotalSeconds).Distinct(), Is.EqualTo(new[] { 0.5 }));
 
     [Test]
     public void Nodes_take_turns_at_equal_intervals() => Assert.That(
-        new Trace(Set(At("5s, over: 6s", Faster))).With(ConfigOutcome.Applied).Select(one => one.At.TotalSeconds),
+        new Trace(Set(At("5s, over: 6s", Faster))).With(ConfigOutcome.Applied).Select(entry => entry.At.TotalSeconds),
         Is.EqualTo(new[] { 5, 7, 9, 11 }));
 
     [Test]
@@ -81,10 +81,10 @@ public sealed class LiveChangeTests
             + $"; faults: [ {Crash("consensus-001", "5s..6s")}, {Crash("consensus-002", "12s..13s")}, "
             + $"{Crash("consensus-003", "4.9s..5s")} ]; duration: 40s");
 
-        Assert.That(trace.With(ConfigOutcome.Missed).Select(one => one.Node.Index), Is.EqualTo(new[] { 0, 0 }));
-        Assert.That(trace.With(ConfigOutcome.Undone).Select(one => one.Node.Index), Is.EqualTo(new[] { 1 }));
+        Assert.That(trace.With(ConfigOutcome.Missed).Select(entry => entry.Node.Index), Is.EqualTo(new[] { 0, 0 }));
+        Assert.That(trace.With(ConfigOutcome.Undone).Select(entry => entry.Node.Index), Is.EqualTo(new[] { 1 }));
         Assert.That(Enumerable.Range(0, 4).Select(node => trace.Observations(node)
-                .Any(one => one.At.TotalSeconds > 13 && one.Target.TotalSeconds < 0.9)),
+                .Any(observation => observation.At.TotalSeconds > 13 && observation.Target.TotalSeconds < 0.9)),
             Is.EqualTo(new[] { true, true, false, false }));
     }
 
@@ -133,7 +133,7 @@ public sealed class LiveChangeTests
     internal static string Crash(string node, string during) => $"{{ crash: {{ nodes: [{node}] }}, during: {during} }}";
 
     private static StallCause StallOf(SwitchWorld world) =>
-        world.Run.Disruptions!.Single(one => one is { Stage: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
+        world.Run.Disruptions!.Single(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
 
     private static void AssertSameAs(string keys, string values)
     {
@@ -159,9 +159,9 @@ public sealed class LiveChangeTests
         public void On(in TraceEvent entry) => events.Add(entry with { Node = new NodeId(entry.Node.Index - first) });
 
         public IEnumerable<TraceEvent> With(ConfigOutcome outcome) =>
-            events.Where(one => one.Notice is Notice.ConfigSet set && set.Outcome == outcome);
+            events.Where(entry => entry.Notice is Notice.ConfigSet set && set.Outcome == outcome);
 
-        public ControllerObservation[] Observations(int node) => [.. events.Where(one => one.Node.Index == node)
-            .Select(one => one.Notice).OfType<Notice.ControllerUpdated>().Select(one => one.Observation)];
+        public ControllerObservation[] Observations(int node) => [.. events.Where(entry => entry.Node.Index == node)
+            .Select(entry => entry.Notice).OfType<Notice.ControllerUpdated>().Select(updated => updated.Observation)];
     }
 }

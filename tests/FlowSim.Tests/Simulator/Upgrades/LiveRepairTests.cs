@@ -18,7 +18,7 @@ public sealed class LiveRepairTests
             + $"operators: {{ downtime: 20s }}, {Quick}", Idle);
 
         Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
-        Assert.That(Stalls(world, StalledStage.Sealing).Where(one => one.During.From > DiagnosedAt(world)), Is.Empty);
+        Assert.That(Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
         Assert.That(NamesOf(world, new Notice.Mended(Remedy.RollBack)), Is.Not.Empty.And.All.EqualTo("execution-001"));
         Assert.That(NamesOf(world, new Notice.Mended(Remedy.ClearForkEvidence)), Is.Empty);
         Assert.That(LastImages(world), Has.Length.EqualTo(9).And.All.EqualTo(image));
@@ -51,7 +51,7 @@ public sealed class LiveRepairTests
             && world.Spec.Nodes[entry.Node.Index].Role is Role.Execution).Select(entry => entry.At.TotalSeconds)];
 
         Assert.That(stops, Has.Length.EqualTo(3));
-        Assert.That(stops.Zip(stops.Skip(1), (one, next) => next - one), Has.All.GreaterThan(90));
+        Assert.That(stops.Zip(stops.Skip(1), (stop, next) => next - stop), Has.All.GreaterThan(90));
         Assert.That(Stalls(world, StalledStage.Sealing), Is.Empty);
     }
 
@@ -61,9 +61,9 @@ public sealed class LiveRepairTests
     {
         RunbookWorld world = Scripted(executors: 3, "duration: 8m",
             "faults: [ { crash: { nodes: [execution-001] }, during: 260s.. } ]");
-        Disruption[] stalls = [.. Stalls(world, StalledStage.Sealing).Where(one => one.During.From.TotalSeconds > 260)];
+        Disruption[] stalls = [.. Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From.TotalSeconds > 260)];
 
-        Assert.That(stalls.Select(one => one.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.Repair));
+        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.Repair));
         Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
         Assert.That(world.Measured["recovered-outages"], Is.Zero);
     }
@@ -78,7 +78,7 @@ public sealed class LiveRepairTests
         Assert.That(diagnoses.Take(2).Select(entry => ((Notice.Diagnosed)entry.Notice).IsOutage),
             Is.EqualTo([false, true]));
         Assert.That(diagnoses[1].At.TotalSeconds, Is.InRange(430, 460), "the alert takes a minute");
-        Assert.That(Stalls(world, StalledStage.Sealing).Select(one => one.Obstacle.Cause),
+        Assert.That(Stalls(world, StalledStage.Sealing).Select(disruption => disruption.Obstacle.Cause),
             Is.Not.Empty.And.None.EqualTo(StallCause.Repair));
     }
 
@@ -99,7 +99,7 @@ public sealed class LiveRepairTests
 
         Assert.That(isOldAgain, Is.EqualTo(areReverted));
         Assert.That(LastImages(world), Has.All.EqualTo("new-fixed"));
-        Assert.That(Stalls(world, StalledStage.Sealing).Where(one => one.During.From > DiagnosedAt(world)), Is.Empty);
+        Assert.That(Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
     }
 
     /// <summary>All execution nodes but the last run a release that has a bug on the first of them.</summary>
@@ -118,8 +118,8 @@ public sealed class LiveRepairTests
     private static SimTime DiagnosedAt(RunbookWorld world) =>
         world.Deeds.First(entry => entry.Notice is Notice.Diagnosed).At;
 
-    private static IEnumerable<Disruption> Stalls(RunbookWorld world, StalledStage of) =>
-        world.Measured.Disruptions!.Where(one => one.Stage == of);
+    private static IEnumerable<Disruption> Stalls(RunbookWorld world, StalledStage stage) =>
+        world.Measured.Disruptions!.Where(disruption => disruption.Stage == stage);
 
     private static IEnumerable<string> NamesOf(RunbookWorld world, Notice deed) =>
         world.Deeds.Where(entry => entry.Notice == deed).Select(entry => world.Spec.Nodes[entry.Node.Index].Name);

@@ -65,7 +65,7 @@ public sealed class MaxVersionTests
             + $"{{ act: stage, of: {{ role: execution, except: [{Third}] }}, at: 50s, image: new }}{help} ]", 150);
         Assert.That(Images(run, Third), Is.EqualTo(isStuck ? "old" : "old new"));
         Assert.That(run.Skipped, Is.EqualTo(new[] { SkipReason.NoSuitableImage }));
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
+        Assert.That(run.Measured.Divergence!.Cases.Where(nodeCase => nodeCase.IsStuck).Select(nodeCase => nodeCase.Node)
             .Distinct(),
             Is.EqualTo(isStuck ? [Third] : Array.Empty<string>()));
         Assert.That(run.Measured["diverged-nodes"], Is.Zero);
@@ -77,7 +77,7 @@ public sealed class MaxVersionTests
         OperatorWorld run = Run($"{Released}, mistakes: [ {{ act: swap, {OfThird}, at: 10s, image: new }} ]", 110,
             schema: 1);
         Assert.That(run.Measured["refused-starts"], Is.EqualTo(1));
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck).Select(one => one.Node)
+        Assert.That(run.Measured.Divergence!.Cases.Where(nodeCase => nodeCase.IsStuck).Select(nodeCase => nodeCase.Node)
             .Distinct(),
             Is.EqualTo(new[] { Third }));
     }
@@ -90,7 +90,7 @@ public sealed class MaxVersionTests
             .Select(entry => NoticeText.Describe(entry, new NodeDirectory(run.Spec))),
             Has.Member("stops: its image is too new for height 1, whose maximum version is 0.41")
                 .And.Member("stops: its image is too old for height 70, whose minimum version is 0.42.0"));
-        Block[] final = [.. run.All<Notice.Finalized>().Select(one => one.Block)];
+        Block[] final = [.. run.All<Notice.Finalized>().Select(finalized => finalized.Block)];
         VersionRangeText text = new(run.Spec);
         foreach (Block block in final) text.Finalized(block);
         Assert.That(text.Describe(final.First(block => block.Height.Value == 69)), Does.Contain("versions up to 0.41.x"));
@@ -120,7 +120,7 @@ public sealed class MaxVersionTests
             Sizes.Of(SomeStudy.LightLoad, full: ""), RunbookWorld.QuickLoad,
             "nodes: { consensus: 5, collection: 2, execution: 5, verification: 5, access: 2 }");
         Assert.That(UpgradeTexts.Simulated(Study("", "seeds: [1]")).Runs[0].Divergence!.Cases,
-            Has.Some.Matches<DivergenceCase>(one => one is { Role: Role.Execution, Divergence: not null }));
+            Has.Some.Matches<DivergenceCase>(nodeCase => nodeCase is { Role: Role.Execution, Divergence: not null }));
 
         string capped = Study(", max-version: true", Sizes.Of("seeds: [1]", full: "seeds: 1..3"));
         foreach (PlannedRun run in Plan.Of(ScenarioFile.Of("s.yaml", capped)))
@@ -134,8 +134,8 @@ public sealed class MaxVersionTests
             };
             RunObserver observer = new(run.Key, spec, run.Scenario.WarmupViews);
             List<TraceEvent> trace = StrategyWorld.Run(spec, observer);
-            Assert.That(observer.Measure().Divergence!.Cases.Where(one => one.Divergence is not null
-                || one is { IsStuck: true, Role: Role.Execution or Role.Verification }), Is.Empty, run.Name);
+            Assert.That(observer.Measure().Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null
+                || nodeCase is { IsStuck: true, Role: Role.Execution or Role.Verification }), Is.Empty, run.Name);
             Assert.That(trace.Select(entry => entry.Notice),
                 Has.Some.Matches<Notice>(notice => notice is Notice.OutsideVersionRange { IsTooNew: true }));
             AssertStoppedNodesCatchUp(trace, run.Name);
@@ -172,7 +172,7 @@ public sealed class MaxVersionTests
         Assert.That(run.Measured["diverged-nodes"], Is.Zero);
         Assert.That(run.Measured["exposed-restarts"], Is.Zero);
         Assert.That(run.Measured["executors-not-back"], Is.Zero);
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck), Is.Empty);
+        Assert.That(run.Measured.Divergence!.Cases.Where(nodeCase => nodeCase.IsStuck), Is.Empty);
         Assert.That(run.IsSealing);
     }
 

@@ -16,7 +16,7 @@ public sealed class MissedUpgradeTests
     public void The_node_runs_each_version_in_turn(string role, string stops)
     {
         List<TraceEvent> run = StrategyWorld.Run(Plan.Of(Written.Load(Text(role, stops, Stage)))[0].Spec);
-        int node = run.First(one => one.Notice is Notice.Stopped).Node.Index;
+        int node = run.First(entry => entry.Notice is Notice.Stopped).Node.Index;
         Assert.That(run.At<Notice.Runs>(node).Select(runs => runs.Image), Is.EqualTo((int[])[0, 0, 1, 2]));
         Assert.That(run.Who<Notice.Diverged>(), Is.Empty);
         Assert.That(run.Who<Notice.Skipped>(), Is.Empty, "the newest release was only put off");

@@ -37,7 +37,7 @@ public sealed class MovedDrainTests
     public void A_cancellation_costs_nothing()
     {
         OperatorWorld run = Run(Delete);
-        Assert.That(run.All<Notice.Draining>().Select(one => one.Step).Distinct(),
+        Assert.That(run.All<Notice.Draining>().Select(drain => drain.Step).Distinct(),
             Is.EqualTo([StopSet, Cancelled, StopLifted]));
         Assert.That(run.All<Notice.Ending>(), Is.Empty);
         Assert.That((run.IsSealing, run.Measured["sealing-lost"]), Is.EqualTo((true, 0)));
@@ -69,14 +69,14 @@ public sealed class MovedDrainTests
     {
         OperatorWorld run = Run("{ at: 35s, delete-boundary: 250 }", "missed-changes: 1", swap: "2m", first: "250");
         Assert.That((Heights(run, Stopped).Length, Heights(run, Restarted).Length), Is.EqualTo((1, 0)));
-        Assert.That(run.Measured.Divergence!.Cases.Where(one => one.IsStuck), Is.Empty);
+        Assert.That(run.Measured.Divergence!.Cases.Where(nodeCase => nodeCase.IsStuck), Is.Empty);
     }
 
     [Test, Long]
     public void A_deletion_that_the_contract_rejects_leaves_the_stops()
     {
         OperatorWorld run = Run("{ at: 30s, freeze-period: 40 }, { at: 75s, delete-boundary: 120 }");
-        Assert.That(run.All<Notice.Draining>().Select(one => one.Step).Distinct(),
+        Assert.That(run.All<Notice.Draining>().Select(drain => drain.Step).Distinct(),
             Is.EqualTo([StopSet, Stopped, Sealed, VerifiersDown]));
     }
 
@@ -98,7 +98,7 @@ public sealed class MovedDrainTests
         StopControl control = Seeing(fresh.Set(new Height(100), exits: false)!, 100, sealedIn: 10);
         control = Seeing(restarts ? fresh : control, boundary, sealedIn: 20);
         StopControl? commanded =
-            commands.Aggregate((StopControl?)control, (own, stop) => own?.Set(new Height((ulong)stop), exits: false));
+            commands.Aggregate((StopControl?)control, (stopControl, stop) => stopControl?.Set(new Height((ulong)stop), exits: false));
         StopBoundary stop = (commanded ?? control).Boundary;
         Assert.That(FormattableString.Invariant($"{(commanded is null ? "refused" : "ok")}: ")
             + FormattableString.Invariant($"{(stop.Exits ? "exits" : "stays up")} at {stop.BeforeHeight?.Value}"),
@@ -125,10 +125,10 @@ public sealed class MovedDrainTests
                 .Replace(" ] }", $", {governance} ] }}"));
 
     private static int[] Heights(OperatorWorld run, DrainStep step) =>
-        [.. run.All<Notice.Draining>().Where(one => one.Step == step).Select(one => (int)one.Boundary.Value)];
+        [.. run.All<Notice.Draining>().Where(drain => drain.Step == step).Select(drain => (int)drain.Boundary.Value)];
 
     private static double[] Times(OperatorWorld run, DrainStep step) =>
-        run.Times(notice => notice is Notice.Draining own && own.Step == step);
+        run.Times(notice => notice is Notice.Draining drain && drain.Step == step);
 
     private sealed class Known(SealedBeacon beacon) : IExecutionKnowledge
     {

@@ -10,7 +10,7 @@ public sealed class NodeSwitchTests
     private const string NoVerifiers = "{ crash: { role: verification }, during: 10s.. }";
     private const string Faster = "--hotstuff-proposal-duration=100ms --chunk-request-interval=100ms";
 
-    private static IEnumerable<string> Keys => OwnSwitchesFormat.Section.Fields.Select(one => one.Key);
+    private static IEnumerable<string> Keys => OwnSwitchesFormat.Section.Fields.Select(candidate => candidate.Key);
 
     [TestCase($"{Approvals}: 0"), TestCase($"{Approvals}: 3"), TestCase("hotstuff-proposal-duration: 100ms")]
     [TestCase("verify-when-certified: true, ingest-tx-propagation-redundancy: 0"), TestCase("ledger: in-process")]
@@ -30,19 +30,19 @@ public sealed class NodeSwitchTests
     [TestCaseSource(nameof(Keys))]
     public void Every_key_reaches_one_role_and_changes_the_run_id(string key)
     {
-        Field field = OwnSwitchesFormat.Section.Fields.Single(one => one.Key == key);
+        Field field = OwnSwitchesFormat.Section.Fields.Single(candidate => candidate.Key == key);
         string[] values = [key.EndsWith("lag", StringComparison.Ordinal) ? "400" : "3", "1500ms", "true", "false",
             "pre-fix", "refuses-seals", "failover"];
         string value = key is "ledger" ? "in-process" : values.First(
-            one => field.Shape.Takes(Yaml.Word(one)) && one != field.Default);
+            text => field.Shape.Takes(Yaml.Word(text)) && text != field.Default);
         PlannedRun run = Planned(Piped(On("count: 1", $"{key}: {value}")));
-        NodeSwitches own = run.Spec.Pipeline!.OfNodes.Single();
+        NodeSwitches switches = run.Spec.Pipeline!.OfNodes.Single();
         PipelineSpec all = Planned(Piped($"switches: {{ {key}: {value} }}")).Spec.Pipeline!;
 
-        Assert.That(CanonicalForm.Json(own.Spec), Is.EqualTo(CanonicalForm.Json(all)));
+        Assert.That(CanonicalForm.Json(switches.Spec), Is.EqualTo(CanonicalForm.Json(all)));
         Assert.That(run.InputHash, Is.Not.EqualTo(Planned("").InputHash));
         if (RoleFlag.Named(key) is { } flag)
-            Assert.That(flag.Roles, Does.Contain(run.Spec.Nodes[own.Nodes.Members[0]].Role));
+            Assert.That(flag.Roles, Does.Contain(run.Spec.Nodes[switches.Nodes.Members[0]].Role));
     }
 
     [Test]
@@ -55,8 +55,8 @@ public sealed class NodeSwitchTests
 
         (int, int)[] old = [(2, 3), (3, 3), (1, 2), (1, 2), (1, 2)],
             updated = [(4, 3), (4, 3), (4, 2), (4, 2), (4, 2)];
-        Assert.That(spec.SwitchesOf(Role.Verification).Select(own => own.Verification)
-            .Select(own => (own.ChunkWorkers, own.RequestTargets)), Is.EqualTo(old.Concat(updated)));
+        Assert.That(spec.SwitchesOf(Role.Verification).Select(pipeline => pipeline.Verification)
+            .Select(verification => (verification.ChunkWorkers, verification.RequestTargets)), Is.EqualTo(old.Concat(updated)));
     }
 
     [TestCase("flags: --seal-limit=900 --hotstuff-min-timeout=2s --loglevel=info")]
@@ -91,7 +91,7 @@ public sealed class NodeSwitchTests
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
         Assert.That(HealthIndicators.Compute(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
-        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(one => one.Kind is TimelineEventKind.UnapprovedSeal),
+        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(entry => entry.Kind is TimelineEventKind.UnapprovedSeal),
             Is.EqualTo(1));
     }
 
@@ -116,7 +116,7 @@ public sealed class NodeSwitchTests
         SwitchWorld world = new($"{faults}; duration: {{ time: 180s }}; {Piped($"switches: {{ {old} }}")}; "
             + Rollout(role, $"switches: {{ {updated} }}"));
 
-        Assert.That(world.Run.Disruptions!.Select(one => one.Obstacle.Cause.ToString()), Does.Contain(cause));
+        Assert.That(world.Run.Disruptions!.Select(disruption => disruption.Obstacle.Cause.ToString()), Does.Contain(cause));
     }
 
     [Test, Long]

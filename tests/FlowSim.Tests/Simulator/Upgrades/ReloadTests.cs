@@ -12,9 +12,9 @@ public sealed class ReloadTests
     public void A_ledger_service_saves_nothing_but_keeps_loading_while_its_node_restarts()
     {
         const string Crash = "faults: [ { crash: { nodes: [execution-001] }, during: 100s..105s } ]";
-        RunbookWorld service = new(Diverged(Steps, "service", Crash)), own = new(Diverged(Steps, "in-process"));
-        Assert.That(own.Measured["sealing-lost"], Is.InRange(120, 190));
-        Assert.That(service.Measured["sealing-lost"], Is.EqualTo(own.Measured["sealing-lost"]).Within(5));
+        RunbookWorld service = new(Diverged(Steps, "service", Crash)), world = new(Diverged(Steps, "in-process"));
+        Assert.That(world.Measured["sealing-lost"], Is.InRange(120, 190));
+        Assert.That(service.Measured["sealing-lost"], Is.EqualTo(world.Measured["sealing-lost"]).Within(5));
         Assert.That(service.Measured["noticed-incidents"], Is.EqualTo(1));
     }
 

@@ -57,8 +57,8 @@ public sealed class RolloutSuccessionTests
         Operated run = new(SomeUpgrade.Spec with { Rollouts = [Release with { IsGated = true }, after] },
             Pipeline.SomeChain.Nodes);
         if (fails) run.Ending(SimTime.FromSeconds(230), 0, StopCause.Failure);
-        double? stop = run.Until(SimTime.FromSeconds(1_000)).Stops.Where(one => one.Node == 12)
-            .Min(one => (double?)one.At.TotalSeconds);
+        double? stop = run.Until(SimTime.FromSeconds(1_000)).Stops.Where(entry => entry.Node == 12)
+            .Min(entry => (double?)entry.At.TotalSeconds);
 
         Assert.That(stop, beginsAt is null ? Is.Null : Is.EqualTo(beginsAt).Within(0.5));
     }
@@ -90,7 +90,7 @@ public sealed class RolloutSuccessionTests
 
         Assert.That(world.Deeds.Where(entry => entry.Notice is Notice.Runs { Image: 1 })
             .Select(entry => entry.At.TotalSeconds), Is.Not.Empty.And.All.LessThan(250));
-        Assert.That(world.Measured.Disruptions!.Select(one => one.Obstacle.Cause),
+        Assert.That(world.Measured.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
             Has.None.EqualTo(StallCause.LostQuorum));
     }
 

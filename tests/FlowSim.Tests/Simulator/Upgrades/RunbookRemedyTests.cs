@@ -40,10 +40,10 @@ public sealed class RunbookRemedyTests
     };
 
     private static IEnumerable<TestCaseData> Printed =>
-        from playbook in StrategyRunbook.All
+        from strategy in StrategyRunbook.All
         from cause in Cause.All
-        where cause.Threatens(playbook)
-        select new TestCaseData(playbook.Name, cause.Name);
+        where cause.Threatens(strategy)
+        select new TestCaseData(strategy.Name, cause.Name);
 
     [TestCaseSource(nameof(Printed)), Long]
     public void A_printed_remedy_works_with_one_diagnosis(string playbook, string cause)
@@ -51,7 +51,7 @@ public sealed class RunbookRemedyTests
         RunbookWorld world = Troubles[$"{playbook} {cause}"]();
         // Simulated operators treat a bug of the verifiers like any other bug of the release, and repair all nodes.
         string diagnosed = cause is "refusing-verifiers" && playbook is not "hcu" ? "faulty-version" : cause;
-        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(one => one.Name == diagnosed).Diagnosis]));
+        Assert.That(world.Causes, Is.EqualTo([Cause.All.Single(candidate => candidate.Name == diagnosed).Diagnosis]));
         world.AssertRecovered();
         Assert.That(world.Measured["called-off"], Is.EqualTo(playbook is "rolling" ? 1 : 0));
         Assert.That(world.Measured["executors-not-back"], Is.Zero);

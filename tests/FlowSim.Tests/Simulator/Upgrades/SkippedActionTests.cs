@@ -66,60 +66,60 @@ public sealed class SkippedActionTests
             for (int node = 0; node < Nodes; node++)
             {
                 string where = FormattableString.Invariant($"seed {seed}, node {node}");
-                List<TraceEvent> own = run.FindAll(e => e.Node.Index == node);
-                CheckActs(spec.Upgrade!, node, own, where);
-                CheckRollouts(spec.Upgrade!, node, own, where);
-                CheckRecovery(spec.Upgrade!, node, own, run, where);
-                CheckComeback(own, where);
+                List<TraceEvent> entries = run.FindAll(e => e.Node.Index == node);
+                CheckActs(spec.Upgrade!, node, entries, where);
+                CheckRollouts(spec.Upgrade!, node, entries, where);
+                CheckRecovery(spec.Upgrade!, node, entries, run, where);
+                CheckComeback(entries, where);
             }
         }
 
         Assert.That(reasons, Has.Count.GreaterThanOrEqualTo(9), string.Join(", ", reasons));
     }
 
-    private static void CheckActs(UpgradeSpec spec, int node, List<TraceEvent> own, string where)
+    private static void CheckActs(UpgradeSpec spec, int node, List<TraceEvent> entries, string where)
     {
         foreach ((int entry, OperatorAct act) in spec.Acts.Index().Where(act => act.Item.Nodes.Contains(node)))
         {
-            int done = own.Count(e => e.At == act.At && (act, e.Notice) is
+            int done = entries.Count(e => e.At == act.At && (act, e.Notice) is
                 (OperatorAct.Swap or OperatorAct.Stage, Notice.Installed { Image: Acted })
                 or (OperatorAct.Crash, Notice.Ending { Cause: StopCause.Crash })
                 or (OperatorAct.Restore, Notice.Restored { Lost.Value: > 0 })
                 or (OperatorAct.CopyDisk, Notice.Cloned));
-            Assert.That(done + Skips(own, ActionKind.Act, entry), Is.EqualTo(1), $"{where}: {act}");
+            Assert.That(done + Skips(entries, ActionKind.Act, entry), Is.EqualTo(1), $"{where}: {act}");
         }
     }
 
-    private static void CheckRollouts(UpgradeSpec spec, int node, List<TraceEvent> own, string where)
+    private static void CheckRollouts(UpgradeSpec spec, int node, List<TraceEvent> entries, string where)
     {
         foreach ((int entry, Rollout rollout) in spec.Rollouts.Index())
         {
-            int done = own.Count(e => e.Notice is Notice.Installed installed && installed.Image == rollout.Image);
-            Assert.That(done + Skips(own, ActionKind.RolloutStep, entry),
+            int done = entries.Count(e => e.Notice is Notice.Installed installed && installed.Image == rollout.Image);
+            Assert.That(done + Skips(entries, ActionKind.RolloutStep, entry),
                 Is.EqualTo(rollout.Nodes.Contains(node) ? 1 : 0), $"{where}: {rollout}");
         }
     }
 
     private static void CheckRecovery(
-        UpgradeSpec spec, int node, List<TraceEvent> own, List<TraceEvent> run, string where)
+        UpgradeSpec spec, int node, List<TraceEvent> entries, List<TraceEvent> run, string where)
     {
         int diagnosed = run.Count(e => e.Notice is Notice.IncidentNoticed) - Skips(run, ActionKind.Recovery, 0);
         foreach ((int index, RecoveryStep step) in spec.Recoveries[0].Steps.Index())
         {
             if (step.What is null || !step.Nodes.Contains(node)) continue;
-            int done = own.Count(e => e.Notice is Notice.Mended mended && mended.What == step.What);
-            int skipped = own.Count(e => e.Notice is Notice.Skipped { Action.Kind: ActionKind.RecoveryStep } skip
+            int done = entries.Count(e => e.Notice is Notice.Mended mended && mended.What == step.What);
+            int skipped = entries.Count(e => e.Notice is Notice.Skipped { Action.Kind: ActionKind.RecoveryStep } skip
                 && skip.Action.Step == index);
             Assert.That(done + skipped, Is.EqualTo(diagnosed), $"{where}: {step}");
         }
     }
 
     /// <summary>A node that is down at the end is restarting, or a notice says why it is not.</summary>
-    private static void CheckComeback(List<TraceEvent> own, string where)
+    private static void CheckComeback(List<TraceEvent> entries, string where)
     {
-        int last = own.FindLastIndex(e => e.Notice is Notice.Ending or Notice.Runs);
-        if (last < 0 || own[last].Notice is Notice.Runs or Notice.Ending { Cause: StopCause.Fault }) return;
-        Assert.That(own.Skip(last).Any(e => e.At + Downtime >= SimTime.FromSeconds(Seconds) && e.Notice is
+        int last = entries.FindLastIndex(e => e.Notice is Notice.Ending or Notice.Runs);
+        if (last < 0 || entries[last].Notice is Notice.Runs or Notice.Ending { Cause: StopCause.Fault }) return;
+        Assert.That(entries.Skip(last).Any(e => e.At + Downtime >= SimTime.FromSeconds(Seconds) && e.Notice is
                 not Notice.Skipped { Reason: SkipReason.RunEnded }
             || e.Notice is Notice.RefusedToStart
                 or Notice.Skipped { Action.Kind: ActionKind.Start or ActionKind.Release }), where);

@@ -30,7 +30,7 @@ public sealed class SmallRoleTests
         ProcessStart[] old = [.. Simulate.Yaml(Text).Scenarios[0].Samples[0].Runs[0].Starts
             .Where(start => start.Role == role && start.Image is "old")];
         Assert.That(old.Select(start => start.EndedBy), Is.All.EqualTo(StopCause.Plan));
-        Assert.That(old.Max(one => old.Count(other => other.EndedAtSeconds - one.EndedAtSeconds is >= 0 and < 4.9)),
+        Assert.That(old.Max(start => old.Count(other => other.EndedAtSeconds - start.EndedAtSeconds is >= 0 and < 4.9)),
             Is.EqualTo(most));
     }
 

@@ -36,5 +36,5 @@ internal static class SmallUpgrade
     }
 
     public static int IndexOf(this PlannedRun run, string node) =>
-        run.Spec.Nodes.Index().Single(one => one.Item.Name == node).Index;
+        run.Spec.Nodes.Index().Single(entry => entry.Item.Name == node).Index;
 }

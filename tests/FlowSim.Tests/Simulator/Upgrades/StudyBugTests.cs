@@ -30,14 +30,14 @@ public sealed class StudyBugTests
             "rollout: { over: 2m }, restarts: { every: 4m }")).Select(Measured)];
         foreach (Measurement run in runs)
         {
-            foreach (DivergenceCase one in Diverged(run))
+            foreach (DivergenceCase nodeCase in Diverged(run))
             {
-                Assert.That(one, Is.SameAs(run.Divergence!.Cases.Last(other => other.BeganAt <= one.Divergence!.At
-                    && other.Kind.Traits().IsStart && other.Node == one.Node)));
+                Assert.That(nodeCase, Is.SameAs(run.Divergence!.Cases.Last(other => other.BeganAt <= nodeCase.Divergence!.At
+                    && other.Kind.Traits().IsStart && other.Node == nodeCase.Node)));
             }
         }
 
-        Assert.That(runs.SelectMany(run => Diverged(run)).Select(one => one.Kind).Distinct(),
+        Assert.That(runs.SelectMany(run => Diverged(run)).Select(nodeCase => nodeCase.Kind).Distinct(),
             Is.EquivalentTo([CaseKind.Upgrade, CaseKind.Restart]));
     }
 
@@ -48,7 +48,7 @@ public sealed class StudyBugTests
         string yaml = Study($"chunks-affected: 100%, when: warm, memory: 5, from-height: 200, {images}", "[1]",
             "rollout: { over: 1m }");
 
-        Assert.That(Diverged(Measured(Runs(yaml)[0])).Select(one => (one.Kind, one.Divergence!.Height)),
+        Assert.That(Diverged(Measured(Runs(yaml)[0])).Select(nodeCase => (nodeCase.Kind, nodeCase.Divergence!.Height)),
             Is.Not.Empty.And.All.EqualTo((kind, 200UL)));
         Assert.That(Story(yaml), Does.Contain(story));
     }
@@ -141,19 +141,19 @@ public sealed class StudyBugTests
                     upgrade-study: { change: { bug: { chunks-affected: 100%, when: warm, memory: 9 } } }
                 sets: [ { name: plain }, { name: canary, upgrade-study: { rollout: { canary: { soak: 2m } } } } ]
             """);
-        ComposedAnswer statement = ResultText.Of(result);
+        ComposedAnswer answer = ResultText.Of(result);
 
         ResultBlock[] blocks =
-            [.. statement.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];
+            [.. answer.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];
         Assert.That(blocks[0].Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
         Assert.That(blocks.Select(block => block.Title.Split('(', ')')[1]), Is.EqualTo(["no bug", "change", "cache"]));
         Assert.That(blocks.Select(block => block.Rows[0].Bar!.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(blocks.Select(block => block.Rows[1].Bar!.Value), Is.All.Zero);
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
             .Select(arm => arm.Exposure!.Diverged.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(new BugOverview(result).Chart.Cells.Select(one => one.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
-        Assert.That(statement.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
-        Assert.That(statement.Parts.Assumptions.Single(row => row.Label is "cache").Text, Does.Contain("7.2 s"));
+        Assert.That(new BugOverview(result).Chart.Cells.Select(cell => cell.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
+        Assert.That(answer.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
+        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "cache").Text, Does.Contain("7.2 s"));
     }
 
     /// <summary>Both plans fail in every run: one halts before it can seal anything, and the other seals.</summary>
@@ -172,7 +172,7 @@ public sealed class StudyBugTests
     public void Operators_do_not_revert_to_an_image_that_has_failed() => Assert.That(
         Measured(Runs(Study("chunks-affected: 100%, when: warm, from-height: 30, in: both", "[1]",
             "rollout: { over: 1m }, recovery: { diagnosis: 1m, fix-after: 3m }", "rolling"))[0]).Divergence!.Cases
-            .Where(one => one.Role is Role.Execution && one.BeganAt.TotalSeconds > 300).Select(one => one.Image),
+            .Where(nodeCase => nodeCase.Role is Role.Execution && nodeCase.BeganAt.TotalSeconds > 300).Select(nodeCase => nodeCase.Image),
         Is.Not.Empty.And.All.EqualTo("old-fixed"));
 
     /// <summary>All nodes are wrong at block 30. Their restarts then make some of them cold, which forks later blocks.
@@ -196,7 +196,7 @@ public sealed class StudyBugTests
     [TestCase("chunks-affected: 1%, share: 0.4", "with a 40% chance per node and chunk")]
     public void The_answer_states_the_bug(string bug, string expected) =>
         Assert.That(Runs(Study(bug, "[1]", "rollout: { over: 1m }"))[0].Scenario.StudyAssumptionRows
-            .Single(one => one.Label is "bug").Text, Does.Contain(expected));
+            .Single(assumption => assumption.Label is "bug").Text, Does.Contain(expected));
 
     [TestCase("memory: 20", "add 'when: cold' or 'when: warm'")]
     [TestCase("when: hot", "cold")]

@@ -15,18 +15,18 @@ public sealed class SystemChunkTests
         (List<TraceEvent> trace, RunObserver observer) = ([], new(default, run.Spec, 0));
         Measurement measured = observer.Measure(
             Simulation.Run(run.Spec, [.. OracleCatalogue.All(run.Spec), observer, new Listener(trace.Add)]));
-        Dictionary<ResultId, ExecutionResult> results = trace.Select(one => one.Notice).OfType<Notice.Executed>()
-            .Select(one => one.Result).DistinctBy(one => one.Id).ToDictionary(one => one.Id);
+        Dictionary<ResultId, ExecutionResult> results = trace.Select(entry => entry.Notice).OfType<Notice.Executed>()
+            .Select(executed => executed.Result).DistinctBy(result => result.Id).ToDictionary(result => result.Id);
         int early = trace.Who<Notice.ChunkFault>().Single();
-        List<TraceEvent> since = [.. trace.SkipWhile(one => one.Notice is not Notice.ChunkFault)];
+        List<TraceEvent> since = [.. trace.SkipWhile(entry => entry.Notice is not Notice.ChunkFault)];
         (bool IsOld, bool IsSystem) KindOf(ResultId result, int chunk) =>
             (results[result].Height.Value < ActivationOf(run), chunk == results[result].Chunks.Count - 1);
 
-        Assert.That(since.At<Notice.ChunkFault>(early).Select(one => KindOf(one.ResultId, one.Chunk.Index)),
+        Assert.That(since.At<Notice.ChunkFault>(early).Select(fault => KindOf(fault.ResultId, fault.Chunk.Index)),
             Is.All.EqualTo((true, true)));
-        Assert.That(since.At<Notice.Approved>(early).Select(one => KindOf(one.Approval.ResultId, one.Approval.Chunk))
+        Assert.That(since.At<Notice.Approved>(early).Select(approved => KindOf(approved.Approval.ResultId, approved.Approval.Chunk))
             .Distinct(), Is.EquivalentTo([(true, false), (false, false), (false, true)]));
-        Assert.That(measured.Starts.Where(start => start.IsManifest).Select(one => (one.Node, one.ManifestChance)),
+        Assert.That(measured.Starts.Where(start => start.IsManifest).Select(start => (start.Node, start.ManifestChance)),
             Is.EqualTo([("verification-001", 1d)]));
     }
 

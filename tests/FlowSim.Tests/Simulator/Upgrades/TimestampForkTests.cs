@@ -50,9 +50,9 @@ public sealed class TimestampForkTests
             .ToArray();
         Assert.Multiple(() =>
         {
-            Assert.That(executed.Select(one => one.IsOld),
-                Is.EqualTo(executed.Select(one => one.Timestamp < Activation)));
-            Assert.That(executed.Where(one => one.IsOld && one.At > SimTime.FromSeconds(35)).Select(one => one.Index)
+            Assert.That(executed.Select(entry => entry.IsOld),
+                Is.EqualTo(executed.Select(entry => entry.Timestamp < Activation)));
+            Assert.That(executed.Where(entry => entry.IsOld && entry.At > SimTime.FromSeconds(35)).Select(entry => entry.Index)
                 .Distinct(), Is.SupersetOf([run.IndexOf("execution-001"), run.IndexOf("execution-002")]));
             Assert.That((measured["diverged-nodes"], measured["missing-approvals"]), Is.EqualTo((0, 0)));
             Assert.That(measured.Upgrade!.Changes.Single().Height, Is.EqualTo(FirstHeight(trace)));
@@ -65,7 +65,7 @@ public sealed class TimestampForkTests
         (Measurement measured, List<TraceEvent> trace) = Run(Planned(Text($"{Fork}, initial: [ {{ image: new, of: "
             + "{ nodes: [execution-001, execution-002, verification-001, verification-002, verification-003] } } ]",
             45)));
-        DivergenceCase diverged = measured.Divergence!.Cases.Single(one => one.Divergence is not null);
+        DivergenceCase diverged = measured.Divergence!.Cases.Single(nodeCase => nodeCase.Divergence is not null);
         Assert.That((diverged.Node, diverged.Kind, diverged.Divergence!.Height),
             Is.EqualTo(("execution-003", CaseKind.OldVersion, FirstHeight(trace))));
         Assert.That(measured["outdated-stops"], Is.Zero);
@@ -86,8 +86,8 @@ public sealed class TimestampForkTests
         RunSpec spec = Planned(Text(Everybody, 40)).Spec;
         Block root = Block.Root(spec.Epochs[0].FirstView);
         Block child = Block.On(root.View.Next, root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0));
-        var cast = new CheckedNodes(spec);
-        TimestampsRise oracle = new(cast, new KnownBlocks(cast));
+        var checkedNodes = new CheckedNodes(spec);
+        TimestampsRise oracle = new(checkedNodes, new KnownBlocks(checkedNodes));
         void Build(Block block) => oracle.On(new TraceEvent(default, block.Proposer, new Notice.Built(block, default)));
         Build(child.Stamped(Activation, root));
         Assert.That(() => Build(child), Throws.InstanceOf<InvariantViolation>());

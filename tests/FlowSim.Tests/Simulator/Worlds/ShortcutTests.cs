@@ -179,11 +179,11 @@ public sealed class ShortcutTests
         return turns < all;
     }
 
-    private static (string Seen, long Turns) Seen(RunSpec spec, TestHooks seams, bool filters)
+    private static (string Seen, long Turns) Seen(RunSpec spec, TestHooks hooks, bool filters)
     {
         var queue = new Counted();
         var observer = new RunObserver(new RunKey("scenario", "set", spec.Seed), spec, 0, filters);
-        RunResult result = Simulation.Run(spec, [observer], seams with { Queue = () => queue });
+        RunResult result = Simulation.Run(spec, [observer], hooks with { Queue = () => queue });
         return ($"{result.Digest} {result.EndedAt} {string.Join(' ', result.ByKind)} "
             + string.Join(' ', observer.Measure(result).Values), queue.Pushed);
     }
@@ -214,37 +214,37 @@ public sealed class ShortcutTests
         public FilterResult Filter(Message message) => core.Filter(message);
     }
 
-    private sealed class PlainKeeper(ProtocolStateEngine keeper) : IEngine, IPayloads, IEjectionStatus, IBeaconKeys
+    private sealed class PlainKeeper(ProtocolStateEngine stateEngine) : IEngine, IPayloads, IEjectionStatus, IBeaconKeys
     {
-        public object? Saved => keeper.Saved;
+        public object? Saved => stateEngine.Saved;
 
-        public void Start(SimTime now, Effects into) => keeper.Start(now, into);
+        public void Start(SimTime now, Effects into) => stateEngine.Start(now, into);
 
         public void Receive(SimTime now, NodeId from, Message message, Effects into) =>
-            keeper.Receive(now, from, message, into);
+            stateEngine.Receive(now, from, message, into);
 
-        public void OnTimer(SimTime now, TimerKind timer, Effects into) => keeper.OnTimer(now, timer, into);
+        public void OnTimer(SimTime now, TimerKind timer, Effects into) => stateEngine.OnTimer(now, timer, into);
 
-        public void Done(SimTime now, Job job, Effects into) => keeper.Done(now, job, into);
+        public void Done(SimTime now, Job job, Effects into) => stateEngine.Done(now, job, into);
 
-        public void OnCall(SimTime now, ClientCall call, Effects into) => keeper.OnCall(now, call, into);
+        public void OnCall(SimTime now, ClientCall call, Effects into) => stateEngine.OnCall(now, call, into);
 
-        public bool Admits(NodeId sender, Message message) => keeper.Admits(sender, message);
+        public bool Admits(NodeId sender, Message message) => stateEngine.Admits(sender, message);
 
-        public FilterResult Filter(Message message) => keeper.Filter(message);
+        public FilterResult Filter(Message message) => stateEngine.Filter(message);
 
-        public void Incorporated(SimTime now, Block block, Effects into) => keeper.Incorporated(now, block, into);
+        public void Incorporated(SimTime now, Block block, Effects into) => stateEngine.Incorporated(now, block, into);
 
-        public void Finalized(SimTime now, Block block, Effects into) => keeper.Finalized(now, block, into);
+        public void Finalized(SimTime now, Block block, Effects into) => stateEngine.Finalized(now, block, into);
 
-        public Payload? Build(View view, Block parent, Effects into) => keeper.Build(view, parent, into);
+        public Payload? Build(View view, Block parent, Effects into) => stateEngine.Build(view, parent, into);
 
-        public bool IsValid(Block block) => keeper.IsValid(block);
+        public bool IsValid(Block block) => stateEngine.IsValid(block);
 
-        public bool IsAccepted(Block block, Effects into) => keeper.IsAccepted(block, into);
+        public bool IsAccepted(Block block, Effects into) => stateEngine.IsAccepted(block, into);
 
-        public bool IsEjected(NodeId node, Block asOf) => keeper.IsEjected(node, asOf);
+        public bool IsEjected(NodeId node, Block asOf) => stateEngine.IsEjected(node, asOf);
 
-        public bool Holds(View view) => keeper.Holds(view);
+        public bool Holds(View view) => stateEngine.Holds(view);
     }
 }

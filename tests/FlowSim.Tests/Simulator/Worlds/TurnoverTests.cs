@@ -44,12 +44,12 @@ public sealed class TurnoverTests
         RestartedNetwork run = Run("{ of: { nodes: [collection-001] }, leaves-after: 0 }, "
             + "{ of: { nodes: [collection-002] }, joins: 1 }", "", 160);
 
-        ulong first = run.Heard<Notice.Finalized>().First(one => one.Notice.Block.State!.EpochCounter == 1)
+        ulong first = run.Heard<Notice.Finalized>().First(entry => entry.Notice.Block.State!.EpochCounter == 1)
             .Notice.Block.Height.Value;
         TransactionId[] refused = [.. run.Heard<Notice.StatusChanged>()
-            .Where(one => one.Notice.Status is TransactionStatus.Refused).Select(one => one.Notice.TransactionId)];
-        Assert.That(run.Heard<Notice.Submitted>().Select(one => one.Notice.Transaction)
-            .Where(one => refused.Contains(one.Id)).Select(one => one.ReferenceHeight.Value),
+            .Where(entry => entry.Notice.Status is TransactionStatus.Refused).Select(entry => entry.Notice.TransactionId)];
+        Assert.That(run.Heard<Notice.Submitted>().Select(entry => entry.Notice.Transaction)
+            .Where(transaction => refused.Contains(transaction.Id)).Select(transaction => transaction.ReferenceHeight.Value),
             Is.Not.Empty.And.All.InRange(first - 15, first - 1));
     }
 
@@ -61,8 +61,8 @@ public sealed class TurnoverTests
             + "operators: { downtime: 2s }, rollouts: [{ image: new, of: { role: execution }, from: 140s, "
             + "window: 10s, max-offline: 20%, wait-for: caught-up }] }", 280);
 
-        Assert.That(run.Heard<Notice.Installed>().DistinctBy(one => one.Node).Count(), Is.EqualTo(5));
-        Assert.That(run.Metrics.Divergence!.Cases.Where(one => one.IsStuck), Is.Empty);
+        Assert.That(run.Heard<Notice.Installed>().DistinctBy(entry => entry.Node).Count(), Is.EqualTo(5));
+        Assert.That(run.Metrics.Divergence!.Cases.Where(nodeCase => nodeCase.IsStuck), Is.Empty);
         Assert.That(run.Metrics["executors-not-back"], Is.Zero);
     }
 
@@ -71,8 +71,8 @@ public sealed class TurnoverTests
     {
         RestartedNetwork run = Run("{ of: { nodes: [access-001] }, leaves-after: 0 }", "", 170);
 
-        Assert.That(run.Heard<Notice.StatusChanged>().Where(one => one is { At: > 160, Node: "access-001" })
-            .Select(one => one.Notice.Status), Does.Contain(TransactionStatus.Sealed));
+        Assert.That(run.Heard<Notice.StatusChanged>().Where(entry => entry is { At: > 160, Node: "access-001" })
+            .Select(entry => entry.Notice.Status), Does.Contain(TransactionStatus.Sealed));
     }
 
     [Test]
@@ -83,7 +83,7 @@ public sealed class TurnoverTests
             protocol: $"require-beacon-key: {(isRequired ? "true" : "false")}, ");
 
         Assert.That(run.Heard<Notice.BeaconKeyMissing>().Any(), Is.EqualTo(isRequired));
-        Assert.That(run.Heard<Notice.Voted>().Any(one => one.Node is "consensus-005"), Is.EqualTo(!isRequired));
+        Assert.That(run.Heard<Notice.Voted>().Any(entry => entry.Node is "consensus-005"), Is.EqualTo(!isRequired));
     }
 
     [Test]
@@ -106,7 +106,7 @@ public sealed class TurnoverTests
             "faults: [{ crash: { role: consensus, count: 3 }, during: 70s..73s }]", 190,
             protocol: "governance: [{ at: 160s, recover: {} }], ");
 
-        Assert.That(run.Heard<Notice.ServiceEventEmitted>().Select(one => one.Notice.Event),
+        Assert.That(run.Heard<Notice.ServiceEventEmitted>().Select(entry => entry.Notice.Event),
             Has.Some.InstanceOf<ServiceEvent.EpochRecover>());
         Assert.That(((KeyValueSnapshot)LastSeal(run).Result.State!).Epochs.Phase, Is.EqualTo(EpochPhase.Fallback));
     }
@@ -118,7 +118,7 @@ public sealed class TurnoverTests
         string protocol = $"governance: [{act}], ";
         RestartedNetwork run = Run("", "", 120, protocol: protocol);
         // A restart before the stall's first sample must not hide the reason.
-        int exit = (int)run.Heard<Notice.Stopped>().Last(one => one.Node.StartsWith("consensus", Ordinal)).At;
+        int exit = (int)run.Heard<Notice.Stopped>().Last(entry => entry.Node.StartsWith("consensus", Ordinal)).At;
         string restart = Invariant($"faults: [{{ crash: {{ role: consensus }}, during: {exit + 1}s..{exit + 2}s }}]");
 
         Assert.That(RunStalls.HaltOf(run.Metrics)!.Cause!.Row().Name, Is.EqualTo(cause));
@@ -142,7 +142,7 @@ public sealed class TurnoverTests
         RestartedNetwork run = Run("", $"{Spork}, faults: [{{ crash: {{ role: consensus }}, during: 20s..50s }}, "
             + "{ crash: { role: consensus }, during: 81s.. }]", 200);
 
-        Assert.That(run.Metrics.Disruptions!.Select(one => one.Obstacle.Cause),
+        Assert.That(run.Metrics.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
             Has.Some.EqualTo(StallCause.LostQuorum).And.None.EqualTo(StallCause.TooFewExecutionNodes));
     }
 
@@ -177,7 +177,7 @@ public sealed class TurnoverTests
     }
 
     private static Seal LastSeal(RestartedNetwork run) => run.Heard<Notice.Finalized>()
-        .Select(one => ((Payload.Main)one.Notice.Block.Payload!).LastSeal).MaxBy(seal => seal.Height)!;
+        .Select(entry => ((Payload.Main)entry.Notice.Block.Payload!).LastSeal).MaxBy(seal => seal.Height)!;
 
     private static RestartedNetwork Run(string members, string faults, int seconds,
         string nodes = "consensus: 5, collection: 2, execution: 5, verification: 3, access: 2", string protocol = "",

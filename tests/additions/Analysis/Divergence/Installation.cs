@@ -8,5 +8,5 @@ internal sealed class Installation : IOutcome
 
     public long Count { get; private set; }
 
-    public void On(ObservedState scene, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
+    public void On(ObservedState state, in TraceEvent entry) => Count += entry.Notice is Notice.Installed ? 1 : 0;
 }

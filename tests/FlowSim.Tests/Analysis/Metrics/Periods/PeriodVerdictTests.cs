@@ -54,7 +54,7 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(result.Titles(), Has.One.StartsWith("Median finality over"));
         ScenarioResult longer = Result($"{Wide}; {duration}; decides: [{P50}]");
-        Assert.That(longer.Periods!.Select(one => one.TooShortRuns), Has.All.Zero);
+        Assert.That(longer.Periods!.Select(sample => sample.TooShortRuns), Has.All.Zero);
         Assert.That(longer.Titles(),
             Has.Member("Length of the recovery").And.None.StartsWith("Median finality over"));
     }
@@ -68,7 +68,7 @@ public sealed class PeriodVerdictTests
         Assert.That(PValues(divided), Is.EqualTo(PValues(pooled)));
 
         static (string, double?)[] PValues(ScenarioResult result) => [.. result.Estimates
-            .Where(one => !RunPeriods.Has(one.Metric)).Select(one => (one.Metric, one.VersusBaseline?.AdjustedP))];
+            .Where(estimate => !RunPeriods.Has(estimate.Metric)).Select(estimate => (estimate.Metric, estimate.VersusBaseline?.AdjustedP))];
     }
 
     [Test]
@@ -125,7 +125,7 @@ public sealed class PeriodVerdictTests
             + $"sets: [ {{ name: a }}, {{ name: b, {LowGains} }} ]"));
         ScenarioRuns on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), default);
         RobustnessResult robustness = RobustnessResult.Of(on.Robustness.Variants, null);
-        Assert.That(robustness.WorstCases.Select(one => one.Metric), Has.All.EqualTo($"{P50}:after"));
+        Assert.That(robustness.WorstCases.Select(worstCase => worstCase.Metric), Has.All.EqualTo($"{P50}:after"));
         Assert.That(RobustnessTopic.Tables(robustness).Single().Rows.Select(row => row[2]), Has.All.EndsWith(" s"));
     }
 
@@ -134,7 +134,7 @@ public sealed class PeriodVerdictTests
     {
         Measurement[] runs = [.. Result($"{Wide}; decides: [{P50}]").Samples.SelectMany(sample => sample.Runs)];
         Criteria criteria = Criteria.Default.Deciding;
-        Audit divided = Audit.Of(runs, criteria, studies: 2, mostSeeds: 5);
+        Audit divided = Audit.Of(runs, criteria, studies: 2, maxSeeds: 5);
         Audit pooled = Audit.Of([.. runs.Select(run => run with { Periods = null })], criteria, 2, 5);
         // Four latencies in three periods and the recovery's length, for each set and for their difference.
         Assert.That(divided.Coverages[0].Printed - pooled.Coverages[0].Printed, Is.EqualTo((4 * 3 + 1) * 3));

@@ -18,25 +18,25 @@ public sealed class SettledLatencyTests
         ScenarioResult longer = Result($"{disturbed}; duration: {Choices.Text(4 * minutes)}m");
         ScenarioResult calm = Result($"{final}; duration: 6m; warmup-views: 100");
 
-        Contrast[] verdicts = [.. brief.Estimates.Where(one => RunPeriods.Has(one.Metric) && IsJudged(brief, one))
-            .Select(one => one.VersusBaseline).OfType<Contrast>().Where(one => one.IsGain || one.IsCost)];
+        Contrast[] verdicts = [.. brief.Estimates.Where(estimate => RunPeriods.Has(estimate.Metric) && IsJudged(brief, estimate))
+            .Select(estimate => estimate.VersusBaseline).OfType<Contrast>().Where(contrast => contrast.IsGain || contrast.IsCost)];
         MetricEstimate[] settled = [.. Settled(brief), .. Settled(longer)];
         string[] exceptions =
         [
-            .. verdicts.Where(one => longer.Change(one.Metric, one.Set).Verdict == one.Reversed.Verdict)
-                .Select(one => $"{one.Metric} is reversed"),
-            .. settled.Where(one => !Agrees(one, calm)).Select(one => FormattableString.Invariant(
-                $"{one.Metric} of {one.Set} is {one.Estimate!.Value}, not {UsualOf(one, calm).Value}")),
+            .. verdicts.Where(contrast => longer.Change(contrast.Metric, contrast.Set).Verdict == contrast.Reversed.Verdict)
+                .Select(contrast => $"{contrast.Metric} is reversed"),
+            .. settled.Where(estimate => !Agrees(estimate, calm)).Select(metricEstimate => FormattableString.Invariant(
+                $"{metricEstimate.Metric} of {metricEstimate.Set} is {metricEstimate.Estimate!.Value}, not {UsualOf(metricEstimate, calm).Value}")),
         ];
         TestContext.Out.WriteLine(
             FormattableString.Invariant($"{verdicts.Length} verdicts and {settled.Length} settled values"));
         Assert.That(exceptions, Is.Empty, Text(disturbed));
-        Assert.That(longer.Periods!.Where(one => one.LacksAfter), Is.Empty, Text(disturbed));
+        Assert.That(longer.Periods!.Where(sample => sample.LacksAfter), Is.Empty, Text(disturbed));
     }
 
     /// <summary>The answer tells no verdict on a recovery that the runs cut short.</summary>
-    private static bool IsJudged(ScenarioResult result, MetricEstimate one) =>
-        result.RankingMetrics.Contains(one.Metric) || result.Periods!.All(of => !of.LacksAfter);
+    private static bool IsJudged(ScenarioResult result, MetricEstimate estimate) =>
+        result.RankingMetrics.Contains(estimate.Metric) || result.Periods!.All(sample => !sample.LacksAfter);
 
     private static IEnumerable<MetricEstimate> Settled(ScenarioResult result) =>
         from sample in result.Periods!
@@ -51,8 +51,8 @@ public sealed class SettledLatencyTests
     private static bool Agrees(MetricEstimate after, ScenarioResult calm)
     {
         double margin = MetricCatalogue.Named(after.Metric).Criterion.Margin.Width;
-        IntervalEstimate own = after.Estimate!, usual = UsualOf(after, calm);
-        return own.Low - margin <= usual.High && usual.Low - margin <= own.High;
+        IntervalEstimate estimate = after.Estimate!, usual = UsualOf(after, calm);
+        return estimate.Low - margin <= usual.High && usual.Low - margin <= estimate.High;
     }
 
     /// <summary>The keys of a study, and those of its final settings.</summary>

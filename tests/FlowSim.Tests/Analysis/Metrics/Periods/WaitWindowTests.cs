@@ -44,7 +44,7 @@ public sealed class WaitWindowTests
     }
 
     [TestCase(1, CensoringKind.None), TestCase(30, CensoringKind.AtLeast)]
-    public void Open_waits_censor_the_highest_quantile_only_if_they_could_raise_it(int open, CensoringKind bound)
+    public void Open_waits_censor_the_highest_quantile_only_if_they_could_raise_it(int open, CensoringKind censoring)
     {
         WaitWindows waits = new();
         foreach (int second in Enumerable.Range(0, 600))
@@ -53,7 +53,7 @@ public sealed class WaitWindowTests
             waits.Add(At(second), took, took + Millisecond, isOpen: second >= 600 - open);
         }
 
-        Assert.That(waits.FindHighest(0.9, [.. SecondRange.ListWindows(600)])!.Value.Censoring, Is.EqualTo(bound));
+        Assert.That(waits.FindHighest(0.9, [.. SecondRange.ListWindows(600)])!.Value.Censoring, Is.EqualTo(censoring));
     }
 
     private static SimTime At(int second) => SimTime.FromSeconds(second);

@@ -47,7 +47,7 @@ public sealed class BaselineDecisionTests
         Decision decision = Result(Noisy("today", 3, 0.01), Noisy("wide", 2.4, 3), Noisy("wider", 2.3, 4),
             Noisy("v750", 2.5, 0.01)).Decision!;
         Assert.That(decision.Standing.Candidate, Is.EqualTo("v750"));
-        Assert.That(decision.Forecast!.Rivals.SelectMany(open => open).Select(one => one.Reference),
+        Assert.That(decision.Forecast!.Rivals.SelectMany(open => open).Select(contrast => contrast.Reference),
             Is.Not.Empty.And.All.EqualTo("v750"));
     }
 
@@ -128,7 +128,7 @@ public sealed class BaselineDecisionTests
             sets.Insert(draw.Next(1, sets.Count + 1), Drawn("poor", 30, 0.1));
             Decision after = Decision.Of(Judged([P50, P99], [.. sets]));
 
-            Assert.That(before.Ranking.All(one => after.Beats(one.Set, "poor")), $"study {study}");
+            Assert.That(before.Ranking.All(placedSet => after.Beats(placedSet.Set, "poor")), $"study {study}");
             Assert.That(after.Winners, Is.SubsetOf(before.Winners), $"study {study}");
             if (before.Winners is []) withoutWinner++;
 

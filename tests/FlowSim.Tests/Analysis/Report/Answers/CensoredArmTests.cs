@@ -39,6 +39,6 @@ public sealed class CensoredArmTests
         ]));
 
     private static IEnumerable<JsonElement> Statistics(Tiny tiny, string metric, string field) =>
-        tiny.Result("study").All("estimates").Where(one => one.GetProperty("metric").ValueEquals(metric))
-            .Select(one => one.GetProperty("estimate").GetProperty(field));
+        tiny.Result("study").All("estimates").Where(json => json.GetProperty("metric").ValueEquals(metric))
+            .Select(json => json.GetProperty("estimate").GetProperty(field));
 }

@@ -27,7 +27,7 @@ public sealed class CensoredRunTests
     {
         using Tiny tiny = new(Text);
         string output = tiny.Call("compare", "--until-decided", "20").Output;
-        JsonElement contrast = tiny.Result().All("contrasts").First(one => one.Text("set") is "longer");
+        JsonElement contrast = tiny.Result().All("contrasts").First(json => json.Text("set") is "longer");
         Assert.That(contrast.Text("verdict"), Is.EqualTo("worse"));
         Assert.That(contrast.GetProperty("higher").GetInt32(), Is.EqualTo(19));
         Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain("compare means"));

@@ -51,7 +51,7 @@ public sealed class ChangeLatencyTests
 
     [Test]
     public void A_schedule_that_is_not_judged_confirms_no_limit_on_symptoms() => Assert.That(
-        Result($"{Image(Lower, "170s")}; limits: [ {{ metric: symptoms, max: 0 }} ]").Limits.Select(one => one.State),
+        Result($"{Image(Lower, "170s")}; limits: [ {{ metric: symptoms, max: 0 }} ]").Limits.Select(limit => limit.State),
         Is.EqualTo([LimitState.Unconfirmed]));
 
     [Test]
@@ -114,7 +114,7 @@ public sealed class ChangeLatencyTests
     }
 
     private static PhaseEstimates PhasesOf(ScenarioResult result, ChangeMeasure measure) =>
-        result.ChangeLatencies![0].Measures.Single(one => one.Measure == measure);
+        result.ChangeLatencies![0].Measures.Single(estimates => estimates.Measure == measure);
 
     private static void AssertEarly(ScenarioResult result)
     {

@@ -50,12 +50,12 @@ public sealed class CommitteeSizeTests
         (int code, string output, string error) = tiny.Call("compare", "--workers", "1");
         Assert.That(code, Is.Zero, error);
         JsonElement result = tiny.Result();
-        Assert.That(result.All("committees").Select(one => (one.GetProperty("consensusNodes").GetInt32(),
-                one.GetProperty("meetsLimits").GetBoolean(), one.Text("exclusion"))),
+        Assert.That(result.All("committees").Select(json => (json.GetProperty("consensusNodes").GetInt32(),
+                json.GetProperty("meetsLimits").GetBoolean(), json.Text("exclusion"))),
             Is.EqualTo(new[] { (3, false, "halts"), (5, false, "breaks-limit"), (24, true, null) }), output);
         Assert.That(result.Part("decision"), Is.Null);
         Assert.That(result.All("contrasts"), Is.Empty);
-        Assert.That(result.All("estimates").Select(one => one.Part("versusBaseline")), Is.All.Null);
+        Assert.That(result.All("estimates").Select(json => json.Part("versusBaseline")), Is.All.Null);
         string[] formats =
         [
             result.Text("answer")!, string.Join(' ', tiny.Html().Sentences()), output,
@@ -81,7 +81,7 @@ public sealed class CommitteeSizeTests
         Assert.That(result.Answer, Does.StartWith("The limit on mean view time, by consensus nodes:\n"
             + "  target-view-time=600ms: met at every level, from 4 up to 7\n"
             + "  target-view-time=800ms: not met at any level, from 4 up to 7\n"));
-        Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Set).OfType<string>(),
+        Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline?.Set).OfType<string>(),
             Is.Not.Empty.And.All.EqualTo("consensus-nodes=4+800ms"));
     }
 
@@ -99,11 +99,11 @@ public sealed class CommitteeSizeTests
             [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
         Criteria criteria = Criteria.Default.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
         SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
-        StudyComparison judged = StudyComparison.Of(runs, criteria) with
+        StudyComparison comparison = StudyComparison.Of(runs, criteria) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
-        Assert.That(ResultText.Of(SetEvaluation.Evaluate(judged)).Answer, Does.StartWith(
+        Assert.That(ResultText.Of(SetEvaluation.Evaluate(comparison)).Answer, Does.StartWith(
             "The limit on median finality latency is not confirmed at any level, for consensus nodes from 4 up to 7 "
             + "(too few seeds)."));
     }
@@ -117,7 +117,7 @@ public sealed class CommitteeSizeTests
             Values = [new ControlValue(ParameterControls.All[0], "1")],
             From = "consensus-nodes=5",
         });
-        Assert.That(draft.Scenario.Criteria.Committees.Select(one => (one.ConsensusNodes, one.Settings)),
+        Assert.That(draft.Scenario.Criteria.Committees.Select(size => (size.ConsensusNodes, size.Settings)),
             Is.EqualTo(new[] { (3, ""), (5, ""), (24, ""), (5, "candidate") }));
     }
 

@@ -25,7 +25,7 @@ public sealed class CorrectedCaseTests
     public void Overshoot_does_not_grow_with_the_length_of_the_run()
     {
         CensoredValue?[] brief = Overshoots(With(AnswerCases.Text("long-overshoot"), "3800s", "380s"));
-        Assert.That(brief.Select(one => one?.Censoring), Is.All.EqualTo(CensoringKind.None));
+        Assert.That(brief.Select(value => value?.Censoring), Is.All.EqualTo(CensoringKind.None));
         Assert.That(Overshoots(AnswerCases.Text("long-overshoot")), Is.EqualTo(brief));
 
         static CensoredValue?[] Overshoots(string text) =>
@@ -38,7 +38,7 @@ public sealed class CorrectedCaseTests
         using Tiny tiny = new(AnswerCases.Text("one-seed-winner"));
         tiny.Run();
         Assert.That(tiny.Result().GetProperty("decision").Text("outcome"), Is.EqualTo("inconclusive"));
-        Assert.That(tiny.Result().All("contrasts").Select(one => one.GetProperty("isBetterAtWorst").ValueKind),
+        Assert.That(tiny.Result().All("contrasts").Select(json => json.GetProperty("isBetterAtWorst").ValueKind),
             Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
     }
 

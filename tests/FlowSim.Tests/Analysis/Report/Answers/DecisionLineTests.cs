@@ -115,9 +115,9 @@ public sealed class DecisionLineTests
     [TestCase("a b", "no set is shown to beat a. a is ahead of b.")]
     public void Among_the_sets_that_flow_go_has(string sets, string expected)
     {
-        StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
-        Decision decision = new DecisionRule(judged.Variants, null, set => sets.Split(' ').Contains(set)).Decide();
+        StudyComparison comparison = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01)));
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
+        Decision decision = new DecisionRule(comparison.Variants, null, set => sets.Split(' ').Contains(set)).Decide();
 
         Assert.That(new DecisionLine(result, decision, new DisplayNames(result)) { IsInFlowGo = true }.Text(),
             Is.EqualTo($"In today's flow-go, {expected}"));
@@ -196,13 +196,13 @@ public sealed class DecisionLineTests
     private static ScenarioResult WithDivergence(int runsOfLeader)
     {
         Measurement[] runs = [.. Arm("today", divergedRuns: 20), .. Arm("a", runsOfLeader)];
-        StudyComparison judged = MadeUpArms.Judge(runs);
-        ScenarioResult result = SetEvaluation.Evaluate(judged) with
+        StudyComparison comparison = MadeUpArms.Judge(runs);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison) with
         {
             Arms = [new("today", "today", "hcu"), new("a", "a", "hcu")],
             Divergence = MadeUpRuns.Result(runs),
         };
-        return result with { DivergedRuns = DivergedRuns.Of(result, judged) };
+        return result with { DivergedRuns = DivergedRuns.Of(result, comparison) };
     }
 
     private static IEnumerable<Measurement> Arm(string set, int divergedRuns)
@@ -225,19 +225,19 @@ public sealed class DecisionLineTests
     {
         Outcome = DecisionOutcome.Inconclusive,
         Standing = new("today"),
-        Ranking = [.. result.Decision.Ranking.Select(one => new PlacedSet(one.Set, SetPlace.Unbeaten, []))],
+        Ranking = [.. result.Decision.Ranking.Select(placedSet => new PlacedSet(placedSet.Set, SetPlace.Unbeaten, []))],
     };
 
     private static string Line(ScenarioResult result, Decision decision) =>
         new DecisionLine(result, decision, new DisplayNames(result)).Text();
 
-    private static string Verdict(StudyComparison judged)
+    private static string Verdict(StudyComparison comparison)
     {
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         return Line(result, result.Decision!);
     }
 
-    private static string FirstLine(StudyComparison judged) => FirstLine(SetEvaluation.Evaluate(judged));
+    private static string FirstLine(StudyComparison comparison) => FirstLine(SetEvaluation.Evaluate(comparison));
 
     private static string FirstLine(ScenarioResult result) => ResultText.Of(result).Parts.Answer[0];
 }

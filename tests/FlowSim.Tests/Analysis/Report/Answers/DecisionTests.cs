@@ -35,11 +35,11 @@ public sealed class DecisionTests
     [TestCase(3.5, DecisionOutcome.TradeOff)]
     public void Conditions_count_like_the_base_case(double onBadDay, DecisionOutcome outcome)
     {
-        StudyComparison judged = Judged([P50], Set("today", (P50, 2)), Set("other", (P50, 1.8))) with
+        StudyComparison comparison = Judged([P50], Set("today", (P50, 2)), Set("other", (P50, 1.8))) with
         {
             Conditions = [new("bad-day", Judged([P50], Set("today", (P50, 3)), Set("other", (P50, onBadDay))))],
         };
-        Decision decision = Decision.Of(judged);
+        Decision decision = Decision.Of(comparison);
         Assert.That(decision.Outcome, Is.EqualTo(outcome));
         Assert.That(decision.Costs.Select(cost => cost.Condition),
             Is.EqualTo(outcome is DecisionOutcome.TradeOff ? ["bad-day"] : Array.Empty<string>()));
@@ -87,7 +87,7 @@ public sealed class DecisionTests
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 2)),
             Runs("short", 10, seed => [(P50, seed == 7 ? 20 : 1.8)])));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(result.Drawbacks.Select(one => (one.Kind, one.Contrast.Set)),
+        Assert.That(result.Drawbacks.Select(drawback => (drawback.Kind, drawback.Contrast.Set)),
             Is.EqualTo(new[] { (DrawbackKind.RareHarm, "short") }));
     }
 
@@ -106,11 +106,11 @@ public sealed class DecisionTests
     [Test]
     public void A_set_that_halts_more_often_does_not_win_because_the_other_halts_too()
     {
-        StudyComparison judged = Judged([P50], Set("safe", (P50, 2)), Set("fast", (P50, 1))) with
+        StudyComparison comparison = Judged([P50], Set("safe", (P50, 2)), Set("fast", (P50, 1))) with
         {
             Conditions = [new("outage", Judged([P50], Halting("safe", 1), Halting("fast", 6)))],
         };
-        Assert.That(Decision.Of(judged).Outcome, Is.EqualTo(DecisionOutcome.NoneEligible));
+        Assert.That(Decision.Of(comparison).Outcome, Is.EqualTo(DecisionOutcome.NoneEligible));
 
         static Measurement[] Halting(string set, int runs) => [.. Set(set, (P50, 3))
             .Select((run, i) => i < runs ? run with { Halted = new Halt(SimTime.FromSeconds(9), null) } : run)];
@@ -171,7 +171,7 @@ public sealed class DecisionTests
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
             Set("today", (P50, 2), (EndError, 0.3), (Timeouts, 1)),
             Set("tuned", (P50, 1), (EndError, -3), (Timeouts, 900))));
-        Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric)),
+        Assert.That(result.Drawbacks.Select(drawback => (drawback.Contrast.Set, drawback.Contrast.Metric)),
             Is.EqualTo(new[] { ("tuned", EndError), ("tuned", Timeouts) }));
     }
 
@@ -209,13 +209,13 @@ public sealed class DecisionTests
 
     /// <summary>Ten runs about some values.</summary>
     internal static Measurement[] Set(string name, params (string Metric, double Value)[] values) =>
-        Runs(name, 10, seed => [.. values.Select(one => (one.Metric, one.Value + 0.002 * seed))]);
+        Runs(name, 10, seed => [.. values.Select(value => (value.Metric, value.Value + 0.002 * seed))]);
 
     internal static Measurement[] Runs(string name, int seeds, Func<int, (string Metric, double Value)[]> values) =>
     [
         .. Enumerable.Range(0, seeds).Select(seed => StudyTests.Run(name, (ulong)seed, null) with
         {
-            Values = [.. values(seed).Select(one => new MetricValue(one.Metric, one.Value))],
+            Values = [.. values(seed).Select(entry => new MetricValue(entry.Metric, entry.Value))],
         }),
     ];
 }

@@ -11,23 +11,23 @@ public sealed class DirectionTests
     [TestCase(-0.05, "ahead"), TestCase(0.05, "behind")]
     public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
     {
-        StudyComparison judged = Study(change, spread: 0.02);
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        StudyComparison comparison = Study(change, spread: 0.02);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         using StringWriter csv = new();
-        CompareCsv.Write(csv, judged);
+        CompareCsv.Write(csv, comparison);
         string[] lines = csv.ToString().Split('\n');
 
         Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(VerdictKind.Undecided));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(Words(result, judged), Has.All.StartWith(word));
+        Assert.That(Words(result, comparison), Has.All.StartWith(word));
         Assert.That(lines[2].Split(',')[lines[0].Split(',').IndexOf("direction")], Is.EqualTo(word));
     }
 
     [Test]
     public void Results_and_charts_have_one_word_for_a_likely_change()
     {
-        StudyComparison judged = Study(0.5, spread: 0.02, seeds: 7);
-        Assert.That(Words(SetEvaluation.Evaluate(judged), judged), Has.All.StartWith("likely worse"));
+        StudyComparison comparison = Study(0.5, spread: 0.02, seeds: 7);
+        Assert.That(Words(SetEvaluation.Evaluate(comparison), comparison), Has.All.StartWith("likely worse"));
     }
 
     [Test]
@@ -42,21 +42,21 @@ public sealed class DirectionTests
     [Test]
     public void A_change_at_the_margin_opens_the_answer_and_asks_for_no_seeds([Values(10, 200)] int seeds)
     {
-        StudyComparison judged = Study(-0.051, spread: 0.04, seeds);
-        AnswerParts parts = Parts(judged);
+        StudyComparison comparison = Study(-0.051, spread: 0.04, seeds);
+        AnswerParts parts = Parts(comparison);
 
         Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
         Assert.That(parts.Next.Single().Text, Does.EndWith("about as large as the margin"));
-        Assert.That(judged.NextSeeds(500), Is.Null);
-        Assert.That(Decision.Of(judged).Forecast.UntilDecided, Is.Null);
+        Assert.That(comparison.NextSeeds(500), Is.Null);
+        Assert.That(Decision.Of(comparison).Forecast.UntilDecided, Is.Null);
     }
 
     [TestCase(-0.2, 0.8, "--until-decided"), TestCase(-0.09, 0.11, "--seeds")]
     public void Next_asks_for_the_seeds_of_the_forecast(double change, double spread, string option)
     {
-        StudyComparison judged = Study(change, spread);
-        int seeds = judged.Metrics[0].Others[0].SeedsNeeded!.Value;
-        Assert.That(Parts(judged).Next.Single().Text, Does.Contain($"{option} {seeds}"));
+        StudyComparison comparison = Study(change, spread);
+        int seeds = comparison.Metrics[0].Others[0].SeedsNeeded!.Value;
+        Assert.That(Parts(comparison).Next.Single().Text, Does.Contain($"{option} {seeds}"));
     }
 
     [Test]
@@ -67,10 +67,10 @@ public sealed class DirectionTests
     public void The_direction_orders_sets_whose_medians_say_otherwise()
     {
         // Two runs move the median of p99 against b, which is no significant loss.
-        StudyComparison judged = Judged([P50, P99],
+        StudyComparison comparison = Judged([P50, P99],
             Runs("today", 20, seed => [(P50, 2), (P99, seed < 11 ? 5 : 9)]),
             Runs("b", 20, seed => [(P50, 1.99), (P99, seed < 9 ? 5 : 9)]));
-        Assert.That(Decision.Of(judged).Ranking.Select(one => one.Set), Is.EqualTo(["b", "today"]));
+        Assert.That(Decision.Of(comparison).Ranking.Select(placedSet => placedSet.Set), Is.EqualTo(["b", "today"]));
     }
 
     [Test]
@@ -86,9 +86,9 @@ public sealed class DirectionTests
     public void A_set_that_stalls_longer_is_not_ahead_per_block(double longWaits, bool isAhead)
     {
         const string PerBlock = "finality-p50";
-        StudyComparison judged = Judged([PerBlock], Set("today", (PerBlock, 3), (StallGuard.Metric.Name, 0)),
+        StudyComparison comparison = Judged([PerBlock], Set("today", (PerBlock, 3), (StallGuard.Metric.Name, 0)),
             Set("a", (PerBlock, 2.999), (StallGuard.Metric.Name, longWaits)));
-        Assert.That(judged.Metrics[0].Others[0].Direction, Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
+        Assert.That(comparison.Metrics[0].Others[0].Direction, Is.EqualTo(isAhead ? PairedDirection.Ahead : null));
     }
 
     [TestCase(0, true), TestCase(4, false)]
@@ -103,17 +103,17 @@ public sealed class DirectionTests
     [Test]
     public void Rare_slow_runs_keep_a_set_from_being_ahead()
     {
-        StudyComparison judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
+        StudyComparison comparison = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
             Runs("a", 200, seed => [(P50, seed % 5 == 0 ? 2.3 : 1.99)]));
-        Assert.That(judged.Metrics[0].Others[0].Direction, Is.Null);
+        Assert.That(comparison.Metrics[0].Others[0].Direction, Is.Null);
     }
 
     [Test]
     public void A_mean_that_few_runs_make_gives_no_direction_however_many_seeds_there_are()
     {
-        StudyComparison judged = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
+        StudyComparison comparison = Judged([P50], Runs("today", 200, _ => [(P50, 2)]),
             Runs("a", 200, seed => [(P50, seed % 3 == 0 ? 1.85 : 2)]));
-        Assert.That(judged.Metrics[0].Others[0].Direction, Is.Null);
+        Assert.That(comparison.Metrics[0].Others[0].Direction, Is.Null);
     }
 
     /// <summary>The paired differences lie evenly about a change.</summary>
@@ -121,13 +121,13 @@ public sealed class DirectionTests
         Runs("today", seeds, _ => [(P50, 2)]),
         Runs("a", seeds, seed => [(P50, 2 + change + spread * (seed / (seeds - 1.0) - 0.5))]));
 
-    private static AnswerParts Parts(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged)).Parts;
+    private static AnswerParts Parts(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
 
-    private static string[] Words(ScenarioResult result, StudyComparison judged) =>
+    private static string[] Words(ScenarioResult result, StudyComparison comparison) =>
     [
         ResultText.Of(result).Parts.Results!.Blocks[0].Rows[1].Verdict,
         DifferenceChart.Build(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,
-        MarginRow.Of(judged.Metrics[0]).Cells[0].Label,
-        CompareTable.VerdictText(judged.Metrics[0], judged.Metrics[0].Others[0]),
+        MarginRow.Of(comparison.Metrics[0]).Cells[0].Label,
+        CompareTable.VerdictText(comparison.Metrics[0], comparison.Metrics[0].Others[0]),
     ];
 }

@@ -108,15 +108,15 @@ public sealed partial class EveryFindingTests
         string sentence = finding.Text("message")!;
         Assert.That(sentence, Does.Match(@"^\S+ \S+ \S+ ").And.Not.Match(@"\b[A-Z]{4,}  "));
 
-        ComposedAnswer statement = ResultText.Of(result);
+        ComposedAnswer answer = ResultText.Of(result);
         string line = $"{sentence} [{code}]";
-        Assert.That(Flat(Terminal(statement)), Does.Contain(line));
-        Assert.That(ComposedAnswerWriter.Markdown(statement).Replace("\\", ""), Does.Contain(line));
+        Assert.That(Flat(Terminal(answer)), Does.Contain(line));
+        Assert.That(ComposedAnswerWriter.Markdown(answer).Replace("\\", ""), Does.Contain(line));
         JsonElement page = Page(result), parts = page.GetProperty("parts"), problems = parts.GetProperty("problems");
         string[] sentences = problems.Texts("sentences");
         Assert.That(page.GetProperty("details").Texts("findings").Concat(sentences).First(), Does.EndWith(line));
 
-        string row = problems.All("rows").Select(one => one.Text("label")!).Concat(sentences)
+        string row = problems.All("rows").Select(json => json.Text("label")!).Concat(sentences)
             .Single(label => label.EndsWith(']'));
         Assert.That(row, Does.Match($@"^\S+ \S.* \[{code}\]$"));
         Assert.That(CodesIn(Short(result)), Does.Contain(code));
@@ -219,10 +219,10 @@ public sealed partial class EveryFindingTests
         return result with { Tune = new TuneResult("today", [set], choice, null) };
     }
 
-    private static string Terminal(ComposedAnswer statement)
+    private static string Terminal(ComposedAnswer answer)
     {
         using StringWriter text = new();
-        ComposedAnswerWriter.WriteTerminal(text, statement, null);
+        ComposedAnswerWriter.WriteTerminal(text, answer, null);
         return text.ToString();
     }
 

@@ -9,17 +9,17 @@ public sealed class ExpectedDowntimeTests
     [Test]
     public void Outages_in_a_minority_of_runs_decide_although_the_medians_are_equal()
     {
-        StudyComparison judged = Judge(Arm("a", seed => seed % 5 < 2 ? 3_000 : 0), Arm("b", _ => 0));
-        Assert.That(judged.Metrics[0].Baseline.Estimate!.Value, Is.EqualTo(Pause + 0.4 * 3_000).Within(1e-9));
-        Assert.That(Decision.Of(judged).Winners, Is.EqualTo(["b"]));
+        StudyComparison comparison = Judge(Arm("a", seed => seed % 5 < 2 ? 3_000 : 0), Arm("b", _ => 0));
+        Assert.That(comparison.Metrics[0].Baseline.Estimate!.Value, Is.EqualTo(Pause + 0.4 * 3_000).Within(1e-9));
+        Assert.That(Decision.Of(comparison).Winners, Is.EqualTo(["b"]));
     }
 
     /// <summary>With no outage in n runs, its chance is below 1 - 0.025^(1/n).</summary>
     [Test]
     public void The_interval_allows_for_an_unseen_outage_of_the_mean_length()
     {
-        StudyComparison judged = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
-        Assert.That(judged.Metrics[0].Others[0].Figure.Estimate!.High,
+        StudyComparison comparison = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
+        Assert.That(comparison.Metrics[0].Others[0].Figure.Estimate!.High,
             Is.EqualTo(Pause + 3_000 * (1 - Math.Pow(0.025, 1 / 40d))).Within(1e-3));
     }
 

@@ -26,7 +26,7 @@ public sealed class ExpectedSymptomsTests
         (int code, _, string error) = tiny.Run();
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(error, Does.Match($"expectation missed: symptoms .*{symptom}"));
-        Assert.That(tiny.Result().All("findings").Single(one => one.Text("code") is "missed-expectation")
+        Assert.That(tiny.Result().All("findings").Single(json => json.Text("code") is "missed-expectation")
             .Text("message"), Does.Contain(symptom));
 
         (code, _, error) = Check(tiny);
@@ -61,8 +61,8 @@ public sealed class ExpectedSymptomsTests
         using Tiny tiny = new(Text(Committee, "duration: 200s", "seeds: [1]",
             $"conditions: [ {{ name: outage, {Outage} }} ]", $"limits: [ {{ metric: symptoms, max: 0, {where} }} ]"));
         (_, string output, string error) = tiny.Run();
-        Assert.That(string.Join(',', tiny.Result().All("limits").Select(one =>
-            $"{one.Text("condition")} {one.Text("state")}")), Is.EqualTo(expected));
+        Assert.That(string.Join(',', tiny.Result().All("limits").Select(json =>
+            $"{json.Text("condition")} {json.Text("state")}")), Is.EqualTo(expected));
         Assert.That(output + error, Does.Not.Contain("too few seeds"));
         if (expected.Length > 0)
             Assert.That(output.ReplaceLineEndings(" "), Does.Match("breaks .* finalization +stalled"));

@@ -26,11 +26,11 @@ public sealed class FirstSentenceTests
     [Test]
     public void The_key_numbers_describe_the_set_that_beats_the_baseline()
     {
-        StudyComparison judged = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
+        StudyComparison comparison = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
             Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
-        Assert.That(new SetOverview(result, judged).Subject, Is.EqualTo("a"));
+        Assert.That(new SetOverview(result, comparison).Subject, Is.EqualTo("a"));
     }
 
     [Test]
@@ -55,9 +55,9 @@ public sealed class FirstSentenceTests
     [Test]
     public void The_answer_names_the_drawbacks_of_the_recommended_set()
     {
-        StudyComparison judged = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
+        StudyComparison comparison = Judged([P50], Set("today", (P50, 3), (Timeouts, 100), (EndError, 0.1)),
             Set("fast", (P50, 2), (Timeouts, 300), (EndError, -35)));
-        Assert.That(Said(judged).Parts.Answer.TakeLast(3),
+        Assert.That(Said(comparison).Parts.Answer.TakeLast(3),
             Is.EqualTo(["Against fast:", "  epochs end 35.0 s early", "  also worse in local timeouts"]));
     }
 
@@ -70,7 +70,7 @@ public sealed class FirstSentenceTests
         {
             Divergence = MadeUpRuns.Result(runs),
             Samples = [.. ScopedRuns.Group(runs, condition: null)],
-        }).Single(one => one.Code is "plan-deviation");
+        }).Single(finding => finding.Code is "plan-deviation");
         Assert.That(found.Message, Does.Contain("in 1 of 2 runs of b (1 action)."));
         Assert.That(found.Example, Is.EqualTo(runs[2].Key));
     }
@@ -99,7 +99,7 @@ public sealed class FirstSentenceTests
         Measurement[][] twins = [Set("a", (P50, 2), (Timeouts, 300)), Set("b", (P50, 2.001), (Timeouts, 300))];
         ScenarioResult result = SetEvaluation.Evaluate(
             Judged([P50], Set("long", (P50, 3), (Timeouts, 200)), twins[first], twins[1 - first]));
-        Assert.That(result.Drawbacks.Select(one => (one.Contrast.Set, one.Contrast.Metric, one.Contrast.Reference)),
+        Assert.That(result.Drawbacks.Select(drawback => (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.Member("b also beats long.")
             .And.One.Match("^Against (a and b|b and a):"));
@@ -111,15 +111,15 @@ public sealed class FirstSentenceTests
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 2), (Timeouts, 100)),
             Set("a", (P50, 1.99), (Timeouts, 300)), Set("b", (P50, 1.995), (Timeouts, 300))));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(result.Drawbacks.Select(one => one.Contrast.Set), Is.EqualTo((string[])["a", "b"]));
+        Assert.That(result.Drawbacks.Select(drawback => drawback.Contrast.Set), Is.EqualTo((string[])["a", "b"]));
     }
 
     [Test]
     public void Inconclusive_beside_an_interval_without_zero_gives_margin_and_seeds()
     {
-        StudyComparison judged = Judged([P50], Set("today", (P50, 2)),
+        StudyComparison comparison = Judged([P50], Set("today", (P50, 2)),
             Runs("a", 10, seed => [(P50, 1.8 + 0.025 * (seed * 7 % 10))]));
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Contrast open = result.Decision!.Open.Single();
         Assert.That((open.Verdict, open.Difference!.High < 0), Is.EqualTo((VerdictKind.Undecided, true)));
         string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
@@ -129,7 +129,7 @@ public sealed class FirstSentenceTests
             Does.Contain("0.050 s margin").And.Contain(seeds));
         Assert.That(said.Appendix.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
         Assert.That(said.Appendix.Blocks[0].Margin, Is.EqualTo("0.050 s"));
-        Assert.That(MarginRow.Of(judged.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
+        Assert.That(MarginRow.Of(comparison.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
 
     [Test]
@@ -160,9 +160,9 @@ public sealed class FirstSentenceTests
     [Test]
     public void The_best_arm_does_not_hide_its_halts_under_any_condition([Values] bool isInBaseCase)
     {
-        StudyComparison judged = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
+        StudyComparison comparison = Study(isInBaseCase) with { Conditions = [new("slow", Study(!isInBaseCase))] };
         string where = isInBaseCase ? "in the base case" : "under condition 'slow'";
-        Assert.That(OfArms(judged).Parts.Answer, Has.One.StartWith("safe leads, but has a problem")
+        Assert.That(OfArms(comparison).Parts.Answer, Has.One.StartWith("safe leads, but has a problem")
             .And.One.Match($"^Finalization halted in 2 of 20 runs with safe {where}"));
 
         static StudyComparison Study(bool halts) => StudyComparison.Of(
@@ -185,24 +185,24 @@ public sealed class FirstSentenceTests
     public void An_arm_that_escaped_by_chance_is_named()
     {
         DivergenceResult result = MadeUpRuns.Result(MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"));
-        Frequency one = new(1, 1, Proportion.Exact(1, 1));
+        Frequency frequency = new(1, 1, Proportion.Exact(1, 1));
         (DivergenceArm a, DivergenceArm b) = (result.Arms[0], result.Arms[1]);
         DivergenceResult lucky = result with
         {
             Arms =
             [
-                a with { HasHarmfulExposure = true, Roles = [a.Roles[0] with { Exposed = one }] },
-                b with { RunsWithDivergence = one, Roles = [b.Roles[0] with { Nodes = one }] },
+                a with { HasHarmfulExposure = true, Roles = [a.Roles[0] with { Exposed = frequency }] },
+                b with { RunsWithDivergence = frequency, Roles = [b.Roles[0] with { Nodes = frequency }] },
             ],
         };
         Assert.That(DivergenceText.Answer(lucky), Does.Match(@"\ba \(by chance\)"));
     }
 
-    private static ComposedAnswer Said(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged));
+    private static ComposedAnswer Said(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison));
 
-    private static ComposedAnswer OfArms(StudyComparison judged) => ResultText.Of(SetEvaluation.WithArms(
-        SetEvaluation.Evaluate(judged), judged, [.. judged.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
+    private static ComposedAnswer OfArms(StudyComparison comparison) => ResultText.Of(SetEvaluation.WithArms(
+        SetEvaluation.Evaluate(comparison), comparison, [.. comparison.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
     {
-        Divergence = MadeUpRuns.Result([.. judged.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
+        Divergence = MadeUpRuns.Result([.. comparison.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
     });
 }

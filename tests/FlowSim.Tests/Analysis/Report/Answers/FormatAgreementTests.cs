@@ -51,8 +51,8 @@ public sealed class FormatAgreementTests
             Wording.Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        foreach (JsonElement one in result.All("claims").Where(one => one.Text("section") is "verdict" or "reasons"))
-            Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(one.Text("sentence")!)));
+        foreach (JsonElement json in result.All("claims").Where(element => element.Text("section") is "verdict" or "reasons"))
+            Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(json.Text("sentence")!)));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {
             Assert.That(html.Findings(), Has.Some.EndWith(label));
@@ -101,21 +101,21 @@ public sealed class FormatAgreementTests
         JsonElement[] cases = result.Part("robustness")?.All("cases") ?? [];
         foreach (string set in cases.Length > 0 ? result.Texts("sets") : [])
         {
-            int lost = cases.Count(one => one.All("losses").Any(loss => set == loss.Text("set")));
+            int lost = cases.Count(json => json.All("losses").Any(loss => set == loss.Text("set")));
             yield return FormattableString.Invariant($@"\b{set}\W+{lost}/{cases.Length}\b");
         }
 
         if (result.Text("kind") is not ("single" or "comparison" or "tune")) yield break;
         // A search shows its rejected proposals only in the periods that rank them.
         string[] shown = result.Texts(study.Kind is "tune" ? "rankingMetrics" : "primaryMetrics");
-        foreach (JsonElement one in result.All("estimates").Where(one =>
-            shown.Contains(one.Text("metric"))))
+        foreach (JsonElement json in result.All("estimates").Where(element =>
+            shown.Contains(element.Text("metric"))))
         {
-            if (one.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
+            if (json.Part("estimate")?.GetProperty("value").GetDouble() is not { } value) continue;
             // Format 1 keeps the columns of the first release, which lack some metrics.
-            if (study is { Verb: "run", Format: 2, Kind: not "tune" } && one.Text("condition") is "calm"
+            if (study is { Verb: "run", Format: 2, Kind: not "tune" } && json.Text("condition") is "calm"
                 && result.All("problems").Length == 0)
-                Assert.That(value, Is.EqualTo(MedianInCsv(tiny, one)).Within(1e-4).Percent);
+                Assert.That(value, Is.EqualTo(MedianInCsv(tiny, json)).Within(1e-4).Percent);
             IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(value is 0 or >= 10 ? 0 : 1)
                 .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
             yield return $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d)";

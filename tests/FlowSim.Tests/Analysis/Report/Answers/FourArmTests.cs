@@ -15,15 +15,15 @@ public sealed class FourArmTests
         int[] halts = [Seeds, 0, haltsOfRival, 2];
         Measurement[] runs = [.. Sets.SelectMany((set, i) =>
             MadeUpArms.Arm(set, Enumerable.Range(0, Seeds).Select(run => (0.0, run < halts[i] ? 1.0 : 0))))];
-        var judged = StudyComparison.Of(runs, Criteria.Default with { Decides = [WindowMetrics.Halted.Name] });
+        var comparison = StudyComparison.Of(runs, Criteria.Default with { Decides = [WindowMetrics.Halted.Name] });
         DivergenceResult rates = Rates(0, 0, 0, 0);
-        ScenarioResult result = SetEvaluation.Evaluate(judged) with
+        ScenarioResult result = SetEvaluation.Evaluate(comparison) with
         {
             Arms = [.. Sets.Select(set => new StudyArm(set, set, "hcu"))],
             Divergence = rates with
             {
-                Arms = [.. rates.Arms.Zip(halts, (arm, some) =>
-                    arm with { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < some)) })],
+                Arms = [.. rates.Arms.Zip(halts, (arm, number) =>
+                    arm with { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < number)) })],
             },
         };
         Assert.That(ResultText.Of(result).Answer, Does.Contain(expected));

@@ -88,9 +88,9 @@ public sealed class HaltedArmTests
     [Test]
     public void Runs_without_a_pause_do_not_rule_one_out()
     {
-        StudyComparison judged = Judged([Paused], null, [.. Enumerable.Repeat(new Course(0, 0, 1), 5)]);
+        StudyComparison comparison = Judged([Paused], null, [.. Enumerable.Repeat(new Course(0, 0, 1), 5)]);
         // A pause lasts over 10 s, and five runs leave a chance of 1 - 0.025^(1/5) for one.
-        Assert.That(SetEvaluation.Evaluate(judged).Find(Paused, Name(0))!.Estimate!.High,
+        Assert.That(SetEvaluation.Evaluate(comparison).Find(Paused, Name(0))!.Estimate!.High,
             Is.GreaterThan(10 * (1 - Math.Pow(0.025, 0.2))));
     }
 
@@ -100,7 +100,7 @@ public sealed class HaltedArmTests
         Assert.That(High(10.2), Is.GreaterThanOrEqualTo(High(0)).And.GreaterThan(180 * (1 - Math.Sqrt(0.025))));
 
         static double High(double pause) => SetEvaluation.Evaluate(StudyComparison.Of(
-            [.. ((double[])[0, pause]).Select((one, seed) => new Course(0, one, 1).Measured("a", seed) with
+            [.. ((double[])[0, pause]).Select((value, seed) => new Course(0, value, 1).Measured("a", seed) with
             {
                 PlannedPause = 180,
             })], Criteria.Default with { Decides = [Paused] })).Find(Paused, "a")!.Estimate!.High!.Value;
@@ -136,12 +136,12 @@ public sealed class HaltedArmTests
         };
     }
 
-    private static (int, bool, bool) Standing(StudyComparison judged, string set)
+    private static (int, bool, bool) Standing(StudyComparison comparison, string set)
     {
-        var decision = Decision.Of(judged);
-        return (decision.Ranking.Select(one => one.Set).ToList().IndexOf(set),
+        var decision = Decision.Of(comparison);
+        return (decision.Ranking.Select(placedSet => placedSet.Set).ToList().IndexOf(set),
             decision.Best.Contains(set),
-            judged.Shortlist?.Sets.Single(one => one.Set == set).IsIn ?? true);
+            comparison.Shortlist?.Sets.Single(standing => standing.Set == set).IsIn ?? true);
     }
 
     /// <summary>A run's nodes diverge one by one, and its pause comes halfway. A halt hides all that follows.</summary>

@@ -160,7 +160,7 @@ public sealed class HarmCaseTests
     {
         using Tiny tiny = new(AnswerCases.Text("repaired-halt-can-ship"));
         ScenarioResult result = Result(AnswerCases.Text("repaired-halt-can-ship"));
-        Assert.That(result.RuleRollouts!.Single(one => one.IsNodeByNode).RunsWithHalt, Is.EqualTo(3));
+        Assert.That(result.RuleRollouts!.Single(rollout => rollout.IsNodeByNode).RunsWithHalt, Is.EqualTo(3));
         Assert.That(result.Answer, Does.Contain("not shown to be safe"));
         RunKey halted = result.Samples.SelectMany(sample => sample.Runs).First(Harm.Halt.IsIn).Key;
         Assert.That(FirstShrunk(tiny, run => run.Key == halted), Does.Contain("metric: recovered-outages"));
@@ -175,7 +175,7 @@ public sealed class HarmCaseTests
         ScenarioResult result = Result(Text(Roles, faults,
             $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: 0% }}, {study} }}"));
         Assert.That(result.Samples[0].Runs[0].Outages?.Sealing.TotalSeconds, Is.GreaterThan(200));
-        Assert.That(result.Findings.Any(one => one.Code is "outage"), Is.EqualTo(faults.Length > 0), "unless planned");
+        Assert.That(result.Findings.Any(finding => finding.Code is "outage"), Is.EqualTo(faults.Length > 0), "unless planned");
         Assert.That(Harm.FindAll(result.Samples[0].Runs), Is.Empty);
     }
 
@@ -195,7 +195,7 @@ public sealed class HarmCaseTests
     private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios.Single();
 
     private static FindingEvidence? Finding(ScenarioResult result, string code) =>
-        result.Findings.SingleOrDefault(one => one.Code == code)?.Evidence;
+        result.Findings.SingleOrDefault(finding => finding.Code == code)?.Evidence;
 
     private sealed class CancellingWriter() : StringWriter(CultureInfo.InvariantCulture)
     {

@@ -126,10 +126,10 @@ public sealed class HarmTableTests
 
     private static string Tuned(Planted runs)
     {
-        StudyComparison judged = runs.Of(Length, Decides, Sets).Judged;
+        StudyComparison comparison = runs.Of(Length, Decides, Sets).Judged;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
         return Answer(TuneEvaluation.With(
-            SetEvaluation.Evaluate(judged), judged, TuneEvaluation.Evaluate(judged, [set], searchedFlags: true)));
+            SetEvaluation.Evaluate(comparison), comparison, TuneEvaluation.Evaluate(comparison, [set], searchedFlags: true)));
     }
 
     private static string Badge(Planted runs) =>
@@ -186,9 +186,9 @@ public sealed class HarmTableTests
             {
                 "halt" => With(With(run, "recovered-outages", 1), "outage-time", 30) with
                 {
-                    Upgrade = run.Upgrade is not { } course ? null : course with
+                    Upgrade = run.Upgrade is not { } timeline ? null : timeline with
                     {
-                        Layers = [.. course.Layers.Select(layer => layer with { Standstills = stall })],
+                        Layers = [.. timeline.Layers.Select(layer => layer with { Standstills = stall })],
                     },
                 },
                 "incorrect-seal" => With(run, "unnoticed-wrong-seals", 1),
@@ -204,7 +204,7 @@ public sealed class HarmTableTests
         private static Measurement With(Measurement run, string metric, double value) => run with
         {
             Values =
-                [.. run.Values.Where(one => one.Name != metric), new(metric, value)],
+                [.. run.Values.Where(metricValue => metricValue.Name != metric), new(metric, value)],
         };
     }
 }

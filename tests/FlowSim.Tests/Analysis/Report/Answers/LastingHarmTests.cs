@@ -10,9 +10,9 @@ public sealed class LastingHarmTests
     {
         DivergenceCase[] repaired =
             [Diverged(3) with { Divergence = new NodeDivergence(At(210), 7) { RepairedAt = At(310) } }, Back(3)];
-        ComposedAnswer statement = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
-        Assert.That(statement.Answer, Does.Contain("did not repair"));
-        Assert.That(statement.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
+        ComposedAnswer answer = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
+        Assert.That(answer.Answer, Does.Contain("did not repair"));
+        Assert.That(answer.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
         Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).List(), Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);

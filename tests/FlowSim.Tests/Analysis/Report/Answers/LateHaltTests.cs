@@ -36,7 +36,7 @@ public sealed class LateHaltTests
     public void A_check_records_the_miss()
     {
         tiny.Call("check", "--workers", "1", "--accept", "first");
-        Assert.That(CheckSnapshots.RunsOf(Baseline.PathOf(tiny.Scenario)).Select(one => one.Is("missed:halted≤0")),
+        Assert.That(CheckSnapshots.RunsOf(Baseline.PathOf(tiny.Scenario)).Select(line => line.Is("missed:halted≤0")),
             Is.EqualTo([true, true]));
     }
 

@@ -85,7 +85,7 @@ public sealed class LatencyBudgetTests
         ScenarioResult old = With(_ => null);
         ScenarioResult mixed = With(run => run.Key is { Set: "slow", Seed: 1 } ? null : run.Budget);
         Assert.That(Said(old), Does.Contain("not stored"));
-        Assert.That(old.LatencyBudgets!.Select(one => one.IsStored), Is.EqualTo([false, false]));
+        Assert.That(old.LatencyBudgets!.Select(budget => budget.IsStored), Is.EqualTo([false, false]));
         Assert.That(StageChart.All(mixed)[0].Bars[1].Text, Is.EqualTo("not stored"));
     }
 

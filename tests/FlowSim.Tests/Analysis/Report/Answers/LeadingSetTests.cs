@@ -33,9 +33,9 @@ public sealed class LeadingSetTests
             },
         };
         Measurement[] today = Set("today", (P50, 3), (View, 0.8), (Rate, 1.25));
-        var judged = StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
+        var comparison = StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
         IEnumerable<string> found =
-            SetEvaluation.Evaluate(judged).Drawbacks.Select(one => $"{one.Contrast.Metric} {one.Kind}");
+            SetEvaluation.Evaluate(comparison).Drawbacks.Select(drawback => $"{drawback.Contrast.Metric} {drawback.Kind}");
         Assert.That(string.Join(", ", found), Is.EqualTo(expected));
     }
 
@@ -43,11 +43,11 @@ public sealed class LeadingSetTests
     public void A_marker_means_one_thing_in_all_charts()
     {
         StudyComparison calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
-        StudyComparison judged = calm with { Conditions = [new VariantComparison("offline", calm)] };
-        Series[] all = [.. Overview.Of(SetEvaluation.Evaluate(judged), judged, []).Charts.OfType<Intervals>()
+        StudyComparison comparison = calm with { Conditions = [new VariantComparison("offline", calm)] };
+        Series[] all = [.. Overview.Of(SetEvaluation.Evaluate(comparison), comparison, []).Charts.OfType<Intervals>()
             .SelectMany(chart => chart.Series).Distinct()];
-        Assert.That(all.Select(one => one.Name), Is.EquivalentTo(["today", "a"]));
-        Assert.That(all.Select(one => one.Colour), Is.Unique);
+        Assert.That(all.Select(series => series.Name), Is.EquivalentTo(["today", "a"]));
+        Assert.That(all.Select(series => series.Colour), Is.Unique);
     }
 
     [Test, Long]
@@ -71,12 +71,12 @@ public sealed class LeadingSetTests
                     epoch: { target-view-time: 600ms }
                     flags: --hotstuff-min-timeout=845ms --cruise-ctl-max-view-duration=710ms
             """).Scenarios[0];
-        ComposedAnswer statement = ResultText.Of(result);
-        Assert.That(statement.Conclusion, Does.Contain("also beats today").And.Contain(" s with today"));
-        Assert.That(statement.Drawbacks, Has.One.Contain("33% more blocks to execute"));
+        ComposedAnswer answer = ResultText.Of(result);
+        Assert.That(answer.Conclusion, Does.Contain("also beats today").And.Contain(" s with today"));
+        Assert.That(answer.Drawbacks, Has.One.Contain("33% more blocks to execute"));
         foreach (Section section in (Section[])[Section.Drawbacks, Section.Evidence])
-            Assert.That(statement.ListSentences(section), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));
-        Assert.That(result.Drawbacks.Select(one => one.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
+            Assert.That(answer.ListSentences(section), Has.One.Match(@"(of|Against) \S+ and \S+: 33% more blocks"));
+        Assert.That(result.Drawbacks.Select(drawback => drawback.Kind), Has.None.EqualTo(DrawbackKind.LargeChange));
     }
 
     private static string VerdictOnRival(Func<int, double> latency) =>

@@ -30,7 +30,7 @@ public sealed class OperatorWorkTests
         Assert.That(Of("operator-interventions"), Is.EqualTo((double[])[5, 24]));
         Assert.That(Of("operator-actions")[1], Is.EqualTo(result.Nodes), "one swap per node");
         Assert.That(Of("operator-actions")[0], Is.GreaterThanOrEqualTo(result.Nodes + 19), "all verifiers repeat");
-        Assert.That(result.Drawbacks.Where(one => one.Contrast.Set is "stop-themselves")
-            .Select(one => one.Contrast.Metric), Has.None.StartWith("operator"));
+        Assert.That(result.Drawbacks.Where(drawback => drawback.Contrast.Set is "stop-themselves")
+            .Select(drawback => drawback.Contrast.Metric), Has.None.StartWith("operator"));
     }
 }

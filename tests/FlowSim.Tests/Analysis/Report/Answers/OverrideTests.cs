@@ -75,12 +75,12 @@ public sealed class OverrideTests
         string[] conditions = [.. keys[1..], Restated[random.Next(Restated.Length)][random.Next(1, 3)]];
         string order = random.Next(3) == 0 ? Reversed : "";
         var file = ScenarioFile.Of("s.yaml", Study($"sets: [ {{ name: a }}, {{ name: b, {keys[0]} }} ]",
-            $"conditions: [ {string.Join(", ", conditions.Zip("xyz", (one, name) =>
-                $"{{ name: {name}, {order}{one} }}"))} ]"));
+            $"conditions: [ {string.Join(", ", conditions.Zip("xyz", (condition, name) =>
+                $"{{ name: {name}, {order}{condition} }}"))} ]"));
         foreach (var runs in Plan.Of(file).Where(run => run.Spec.Seed == 1).GroupBy(run => run.Scenario).Skip(1))
         {
             bool areEqual = runs.DistinctBy(run => run.Id).Count() == 1;
-            Assert.That(runs.Key.Cancelled.Select(one => one.Set), areEqual ? Is.Empty : Is.EqualTo(["b"]));
+            Assert.That(runs.Key.Cancelled.Select(cancelled => cancelled.Set), areEqual ? Is.Empty : Is.EqualTo(["b"]));
             Assert.That(areEqual || order.Length == 0);
         }
     }
@@ -95,7 +95,7 @@ public sealed class OverrideTests
                 $"- {{ name: c, {order}upgrade-study: {{ change: {{ rules: {{ broadcast-qc: true }} }} }} }}")
             .Replace("[hcu]", "[rolling]")
             .Replace("chunks-affected: 3%", "release: minor"));
-        Assert.That(file.Scenarios[1].Cancelled.Select(one => (one.Set, one.Keys)),
+        Assert.That(file.Scenarios[1].Cancelled.Select(cancelled => (cancelled.Set, cancelled.Keys)),
             isCancelled ? Is.EqualTo([("b", "upgrade-study.change.chunks-affected")]) : Is.Empty);
         Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.Variant: "c" })
             .DistinctBy(run => run.Id).Count(), Is.EqualTo(isCancelled ? 2 : 1));
@@ -118,11 +118,11 @@ public sealed class OverrideTests
         ScenarioResult result = Result(Consensus(set,
             $"conditions: [ {{ name: c, {(isReversed ? Reversed : "")}{condition} }} ]",
             seed / 4 == 1 ? "limits: [ { metric: wait-to-finality-p50, max: 0.1, than: own } ]" : ""));
-        Assert.That(result.Estimates.Select(one => one.VersusBaseline).Concat(result.Contrasts)
-            .Select(one => one?.Verdict), Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
+        Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline).Concat(result.Contrasts)
+            .Select(contrast => contrast?.Verdict), Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.Decision.At(SetPlace.BreaksLimit), Is.Empty);
-        Assert.That(result.Findings.Any(one => one.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));
+        Assert.That(result.Findings.Any(finding => finding.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));
     }
 
     [Long]
@@ -133,7 +133,7 @@ public sealed class OverrideTests
     {
         ScenarioResult result = Result(Study($"conditions: [ {{ name: night, chance: 50%, {condition} }} ]",
             $"sets: [ {{ name: inherits }}, {{ name: own, upgrade-study: {{ {set} }} }} ]"));
-        ResultFinding finding = result.Findings.Single(one => one.Code is Code);
+        ResultFinding finding = result.Findings.Single(resultFinding => resultFinding.Code is Code);
         Assert.That((finding.Severity, finding.Scope, finding.Evidence.Cause, result.Status),
             Is.EqualTo((FindingSeverity.Critical, new FindingScope("own", "night"), key, ResultStatus.Ok)));
         Assert.That(ResultText.Of(result).Conclusion, Does.StartWith("No verdict: 'night' does not reach own."));
@@ -146,7 +146,7 @@ public sealed class OverrideTests
     public void Equal_sets_are_identical_under_a_condition_that_overrides_them() => Assert.That(
         Result(Study($"conditions: [ {{ name: late, chance: 50%, {Reversed}{Late} }} ]",
                 $"sets: [ {{ name: inherits }}, {{ name: restates, upgrade-study: {{ {Prompt} }} }} ]"))
-            .Contrasts.Select(one => one.Verdict).Distinct(), Is.EqualTo([VerdictKind.Identical]));
+            .Contrasts.Select(contrast => contrast.Verdict).Distinct(), Is.EqualTo([VerdictKind.Identical]));
 
     [Test]
     [Long]
@@ -156,7 +156,7 @@ public sealed class OverrideTests
             $"assumed: [ {{ name: scripts, because: b, instead: [ {{ name: late, {Late} }} ] }} ]", "sets:",
             "- { name: spread, upgrade-study: { verifier-restarts: { before: 2m, after: 2m } } }",
             "- { name: at-height, upgrade-study: { verifier-restarts: { before: 0s, after: 2s } } }"));
-        Assert.That(result.Findings.Where(one => one.Code is Code).Select(one => one.Scope), Is.EqualTo(
+        Assert.That(result.Findings.Where(finding => finding.Code is Code).Select(finding => finding.Scope), Is.EqualTo(
             [new FindingScope("spread", "scripts=late"), new FindingScope("at-height", "scripts=late")]));
         Assert.That(result.Challenges, Is.Empty);
         Assert.That(result.Contrasts, Is.Not.Empty);
@@ -215,11 +215,11 @@ public sealed class OverrideTests
             Study(QuickRestores, $"sets: [ {{ name: a }}, {{ name: b, upgrade-study: {{ {set} }} }} ]"));
         StudySource source = file.Scenarios[0].StudySource!;
         IReadOnlyList<ModelVariant> variants = StudyInputs.Select(source.Text, source.Profile, file.Files)
-            .Single(one => name == one.Name.Text).Instead;
-        Assert.That(string.Join(' ', variants.Select(one => one.Name.Text)), Is.EqualTo(levels));
+            .Single(assumption => name == assumption.Name.Text).Instead;
+        Assert.That(string.Join(' ', variants.Select(variant => variant.Name.Text)), Is.EqualTo(levels));
         WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
-        Assert.That(string.Join(' ', varied.Sets.Select(one => FlowText.Format(InputList.FindByName(name)!
-            .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, one)).Keys)!))), Is.EqualTo(last));
+        Assert.That(string.Join(' ', varied.Sets.Select(writtenSet => FlowText.Format(InputList.FindByName(name)!
+            .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, writtenSet)).Keys)!))), Is.EqualTo(last));
         Assert.That(varied.Sets[0].Study, Is.Null);
     }
 

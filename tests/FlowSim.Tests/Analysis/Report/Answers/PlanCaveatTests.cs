@@ -13,7 +13,7 @@ public sealed class PlanCaveatTests
     {
         ScenarioResult result =
             Simulate.Yaml(SomeStudy.Text(OfConsensus + "late: { share: 15%, by: 10s } }")).Scenarios[0];
-        ResultFinding finding = result.Findings.Single(one => one.Code is "plan-caveat");
+        ResultFinding finding = result.Findings.Single(resultFinding => resultFinding.Code is "plan-caveat");
         Assert.That(finding.Message, Does.Contain("nobody is late"));
         Assert.That((finding.Evidence.Cause, result.Status), Is.EqualTo(("late-operators", ResultStatus.Ok)));
     }
@@ -24,7 +24,7 @@ public sealed class PlanCaveatTests
     [TestCase("strategies: hcu", "divergence-window: 0s..100s", "short-window")]
     [TestCase("strategies: hcu", "expect: [ { metric: halted, max: 20 } ]", "cannot-fail")]
     public void Each_has_its_cause(string study, string key, string? cause) => Assert.That(
-        PlanCaveats.FindAll([SomeStudy.Runs(study, key)]).Select(one => one.Cause).SingleOrDefault(), Is.EqualTo(cause));
+        PlanCaveats.FindAll([SomeStudy.Runs(study, key)]).Select(caveat => caveat.Cause).SingleOrDefault(), Is.EqualTo(cause));
 
     [Test]
     public void One_of_a_condition_names_it()

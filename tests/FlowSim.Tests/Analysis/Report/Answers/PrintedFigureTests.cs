@@ -27,7 +27,7 @@ public sealed class PrintedFigureTests
     public void The_length_of_several_stalls_holds_for_each(double[] ended, double[] censored, string words)
     {
         CensoredValue[] all =
-            [.. ended.Select(one => new CensoredValue(one)), .. censored.Select(one => new CensoredValue(one, CensoringKind.AtLeast))];
+            [.. ended.Select(value => new CensoredValue(value)), .. censored.Select(value => new CensoredValue(value, CensoringKind.AtLeast))];
         Assert.That($"{FormattedValue.Longest(all)}", Is.EqualTo(words));
     }
 

@@ -37,7 +37,7 @@ public sealed class ProgramInterfaceTests
     public void A_halt_and_a_missed_expectation_are_fields_and_lead_every_format()
     {
         ScenarioResult result = Simulate.Yaml(Halting).Scenarios.Single();
-        Assert.That(result.Problems.Select(one => (one.Kind, one.Runs, one.OfRuns, one.Status)), Is.EqualTo(new[]
+        Assert.That(result.Problems.Select(problem => (problem.Kind, problem.Runs, problem.OfRuns, problem.Status)), Is.EqualTo(new[]
         {
             (ProblemKind.Halt, 5, 5, ResultStatus.CheckFailed),
             (ProblemKind.ExpectationMissed, 5, 5, ResultStatus.CheckFailed),

@@ -15,7 +15,7 @@ public sealed partial class QualifiedAnswerTests
         string output = Flat(tiny.Run().Output);
         JsonElement result = tiny.Result();
         Assert.That(result.GetProperty("decision").Texts("winners"), Is.Empty);
-        Assert.That(result.All("contrasts").Select(one => one.Text("verdict")), Has.None.EqualTo("better"));
+        Assert.That(result.All("contrasts").Select(json => json.Text("verdict")), Has.None.EqualTo("better"));
         Assert.That(Qualifiers(result, "diverged-execution-share"),
             Has.Length.EqualTo(2).And.All.Contain("lower-bound"));
         Assert.That(output, Does.Not.Match("is best|by construction"));
@@ -28,7 +28,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("halted-arm-with-limit");
         Assert.That(Flat(tiny.Run().Output), Does.Contain("no set is shown to meet the limits")
             .And.Match(@"rolling may break execution-paused ≤ 25 s: at least \d"));
-        Assert.That(tiny.Result().All("limits").Select(one => one.Text("state")), Has.None.EqualTo("met"));
+        Assert.That(tiny.Result().All("limits").Select(json => json.Text("state")), Has.None.EqualTo("met"));
     }
 
     [Test]
@@ -39,9 +39,9 @@ public sealed partial class QualifiedAnswerTests
         JsonElement result = tiny.Result();
         Assert.That(result.GetProperty("decision").All("ranking")[0].Text("set"), Is.EqualTo("plain"));
         Assert.That(Qualifiers(result, "seal-after-execution-p50"), Is.EqualTo((string[][])[[], ["lower-bound"]]));
-        Assert.That(result.All("limits").Select(one => (one.Text("set"), one.Text("state"))),
+        Assert.That(result.All("limits").Select(json => (json.Text("set"), json.Text("state"))),
             Is.EqualTo([("crashing", "unconfirmed")]));
-        Assert.That(tiny.Problems().Where(one => one.Kind is "expectation-missed"),
+        Assert.That(tiny.Problems().Where(entry => entry.Kind is "expectation-missed"),
             Is.EqualTo([("expectation-missed", "crashing", 5, 5)]));
     }
 
@@ -51,7 +51,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("no-pause-seen");
         _ = tiny.Run();
         JsonElement limit = tiny.Result().All("limits")
-            .Single(one => one.Text("set")!.StartsWith("protocol-version", StringComparison.Ordinal));
+            .Single(json => json.Text("set")!.StartsWith("protocol-version", StringComparison.Ordinal));
         Assert.That((limit.Text("state"), Number(limit, "value")), Is.EqualTo(("unconfirmed", 0.0)));
         Assert.That(Number(limit, "high"), Is.GreaterThan(5));
         Assert.That(Qualifiers(tiny.Result(), "execution-paused"), Is.EqualTo((string[][])[[], ["not-in-flow-go"]]));
@@ -82,7 +82,7 @@ public sealed partial class QualifiedAnswerTests
         _ = tiny.Run();
         Assert.That(tiny.Result().Text("answer"),
             Does.StartWith("short is best").And.Match(@"For short:\n  p99 finality.* \(away\): "));
-        Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(one => one is ["condition"]),
+        Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(texts => texts is ["condition"]),
             Is.EqualTo(2));
     }
 
@@ -151,10 +151,10 @@ public sealed partial class QualifiedAnswerTests
     private static Tiny Case(string name) => new(AnswerCases.Text(name));
 
     private static string[][] Qualifiers(JsonElement result, string metric) => [.. result.All("estimates")
-        .Where(one => one.GetProperty("metric").ValueEquals(metric)).Select(one => one.Texts("qualifiers"))];
+        .Where(json => json.GetProperty("metric").ValueEquals(metric)).Select(json => json.Texts("qualifiers"))];
 
     private static JsonElement Evidence(Tiny tiny, string code) =>
-        tiny.Result().All("findings").Single(one => one.GetProperty("code").ValueEquals(code)).GetProperty("evidence");
+        tiny.Result().All("findings").Single(json => json.GetProperty("code").ValueEquals(code)).GetProperty("evidence");
 
     private static string Csv(Tiny tiny, string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
 

@@ -10,8 +10,8 @@ public sealed class RareBreachTests
 
     [TestCase(CensoringKind.None, "worst: 40.0 s"), TestCase(CensoringKind.AtLeast, "worst: at least 40.0 s")]
     [TestCase(CensoringKind.InPart, "censored by a halt")]
-    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(CensoringKind bound, string worst) =>
-        Assert.That(Short(Limited(P99, 25, null, Spiking("base", bound))),
+    public void The_short_answer_of_one_set_counts_the_runs_that_break_a_limit(CensoringKind censoring, string worst) =>
+        Assert.That(Short(Limited(P99, 25, null, Spiking("base", censoring))),
             Does.Contain("base meets the limits in typical runs, but breaks one in 2 of 20 runs.")
                 .And.Contain($"base breaks {P99} ≤ 25 s in 2 of 20 runs ({worst}), although its median"));
 
@@ -27,20 +27,20 @@ public sealed class RareBreachTests
     [Test]
     public void Without_a_winner_every_set_has_its_breach_told()
     {
-        StudyComparison judged = Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        StudyComparison comparison = Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
         Assert.That(ResultText.Summary(result), Does.StartWith("limit; "));
-        Assert.That(LimitChart.Number(result, judged, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
+        Assert.That(LimitChart.Number(result, comparison, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]
     public void The_row_of_a_limit_also_counts_a_set_that_it_rules_out()
     {
-        StudyComparison judged =
+        StudyComparison comparison =
             Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Runs("b", 20, _ => [(P99, 40)])], P99);
-        Assert.That(SetEvaluation.Evaluate(judged).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
+        Assert.That(SetEvaluation.Evaluate(comparison).PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 20"]));
     }
 
     [Test]
@@ -84,17 +84,17 @@ public sealed class RareBreachTests
     [Test]
     public void No_more_failures_than_another_set_is_met_if_no_seed_has_more()
     {
-        StudyComparison judged = Limited(Forks, 0, "today",
+        StudyComparison comparison = Limited(Forks, 0, "today",
         [
             .. Runs("today", 10, seed => [(Forks, seed == 0 ? 1 : 0)]), .. Runs("fewer", 10, _ => [(Forks, 0)]),
             .. Runs("other", 10, seed => [(Forks, seed == 1 ? 1 : 0)]),
         ]);
-        Assert.That(judged.Shortlist!.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
+        Assert.That(comparison.Shortlist!.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { ("today", true, false), ("fewer", true, false), ("other", false, false) }));
     }
 
-    private static Measurement[] Spiking(string set, CensoringKind bound) => [.. Runs(set, 20, _ => [(P99, 5)])
-        .Select((run, i) => i < 2 ? run with { Values = [new MetricValue(P99, 40, bound)] } : run)];
+    private static Measurement[] Spiking(string set, CensoringKind censoring) => [.. Runs(set, 20, _ => [(P99, 5)])
+        .Select((run, i) => i < 2 ? run with { Values = [new MetricValue(P99, 40, censoring)] } : run)];
 
     private static StudyComparison Limited(
         string metric, double max, string? than, Measurement[] runs, params string[] decides) =>
@@ -104,9 +104,9 @@ public sealed class RareBreachTests
                 [new VariantRuns("calm", runs)]),
         };
 
-    private static string Short(StudyComparison judged)
+    private static string Short(StudyComparison comparison)
     {
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         using StringWriter text = new();
         new AnswerWriter(text, null).Write(ResultText.Of(result).Parts);
         return string.Join(' ', text.ToString().Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));

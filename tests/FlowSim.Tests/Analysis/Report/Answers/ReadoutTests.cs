@@ -92,12 +92,12 @@ public sealed class ReadoutTests
     [TestCase(9, "  median finality (slow): 5.00 s, vs 9.00 s with a")]
     public void A_condition_adds_a_line_only_if_it_has_another_leader(double slow, params string[] added)
     {
-        StudyComparison judged = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
+        StudyComparison comparison = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
         {
             Conditions = [new("slow", Judged([P50], Exact("today", (P50, 5)), Exact("a", (P50, slow))))],
         };
 
-        Assert.That(PartsOf(judged).Answer.Where(AnswerLines.IsItem),
+        Assert.That(PartsOf(comparison).Answer.Where(AnswerLines.IsItem),
             Is.EquivalentTo(added.Append("  median finality (base case): 2.00 s, vs 3.00 s with today")));
     }
 
@@ -128,5 +128,5 @@ public sealed class ReadoutTests
 
     private static Measurement[] Exact(string set, params (string, double)[] values) => Runs(set, 20, _ => values);
 
-    private static AnswerParts PartsOf(StudyComparison judged) => ResultText.Of(SetEvaluation.Evaluate(judged)).Parts;
+    private static AnswerParts PartsOf(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
 }

@@ -63,7 +63,7 @@ public sealed class RepetitionTests
         foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
         {
             Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Sets|Results(?=,))|shorter views")
-                .Select(one => one.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
+                .Select(match => match.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
         }
 
         Assert.That(tiny.PartsShown().Sets, Is.EqualTo([new LabelledLine("fast", "shorter views")]));
@@ -93,9 +93,9 @@ public sealed class RepetitionTests
     [Test]
     public void The_closing_decision_keeps_an_alternative_to_the_leader_but_no_other_detail()
     {
-        AnswerContent claims = new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
+        AnswerContent content = new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
-        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. claims.List()] }).Decision,
+        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.List()] }).Decision,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 

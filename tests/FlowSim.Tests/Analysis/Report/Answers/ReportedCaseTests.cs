@@ -69,7 +69,7 @@ public sealed class ReportedCaseTests
                   - { name: long, hotstuff-min-timeout: 2s }
             """);
         Assert.That(result.Decision!.At(SetPlace.Unbeaten), Is.EquivalentTo(["today", "one-ms-more"]));
-        Assert.That(result.Drawbacks.Select(one => one.Contrast.Reference), Has.None.EqualTo("long"));
+        Assert.That(result.Drawbacks.Select(drawback => drawback.Contrast.Reference), Has.None.EqualTo("long"));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.None.Contain("with long"));
     }
 

@@ -27,12 +27,12 @@ public sealed class ShortAnswerTests
     /// <summary>Asserts that a result's answer has its conclusion, its bound on rare events and each finding.</summary>
     internal static void AssertComplete(ScenarioResult result)
     {
-        ComposedAnswer statement = ResultText.Of(result);
+        ComposedAnswer answer = ResultText.Of(result);
         string said = Flat(Printed(result));
-        foreach (AnswerClaim claim in statement.Claims.Where(claim => claim.Section < Section.Details))
+        foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Details))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
-        foreach (FindingGroup finding in statement.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
+        foreach (FindingGroup finding in answer.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
     }
 
     [Test]
@@ -40,13 +40,13 @@ public sealed class ShortAnswerTests
     {
         // The medians differ by 1 s, and the median pair by 2 s.
         double[] before = [5, 5, 5, 5, 6, 6, 6, 8, 8, 8], after = [3, 3, 3, 3, 5, 5, 5, 6, 6, 6];
-        StudyComparison judged = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
+        StudyComparison comparison = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
             Runs("new", 10, seed => [(P50, after[seed])]));
-        ScenarioResult result = SetEvaluation.Evaluate(judged);
+        ScenarioResult result = SetEvaluation.Evaluate(comparison);
         SummaryTable[] tables =
-            [ResultText.Of(result).Tables[0], StackedTable.Build(judged, _ => true), CompareTable.Build(judged, _ => true)];
+            [ResultText.Of(result).Tables[0], StackedTable.Build(comparison, _ => true), CompareTable.Build(comparison, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
-            .Append([MarginRow.Of(judged.Metrics.First(one => one.Metric.Name is P50)).Cells[0].Text]))
+            .Append([MarginRow.Of(comparison.Metrics.First(compared => compared.Metric.Name is P50)).Cells[0].Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));

@@ -40,13 +40,13 @@ public sealed class ShortTailTests
     {
         const string Bounds = $"limits: [{{ metric: {P99}, max: 11s }}], expect: [{{ metric: {P99}, max: 1m }}]";
         ScenarioResult result = Run(Offline, Bounds);
-        Assert.That(result.Bounds.Select(one => (one.Key, one.Cause)), Is.EquivalentTo(
+        Assert.That(result.Bounds.Select(bound => (bound.Key, bound.Cause)), Is.EquivalentTo(
             ((BoundKey, UnknownCause?)[])[(BoundKey.Expect, null), (BoundKey.Limits, UnknownCause.ShortTail)]));
         Assert.That(Noted(result), Is.EqualTo([P99]));
 
         string advice = ResultText.Of(result).Parts.Next.Single(line => line.Label is "lengthen").Text;
         ScenarioResult longer = Run(Offline, Bounds, advice.Split('\'')[1]);
-        Assert.That(longer.Bounds.Select(one => one.Verdict), Is.All.EqualTo(BoundVerdict.Met));
+        Assert.That(longer.Bounds.Select(bound => bound.Verdict), Is.All.EqualTo(BoundVerdict.Met));
         Assert.That(Noted(longer), Is.Empty);
     }
 

@@ -30,14 +30,14 @@ internal static class ShownParts
     /// <summary>A finding's counts, such as <c>rolling base case: 2</c>.</summary>
     public static string[] AffectedBy(this PageAnswer answer, string code) =>
     [
-        .. answer.ProblemsShown().Where(one => !one.IsPart && one.Code == code)
-            .Select(one => one.Place is "" ? one.Runs : $"{one.Place}: {one.Runs}"),
+        .. answer.ProblemsShown().Where(problem => !problem.IsPart && problem.Code == code)
+            .Select(problem => problem.Place is "" ? problem.Runs : $"{problem.Place}: {problem.Runs}"),
     ];
 
     /// <summary>The label of a finding, and then those of its kinds and causes.</summary>
     public static string[] LabelsOfProblem(this PageAnswer answer, string code) =>
     [
-        .. answer.ProblemsShown().Where(one => one.Code == code).Select(one => one.Label)
+        .. answer.ProblemsShown().Where(problem => problem.Code == code).Select(problem => problem.Label)
             .Distinct(),
     ];
 
@@ -55,8 +55,8 @@ internal static class ShownParts
 
     /// <summary>The cells of the row with a label, by their set and condition.</summary>
     public static Dictionary<string, string> CellsOf(this PageAnswer answer, string label) => Cells(answer.Problems!)
-        .Where(one => one.Label.StartsWith(label, StringComparison.Ordinal))
-        .ToDictionary(one => one.Place.Trim(), one => one.Cell);
+        .Where(entry => entry.Label.StartsWith(label, StringComparison.Ordinal))
+        .ToDictionary(entry => entry.Place.Trim(), entry => entry.Cell);
 
     /// <summary>A table of many sets has a column for each outcome.</summary>
     private static IEnumerable<(string Label, bool IsPart, string Place, string Cell)> Cells(PageTable table)

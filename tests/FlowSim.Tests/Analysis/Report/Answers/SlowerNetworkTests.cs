@@ -55,9 +55,9 @@ public sealed class SlowerNetworkTests
 
         string slow = result.Sets.Single(set =>
             set.Split('=', '-')[^1].Equals(worse, StringComparison.OrdinalIgnoreCase));
-        IEnumerable<Contrast> changes = result.Estimates.Select(one => one.VersusBaseline).OfType<Contrast>()
-            .Where(one => PeriodMetrics.Plain(one.Metric) is P50 or "finality-p50" or "wait-to-finality-p99")
-            .Select(one => one.Set == slow ? one : one.Reversed);
+        IEnumerable<Contrast> changes = result.Estimates.Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
+            .Where(contrast => PeriodMetrics.Plain(contrast.Metric) is P50 or "finality-p50" or "wait-to-finality-p99")
+            .Select(contrast => contrast.Set == slow ? contrast : contrast.Reversed);
         Assert.That(changes.Select(ContrastText.Word), Is.Not.Empty.And.None.Match("better$|ahead"), yaml);
         Assert.That(result.Decision?.Winners ?? [], Does.Not.Contain(slow), yaml);
         Assert.That(result.Answer,

@@ -17,8 +17,8 @@ public sealed class StallCaseTests
         Assert.That(halted - restarted, Is.InRange(0, 600));
 
         JsonElement result = tiny.Result("clocks");
-        JsonElement stall = result.All("health")[0].All("stalls").Single(one => one.GetProperty("isHalt").GetBoolean());
-        JsonElement finding = result.All("findings").First(one => one.Text("code") is "halt").GetProperty("evidence");
+        JsonElement stall = result.All("health")[0].All("stalls").Single(json => json.GetProperty("isHalt").GetBoolean());
+        JsonElement finding = result.All("findings").First(json => json.Text("code") is "halt").GetProperty("evidence");
         Assert.That((stall.Text("stage"), stall.Text("cause"), stall.Text("ending")),
             Is.EqualTo(("sealing", "refused-chunk", "open")));
         JsonElement[] times =
@@ -58,9 +58,9 @@ public sealed class StallCaseTests
         Assert.That(result.PartsShown().Answer, Has.Some.Contains("crashed"));
         Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
-        Assert.That(result.Problems.Single(one => one.Kind is ProblemKind.ExpectationMissed).Status,
+        Assert.That(result.Problems.Single(problem => problem.Kind is ProblemKind.ExpectationMissed).Status,
             Is.EqualTo(ResultStatus.CheckFailed));
-        Func<RunSymptom, bool> isLoop = one => one.Kind is SymptomKind.CrashLoop;
+        Func<RunSymptom, bool> isLoop = symptom => symptom.Kind is SymptomKind.CrashLoop;
         foreach (Measurement run in result.Samples[0].Runs)
         {
             Measurement older =
@@ -89,7 +89,7 @@ public sealed class StallCaseTests
     public void Restarts_in_the_dkg_leave_nodes_without_a_key()
     {
         ScenarioResult result = Case("keyless-after-dkg");
-        Assert.That(result.Findings.Single(one => one.Code is "missing-beacon-keys").Scope.Set, Does.Contain("dkg"));
+        Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set, Does.Contain("dkg"));
         Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
         Assert.That(ResultText.Of(result).Appendix.Findings, Has.One.Contain("2 of 10 nodes"));
     }
@@ -118,7 +118,7 @@ public sealed class StallCaseTests
         RunSymptom loop = Symptoms.Detect(run).Single();
         Assert.That((CrashLoops.MainCause(run), loop.IsConsequence), Is.EqualTo((CrashCause.DivergedState, true)));
         Assert.That(loop.Size?.Value, Is.EqualTo(run.Starts.Count(start => start.EndedBy is StopCause.Failure)));
-        Assert.That(result.Problems.Select(one => one.Kind), Does.Contain(ProblemKind.ExpectationMissed));
+        Assert.That(result.Problems.Select(problem => problem.Kind), Does.Contain(ProblemKind.ExpectationMissed));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["1"]));
         Assert.That(result.PartsShown().Assumptions.Select(row => row.Text),
             Has.One.Contain("of chunks on 1 execution node ("));
@@ -126,7 +126,7 @@ public sealed class StallCaseTests
 
     [Test]
     public void An_upgrade_that_a_halt_cut_short_says_so() => Assert.That(
-        Case("upgraded-then-crashed").Findings.Single(one => one.Code is "not-activated").Message,
+        Case("upgraded-then-crashed").Findings.Single(finding => finding.Code is "not-activated").Message,
         Is.EqualTo("The upgrade did not complete in 1 of 1 run (sealing halted first)."));
 
     [Test]

@@ -77,7 +77,7 @@ public sealed class StandingDriftTests
     [TestCase("60s")]
     public void A_halted_run_meets_no_bound_on_its_schedule(string at) => Assert.That(
         Result($"{Halts}{at}.. }} ]; duration: 150s; expect: [ {{ metric: {Off}, max: 0 }}, "
-            + $"{{ metric: {Drift}, min: -0.01, max: 0.01 }} ]").Expectations.Select(one => one.Missed),
+            + $"{{ metric: {Drift}, min: -0.01, max: 0.01 }} ]").Expectations.Select(expectation => expectation.Missed),
         Is.EqualTo([1, 1]));
 
     [Test]
@@ -93,7 +93,7 @@ public sealed class StandingDriftTests
     public void A_second_step_does_not_bring_a_set_within_the_limit() => Assert.That(
         Result($"seeds: 1..10; limits: [ {{ metric: {Off}, max: 0 }} ]; sets: [ {{ name: control }}, "
             + $"{{ name: steps, {Live((10, Early), (90, "cruise-ctl-max-view-duration: 680ms"))} }} ]")
-            .Limits.Where(one => one.State is LimitState.Broken).Select(one => one.Set), Is.EqualTo(["steps"]));
+            .Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set), Is.EqualTo(["steps"]));
 
     [Test]
     public void An_unmeasured_set_does_not_rank_first() => Assert.That(
@@ -136,8 +136,8 @@ public sealed class StandingDriftTests
         .Select(step => (10 * step, FormattableString.Invariant($"cruise-ctl-min-view-duration: {130 + step}ms")));
 
     private static string Live(params (int At, string Value)[] changes) => "set-config: [ " + string.Join(", ",
-        changes.OrderBy(one => one.At)
-            .Select(one => FormattableString.Invariant($"{{ at: {one.At}s, values: {{ {one.Value} }} }}"))) + " ]";
+        changes.OrderBy(change => change.At)
+            .Select(change => FormattableString.Invariant($"{{ at: {change.At}s, values: {{ {change.Value} }} }}"))) + " ]";
 
     private static string Nodes(int count) => FormattableString.Invariant(
         $"nodes: {{ consensus: {count}, collection: 0, execution: 0, verification: 0, access: 0 }}");

@@ -81,7 +81,7 @@ public sealed class SubjectTests
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
         Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptionRows
-            .Single(one => one.Label is "bug").Text, Does.StartWith($"A bug {words}"));
+            .Single(assumption => assumption.Label is "bug").Text, Does.StartWith($"A bug {words}"));
     }
 
     private static string File(string keys, int seeds) => "format: 2\nscenarios:\n  - " + FormattableString.Invariant(

@@ -29,9 +29,9 @@ public sealed class SymptomAnswerTests
         }
         Assert.That(answer.AffectedBy(code), Is.Not.Empty);
         IEnumerable<string> explained = statement.Diagnostics
-            .Where(one => one.Occurrences.All(found => found.IsConsequence || found.IsExplained))
-            .Select(one => one.Code);
-        string gravest = answer.ProblemsShown().Select(one => one.Code).Except(explained).First();
+            .Where(finding => finding.Occurrences.All(found => found.IsConsequence || found.IsExplained))
+            .Select(finding => finding.Code);
+        string gravest = answer.ProblemsShown().Select(problem => problem.Code).Except(explained).First();
         Assert.That(answer.Answer, Has.Some.Match(Generated.KnownHarm.Of(gravest)!.Words).IgnoreCase);
     }
 

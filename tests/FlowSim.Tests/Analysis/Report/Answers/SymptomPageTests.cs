@@ -51,7 +51,7 @@ public sealed class SymptomPageTests
 
     [Test]
     public void The_cards_describe_the_baseline_while_the_sliders_do() => Assert.That(
-        About("slow", Set("slow", (P50, 3)), Set("fast", (P50, 1))).Overview!.Numbers.Select(one => one.Set),
+        About("slow", Set("slow", (P50, 3)), Set("fast", (P50, 1))).Overview!.Numbers.Select(number => number.Set),
         Is.Not.Empty.And.All.EqualTo("slow"));
 
     [Test]
@@ -86,11 +86,11 @@ public sealed class SymptomPageTests
     {
         Measurement run = Sick("base", 3, Fallback)[0];
         SharedSymptom stall = new(SymptomKind.SealingStall, [new(SymptomKind.SealingStall, run, 240)], 1);
-        RunbookRequest order = new(
+        RunbookRequest request = new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
             StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        RunbookResult[] planned = [new(order.Strategy.Rehearsals(order)[0], [run])];
-        Assert.That(new BriefVerdict(order, planned).Warning,
+        RunbookResult[] planned = [new(request.Strategy.Rehearsals(request)[0], [run])];
+        Assert.That(new BriefVerdict(request, planned).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
         Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
     }
@@ -98,10 +98,10 @@ public sealed class SymptomPageTests
     [Test]
     public void The_chosen_procedure_is_named_with_a_symptom_that_a_rival_lacks()
     {
-        RunbookRequest order = new(
+        RunbookRequest request = new(
             Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
             StrategyRunbook.All[0], SimDuration.FromSeconds(600), null, null, "mainnet-2026", 1);
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(order);
+        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(request);
         ProcedureComparison compared = new(1,
         [
             new ProcedureRuns(all[0], StressCondition.Healthy, Set("slow", ("sealing-lost", 50))),
@@ -124,7 +124,7 @@ public sealed class SymptomPageTests
             .Select(set => Runs(set.Name, 40, seed => [(P50, set.Value + 0.002 * seed)]))];
         PageScenario page = About(Mine, sets);
         Assert.That(page.Parts!.Answer[0], Does.StartWith("best is best."));
-        Assert.That(page.Overview!.Numbers.Select(one => one.Set), Is.Not.Empty.And.All.EqualTo(Mine));
+        Assert.That(page.Overview!.Numbers.Select(number => number.Set), Is.Not.Empty.And.All.EqualTo(Mine));
         Assert.That(page.OfSubject!.Headline, Does.Match(headline));
         Assert.That(page.OfSubject.Drawbacks, Is.EqualTo(drawbacks));
         Assert.That(((string?[])["best", null]).Select(subject => About(subject, sets).OfSubject), Is.All.Null);
@@ -137,14 +137,14 @@ public sealed class SymptomPageTests
 
     private static PageScenario About(string? subject, params Measurement[][] sets)
     {
-        StudyComparison judged = Judged([P50], sets);
-        return new PageScenario("s", "?", judged.Study.Sets, new PageCommand("s.yaml", ""), [], null)
-        { Subject = subject }.With(SetEvaluation.Evaluate(judged), judged);
+        StudyComparison comparison = Judged([P50], sets);
+        return new PageScenario("s", "?", comparison.Study.Sets, new PageCommand("s.yaml", ""), [], null)
+        { Subject = subject }.With(SetEvaluation.Evaluate(comparison), comparison);
     }
 
     private static IEnumerable<Tone> Tones(PageScenario page) =>
     [
-        .. page.Overview!.Numbers.Select(one => one.Tone), .. page.Places.Select(one => one.Tone),
+        .. page.Overview!.Numbers.Select(number => number.Tone), .. page.Places.Select(badge => badge.Tone),
         .. page.Overview.Charts.Concat(page.Pictures).OfType<Intervals>().SelectMany(chart => chart.Facets)
             .SelectMany(facet => facet.Rows).Select(row => row.Tone),
     ];

@@ -75,17 +75,17 @@ public sealed class ThresholdTests
             (Timeouts, 1000 - 100 * ValueOf(level) + 0.001 * seed * ValueOf(level)),
         ]))];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Lost), null, 30), null, []);
-        StudyComparison judged = Judged([P50], runs) with
+        StudyComparison comparison = Judged([P50], runs) with
         {
             Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
         };
-        ScenarioResult result = SetEvaluation.Evaluate(judged) with
+        ScenarioResult result = SetEvaluation.Evaluate(comparison) with
         {
-            Bounds = [.. BoundResult.OfLimits(judged)],
+            Bounds = [.. BoundResult.OfLimits(comparison)],
             Levels = [.. written.Select(level =>
                 (level[..1], new FactorLevel("KP", level[..1], ValueOf(level)) { Number = ValueOf(level) }))],
         };
-        return ResultText.Of(ParameterSweep.AddedTo(result, judged)).Parts;
+        return ResultText.Of(ParameterSweep.AddedTo(result, comparison)).Parts;
 
         static double ValueOf(string level) => level[0] - '0';
 

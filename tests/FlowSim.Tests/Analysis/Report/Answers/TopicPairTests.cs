@@ -61,7 +61,7 @@ public sealed class TopicPairTests
             {
                 Runs = [.. sample.Runs.Select(run => run with
                 {
-                    Values = [.. run.Values, .. WindowMetrics.OfLiveness.Select(one => new MetricValue(one.Name, 1))],
+                    Values = [.. run.Values, .. WindowMetrics.OfLiveness.Select(metric => new MetricValue(metric.Name, 1))],
                 })],
             })],
         }, "Late nodes per run"),
@@ -112,14 +112,14 @@ public sealed class TopicPairTests
     public void Both_topics_are_in_every_format(int arms, string first, string second)
     {
         Topic[] pair = [Enum.Parse<Topic>(first), Enum.Parse<Topic>(second)];
-        ScenarioResult result = pair.Aggregate(Studies[arms - 1].Value, (one, topic) => Topics[topic].Add(one));
-        ComposedAnswer statement = ResultText.Of(result);
+        ScenarioResult result = pair.Aggregate(Studies[arms - 1].Value, (candidate, topic) => Topics[topic].Add(candidate));
+        ComposedAnswer answer = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
             // The short answer leaves the details of methods to the full summary.
             foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
                 Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (AnswerClaim claim in statement.Claims.Where(one => one.Section < Section.Details))
+            foreach (AnswerClaim claim in answer.Claims.Where(answerClaim => answerClaim.Section < Section.Details))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
         }
     }
@@ -127,7 +127,7 @@ public sealed class TopicPairTests
     [Test, Long]
     public void The_verdict_precedes_the_outcomes_and_those_the_reasons()
     {
-        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
+        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (value, topic) => topic.Add(value));
         Assert.That(ResultText.Of(result).Answer, Does.Match(
             "^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
     }
@@ -139,7 +139,7 @@ public sealed class TopicPairTests
         {
             Assert.That(Formats(result).Values, Has.All.Match(@"block finalization time is (1\.9|2\.0)\d s vs 1\.6"));
             Assert.That(Formats(result).Values, Has.All.Contain("During the rollout"));
-            Assert.That(ResultText.Of(result).Tables.Select(one => one.Title), Has.One.StartsWith("Impact of"));
+            Assert.That(ResultText.Of(result).Tables.Select(table => table.Title), Has.One.StartsWith("Impact of"));
         }
     }
 
@@ -147,11 +147,11 @@ public sealed class TopicPairTests
     [Test, Long]
     public void Every_topic_calls_an_arm_by_its_label()
     {
-        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (one, topic) => topic.Add(one));
-        ComposedAnswer statement = ResultText.Of(result, isShort: false);
+        ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (value, topic) => topic.Add(value));
+        ComposedAnswer answer = ResultText.Of(result, isShort: false);
         Assert.That(result.Sets, Has.All.Contain("+all+"));
-        Assert.That(statement.Claims.Select(one => one.Sentence).Concat(statement.Failures)
-            .Concat(statement.Tables.SelectMany(table => table.Rows.Append(table.Header).SelectMany(row => row))),
+        Assert.That(answer.Claims.Select(claim => claim.Sentence).Concat(answer.Failures)
+            .Concat(answer.Tables.SelectMany(table => table.Rows.Append(table.Header).SelectMany(row => row))),
             Has.None.Contain("+all+"));
     }
 
@@ -191,7 +191,7 @@ public sealed class TopicPairTests
             ("Markdown", ComposedAnswerWriter.Markdown(ResultText.Of(result)).Replace("\\", "")),
             ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
                 .SelectMany(Reported.StringsIn))),
-            ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(one => one.Text("sentence")))),
-        }.ToDictionary(one => one.Name, one => Wording.Flat(one.Text));
+            ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(element => element.Text("sentence")))),
+        }.ToDictionary(entry => entry.Name, entry => Wording.Flat(entry.Text));
     }
 }

@@ -23,11 +23,11 @@ public sealed class TypedAnswerTests
     public void Results_and_the_details_hold_the_unrounded_estimate()
     {
         ScenarioResult result = Study.Value;
-        ComposedAnswer statement = ResultText.Of(result with { HasStudyDefaults = false });
+        ComposedAnswer answer = ResultText.Of(result with { HasStudyDefaults = false });
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
-        Assert.That(Shown(statement.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
-        Assert.That(Shown(statement.Appendix.Blocks), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(answer.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(answer.Appendix.Blocks), Is.EqualTo(nodes).Within(1e-9));
 
         static double Shown(IEnumerable<ResultBlock> blocks) =>
             blocks.RowsOf(WindowMetrics.Diverged.Name)[1].Bar!.Value;
@@ -36,9 +36,9 @@ public sealed class TypedAnswerTests
     [Test]
     public void No_claim_or_cell_has_the_internal_name_of_a_set()
     {
-        ComposedAnswer statement = ResultText.Of(Study.Value, isShort: false);
-        IEnumerable<string> cells = statement.Tables.SelectMany(table => table.Rows).SelectMany(row => row);
+        ComposedAnswer answer = ResultText.Of(Study.Value, isShort: false);
+        IEnumerable<string> cells = answer.Tables.SelectMany(table => table.Rows).SelectMany(row => row);
         Assert.That(Study.Value.Sets, Has.All.Contain("+all+"));
-        Assert.That(statement.Claims.Select(one => one.Sentence).Concat(cells), Has.None.Contain("+all+"));
+        Assert.That(answer.Claims.Select(claim => claim.Sentence).Concat(cells), Has.None.Contain("+all+"));
     }
 }

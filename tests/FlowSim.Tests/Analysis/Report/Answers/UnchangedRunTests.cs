@@ -26,7 +26,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(Decides, $"sweep: {{ {BackOff}: [1.2, 3] }}");
         Assert.That(result.Answer, Does.StartWith("All sets have the same runs in 2 seeds"));
-        ResultFinding finding = result.Findings.Single(one => one.Code is "no-effect");
+        ResultFinding finding = result.Findings.Single(resultFinding => resultFinding.Code is "no-effect");
         Assert.That(finding.Evidence.Cause, Is.EqualTo("did-not-arise"));
         Assert.That(finding.Evidence.Value, Is.EqualTo(1 - Math.Sqrt(0.05)).Within(1e-9));
         Assert.That(finding.Message, Does.Contain(BackOff).And.Contain("78%").And.Contain("add seeds"));
@@ -50,7 +50,7 @@ public sealed class UnchangedRunTests
     public void A_factor_of_a_sweep_is_found_at_every_level_of_another()
     {
         ScenarioResult result = Simulated($"sweep: {{ target-view-time: [800ms, 600ms], {BackOff}: [1.2, 3] }}");
-        Assert.That(Found(result).Select(one => one.Set), Has.Exactly(2).Items.And.All.EndWith("=3"));
+        Assert.That(Found(result).Select(entry => entry.Set), Has.Exactly(2).Items.And.All.EndWith("=3"));
         Assert.That(result.Answer, Does.Not.Contain("same runs"));
     }
 
@@ -75,7 +75,7 @@ public sealed class UnchangedRunTests
         ScenarioResult result = Simulated(Decides, "challenge: [execute-block=167ms, placement=north-america]",
             $"sets: [ {{ name: a }}, {{ name: fast, {Fast} }} ]");
         Assert.That(result.Unchanged.Variants, Is.EqualTo(["execute-block=167ms"]));
-        Assert.That(result.Findings.Where(one => one.Code is "no-effect").Select(one => one.Scope.Condition),
+        Assert.That(result.Findings.Where(finding => finding.Code is "no-effect").Select(finding => finding.Scope.Condition),
             Has.Member("execute-block=167ms"));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Member("No verdict was reversed with placement=north-america."));
@@ -102,7 +102,7 @@ public sealed class UnchangedRunTests
             "sets: [ { name: a }, { name: b }, { name: c, hotstuff-min-timeout: 3s } ]",
             "map: { x: { name: offline, share: [0%, 25%], fault: { crash: { role: consensus }, during: 0s.. } }, "
             + "y: { name: timeout, sets: [a, b, c] }, outcome: { metric: wait-to-finality-p50, max: 9s } }");
-        Assert.That(result.Unchanged.Inputs.Select(one => (one.Name, one.Reference)), Is.EqualTo([("timeout b", "a")]));
+        Assert.That(result.Unchanged.Inputs.Select(input => (input.Name, input.Reference)), Is.EqualTo([("timeout b", "a")]));
     }
 
     [Test]
@@ -110,7 +110,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(Decides, $"tune: {{ runs: 400, ranges: {{ {BackOff}: 1.1..3 }} }}");
         Assert.That(result.Answer, Does.StartWith("All sets that the search tried have the same runs"));
-        Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message, Does.Contain(BackOff));
+        Assert.That(result.Findings.Single(finding => finding.Code is "no-effect").Message, Does.Contain(BackOff));
     }
 
     [Test, Long]
@@ -149,7 +149,7 @@ public sealed class UnchangedRunTests
             $"sets: [ {{ name: a }}, {{ name: b, constants: {{ KI: 0.5 }}{live} }} ]",
             "map: { x: { name: offline, share: [0%, 25%], fault: { clock-skew: 50ms, of: { role: consensus }, "
             + "during: 0s.. } }, y: { name: set, sets: [a, b] }, outcome: { metric: lost-views, max: 0 } }");
-        Assert.That(result.Unchanged.Inputs.Single(one => one.Name is "set b").CannotApply,
+        Assert.That(result.Unchanged.Inputs.Single(input => input.Name is "set b").CannotApply,
             Is.EqualTo(cause is "cannot-apply"));
     }
 
@@ -159,7 +159,7 @@ public sealed class UnchangedRunTests
         ScenarioResult result = Simulated(Decides, "parameters: { cruise-ctl-enabled: false }",
             "tune: { runs: 400, ranges: { KI: 0.01..1 } }");
         Assert.That(result.Unchanged.Inputs.Single().CannotApply, Is.True);
-        Assert.That(string.Concat(result.Findings.Select(one => one.Message)),
+        Assert.That(string.Concat(result.Findings.Select(finding => finding.Message)),
             Does.Contain("write 'cruise-ctl-enabled: true'").And.Not.Contain("add seeds"));
     }
 
@@ -183,14 +183,14 @@ public sealed class UnchangedRunTests
                   - name: spared
                     upgrade-study: { rollout: { late: { by: 2m, of: { count: 1, except: [execution-001] } } } }
             """).Scenarios[0];
-        Assert.That(Found(result).Select(one => one.Cause), Is.EqualTo((string[])["did-not-arise"]));
+        Assert.That(Found(result).Select(entry => entry.Cause), Is.EqualTo((string[])["did-not-arise"]));
     }
 
     [Test]
     public void A_fault_after_the_end_needs_a_longer_run_and_no_more_seeds() => Assert.That(
         Simulated("sets: [ { name: a } ]", "duration: { views: 40 }",
                 "conditions: [ { name: late, faults: [ { crash: { count: 1 }, during: 5m..6m } ] } ]")
-            .Findings.Single(one => one.Code is "no-effect").Message,
+            .Findings.Single(finding => finding.Code is "no-effect").Message,
         Does.Contain("ended before the fault").And.Not.Contain("add seeds"));
 
     [Test]
@@ -198,12 +198,12 @@ public sealed class UnchangedRunTests
     {
         var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
         var on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
-        Assert.That(on.Judged.NextSeeds(most: 50), Is.Null);
+        Assert.That(on.Judged.NextSeeds(max: 50), Is.Null);
     }
 
     private static (string? Set, string? Condition, string? Cause)[] Found(ScenarioResult result) =>
-        [.. result.Findings.Where(one => one.Code is "no-effect")
-            .Select(one => (one.Scope.Set, one.Scope.Condition, one.Evidence.Cause))];
+        [.. result.Findings.Where(finding => finding.Code is "no-effect")
+            .Select(finding => (finding.Scope.Set, finding.Scope.Condition, finding.Evidence.Cause))];
 
     private static ScenarioResult Simulated(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 

@@ -18,8 +18,8 @@ public sealed class WeightedDowntimeTests
     public void The_best_procedure_of_today_is_followed_by_the_best_change_to_flow_go()
     {
         (string Set, double Outage)[] arms = [("slow", 1_800), ("fast", 600), ("changed", 300), ("ideal", 0)];
-        StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
-        DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Evaluate(judged), judged,
+        StudyComparison comparison = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
+        DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Evaluate(comparison), comparison,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
         Assert.That(text.BestChange()!.Text, Does.Contain("is ideal, with 0.5 min")
             .And.Contain("significantly less than with fast"));
@@ -39,7 +39,7 @@ public sealed class WeightedDowntimeTests
     [Test]
     public void A_break_even_that_rests_on_one_run_is_not_confirmed() => Assert.That(
         Study(0.05, ("a", _ => 1_800, _ => 0), ("b", _ => 0, seed => seed == 1 ? 3_000 : 0)).Downtime!.BreakEvens
-            .Select(one => one.IsConfirmed), Is.EqualTo([false]));
+            .Select(breakEven => breakEven.IsConfirmed), Is.EqualTo([false]));
 
     [Test]
     public void A_seed_that_lacks_a_condition_has_no_expected_downtime() => Assert.That(
@@ -47,11 +47,11 @@ public sealed class WeightedDowntimeTests
 
     [TestCase(0.1, CensoringKind.AtLeast)]
     [TestCase(0, CensoringKind.None)]
-    public void An_outage_that_never_ended_makes_the_sum_a_lower_bound(double chance, CensoringKind bound)
+    public void An_outage_that_never_ended_makes_the_sum_a_lower_bound(double chance, CensoringKind censoring)
     {
         Measurement halted = Run("a", 1, 0) with { Values = [new(Metric, 500, CensoringKind.AtLeast)] };
         Assert.That(WeightedDowntime.Sum(new WeightedRun("calm", 1 - chance, Run("a", 1, 0)),
-            [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Censoring, Is.EqualTo(bound));
+            [new WeightedRun("bad", chance, halted)]).Find(Metric)!.Value.Censoring, Is.EqualTo(censoring));
     }
 
     /// <summary>Arm b calls off some of its 40 upgrades, under a condition with a chance of 5%.</summary>
@@ -79,12 +79,12 @@ public sealed class WeightedDowntimeTests
         Random random = new(seeds);
         (double Calm, double Bad)[] pool = [.. Enumerable.Range(0, 2_000)
             .Select(_ => (Outage(random, share), Outage(random, 0.6)))];
-        double truth = Pause + pool.Average(one => 0.95 * one.Calm + 0.05 * one.Bad);
+        double truth = Pause + pool.Average(entry => 0.95 * entry.Calm + 0.05 * entry.Bad);
         int studies = Sizes.Of(300, full: 1_000);
         int covered = Enumerable.Range(0, studies).Count(_ =>
         {
             (double Calm, double Bad)[] drawn = random.GetItems(pool, seeds);
-            Measurement[] runs = [.. drawn.Select((one, i) => Sum(0.05, Run("a", i, one.Calm), Run("a", i, one.Bad)))];
+            Measurement[] runs = [.. drawn.Select((entry, i) => Sum(0.05, Run("a", i, entry.Calm), Run("a", i, entry.Bad)))];
             Estimate mean = SetEstimate.Of(SetSample.Group(runs)[0], WindowMetrics.Downtime).Estimate!;
             return mean.Low <= truth && truth <= mean.High;
         });
@@ -115,9 +115,9 @@ public sealed class WeightedDowntimeTests
     private static ScenarioResult Study(
         double chance, params (string Set, Func<int, double> Calm, Func<int, double> Bad)[] arms)
     {
-        StudyComparison judged = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
+        StudyComparison comparison = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
         return SetEvaluation.WithArms(
-            SetEvaluation.Evaluate(judged), judged, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
+            SetEvaluation.Evaluate(comparison), comparison, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
     }
 
     private static StudyComparison Judge(Measurement[] runs) =>

@@ -81,14 +81,14 @@ public sealed class OutcomePropertyTests
         if (isFaulted && run.Health!.Nodes is []) yield return $"{run.Key} has no fate";
         foreach (NodeFate fate in run.Health!.Nodes!)
         {
-            TimelineEvent[] own = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
-            bool IsBehindAt(SimTime at) => own.LastOrDefault(entry => entry.At <= at
+            TimelineEvent[] entries = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
+            bool IsBehindAt(SimTime at) => entries.LastOrDefault(entry => entry.At <= at
                 && entry.Kind is TimelineEventKind.FellBehind or TimelineEventKind.CaughtUp).Kind is TimelineEventKind.FellBehind;
             bool isRight = fate.Ending switch
             {
                 FateEnding.CaughtUp => fate.BackAt <= fate.EndedAt && !IsBehindAt(fate.EndedAt.Value),
                 FateEnding.Idle => !IsBehindAt(course.EndedAt),
-                FateEnding.Behind => !own.Any(entry => entry.Kind is TimelineEventKind.CaughtUp && entry.At > fate.BackAt),
+                FateEnding.Behind => !entries.Any(entry => entry.Kind is TimelineEventKind.CaughtUp && entry.At > fate.BackAt),
                 _ => true,
             };
             if (!isRight) yield return $"{run.Key}: {fate}";
@@ -112,9 +112,9 @@ public sealed class OutcomePropertyTests
 
         string Said(Func<Measurement, Measurement> older)
         {
-            ScopedRuns[] samples = [.. result.Samples.Select(one => one with
+            ScopedRuns[] samples = [.. result.Samples.Select(scope => scope with
             {
-                Runs = [.. one.Runs.Select(run => RecordMigration.Complete(older(run), run.Health!.End!.Value))],
+                Runs = [.. scope.Runs.Select(run => RecordMigration.Complete(older(run), run.Health!.End!.Value))],
             })];
             using StringWriter text = new();
             new AnswerWriter(text, 1_000).Write(ResultText.Of(result with { Samples = samples }).Parts);

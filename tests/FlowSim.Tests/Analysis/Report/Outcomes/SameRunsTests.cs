@@ -40,15 +40,15 @@ public sealed class SameRunsTests
                 upgrade-study: { {{plan}} }
             """);
         study.Run();
-        ScenarioResult own = study.LastResult!;
+        ScenarioResult result = study.LastResult!;
 
         // In the study's place, the expansion finds its runs cached.
         var file = ScenarioFile.Load(study.Scenario);
         File.WriteAllText(study.Scenario, ExpandedFile.TextOf(file, file.Scenarios));
         study.Run();
 
-        Assert.That((own.IsStudy, study.LastResult!.IsStudy), Is.EqualTo((true, false)));
-        Assert.That(study.LastResult.Answer.Replace("+all+0.5", ""), Is.EqualTo(own.Answer));
+        Assert.That((result.IsStudy, study.LastResult!.IsStudy), Is.EqualTo((true, false)));
+        Assert.That(study.LastResult.Answer.Replace("+all+0.5", ""), Is.EqualTo(result.Answer));
     }
 
     [Test]

@@ -47,10 +47,10 @@ public sealed class ExecutedHeightsTests
 
         Assert.That(packed[0], Is.EqualTo(hasHeights ? 2 : 1));
         Assert.That(read.Texts, Is.EqualTo(timeline.Texts));
-        Assert.That(read.Executions.Select(one => (one.Node, one.Image)),
-            Is.EqualTo(timeline.Executions.Select(one => (one.Node, one.Image))));
-        Assert.That(read.Executions.Select(one => one.Points),
-            Is.EqualTo(timeline.Executions.Select(one => one.Points)));
+        Assert.That(read.Executions.Select(heights => (heights.Node, heights.Image)),
+            Is.EqualTo(timeline.Executions.Select(heights => (heights.Node, heights.Image))));
+        Assert.That(read.Executions.Select(heights => heights.Points),
+            Is.EqualTo(timeline.Executions.Select(heights => heights.Points)));
     }
 
     private static ExecutedHeights Downsampled(ExecutedHeights.Point[] all)

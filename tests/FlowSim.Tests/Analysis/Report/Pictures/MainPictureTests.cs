@@ -135,8 +135,8 @@ public sealed class MainPictureTests
         JsonElement[] panes = PictureOf(tiny).All("panes");
         (string set, string seed, string node) = Subject(panes[1]);
         JsonElement mark = Callouts(panes[1], isMarked: true).Single();
-        Dictionary<string, string> row = Rows(tiny, "divergence-cases.csv").First(one =>
-            (one["set"], one["seed"], one["node"], one["diverged"]) == (set, seed, node, "1"));
+        Dictionary<string, string> row = Rows(tiny, "divergence-cases.csv").First(lookup =>
+            (lookup["set"], lookup["seed"], lookup["node"], lookup["diverged"]) == (set, seed, node, "1"));
 
         Assert.That(Subject(panes[0]), Is.EqualTo(("careful", seed, node)));
         Assert.That(Callouts(panes[0], isMarked: true), Is.Empty);
@@ -158,13 +158,13 @@ public sealed class MainPictureTests
             .Where(line => line.Text("name")!.StartsWith("image", StringComparison.Ordinal))
             .Select(line => new TimeLine(line.Text("name")!, Pen.Chain, PointsOf(line)))];
         (string image, int seen) = ("", 0);
-        foreach (TraceEvent entry in trace.Where(one => spec.Nodes[one.Node.Index].Name == node))
+        foreach (TraceEvent entry in trace.Where(candidate => spec.Nodes[candidate.Node.Index].Name == node))
         {
             if (entry.Notice is Notice.Runs runs) image = spec.Upgrade!.Images[runs.Image].Name;
             double at = StepSeries.Milliseconds(entry.At) / 1e3;
             if (entry.Notice is not Notice.Executed { Result.Height.Value: var height }) continue;
             if (at < chart.GetProperty("from").GetDouble() || at > chart.GetProperty("until").GetDouble()) continue;
-            TimeLine line = lines.First(one => one.Points[0][0] <= at && at <= one.Points[^1][0]);
+            TimeLine line = lines.First(timeLine => timeLine.Points[0][0] <= at && at <= timeLine.Points[^1][0]);
             Assert.That(line.Name, Does.StartWith($"image {image}"));
             Assert.That(line.ValueAt(at), Is.EqualTo((double)height).Within(ExecutedHeights.FirstTolerance + 0.1));
             seen++;
@@ -192,13 +192,13 @@ public sealed class MainPictureTests
         using Tiny tiny = Run(RestoreStudy.Head + RestoreStudy.Scenario("tiny", "4m", "1..2"));
         JsonElement pane = PictureOf(tiny).All("panes")[^1];
         JsonElement label = Callouts(pane, isMarked: false)
-            .Single(one => one.Texts("rows")[0].StartsWith("restores", StringComparison.Ordinal));
+            .Single(json => json.Texts("rows")[0].StartsWith("restores", StringComparison.Ordinal));
         (_, string seed, string node) = Subject(pane);
         string set = Rows(tiny, "all-runs.csv")[0]["set"];
         (RunSpec spec, List<TraceEvent> trace) = Trace(tiny, set, ulong.Parse(seed, CultureInfo.InvariantCulture));
-        ulong[] heights = [.. trace.Where(one => spec.Nodes[one.Node.Index].Name == node)
-            .Where(one => one.At.TotalSeconds >= pane.GetProperty("from").GetDouble()).Select(one => one.Notice)
-            .OfType<Notice.Executed>().Select(one => one.Result.Height.Value)];
+        ulong[] heights = [.. trace.Where(entry => spec.Nodes[entry.Node.Index].Name == node)
+            .Where(entry => entry.At.TotalSeconds >= pane.GetProperty("from").GetDouble()).Select(entry => entry.Notice)
+            .OfType<Notice.Executed>().Select(executed => executed.Result.Height.Value)];
         ulong restored = heights.Zip(heights.Skip(1)).First(pair => pair.Second + 10 < pair.First).Second;
 
         Assert.That(label.Texts("rows"),
@@ -235,13 +235,13 @@ public sealed class MainPictureTests
     {
         Tiny tiny = Named(OneUpgrade);
         JsonElement[] strips = PictureOf(tiny).GetProperty("progress").All("strips");
-        IEnumerable<string> lengths = strips.Single(one => one.Text("label") is "sealing stalls").All("bands")
+        IEnumerable<string> lengths = strips.Single(strip => strip.Text("label") is "sealing stalls").All("bands")
             .Select(stall => stall.GetProperty("until").GetDouble() - stall.GetProperty("from").GetDouble())
             .Select(seconds => Invariant($"{seconds:0}"));
         Match told = Regex.Match(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
             @"Sealing paused for (\d+) s at the activation, and then for another (\d+) s");
 
-        Assert.That(strips.Select(one => one.Text("label")), Has.Member("waves"));
+        Assert.That(strips.Select(strip => strip.Text("label")), Has.Member("waves"));
         Assert.That(lengths.TakeLast(2), Is.EqualTo(told.Groups.Values.Skip(1).Select(group => group.Value)));
         Assert.That(ExportedFigure.Of(tiny, MainPicture.Name).Text,
             Does.Contain("sealing stalls").And.Contain("waves"));
@@ -254,7 +254,7 @@ public sealed class MainPictureTests
             "faults: [ { crash: { role: collection, count: 2 }, during: 20s..45s } ]")
             .Replace("collection: 1", "collection: 3"));
         JsonElement band = PictureOf(tiny).GetProperty("progress").All("strips")
-            .Single(one => one.Text("label") is "collection stalls").All("bands")[0];
+            .Single(json => json.Text("label") is "collection stalls").All("bands")[0];
         double from = band.GetProperty("from").GetDouble(), length = band.GetProperty("until").GetDouble() - from;
 
         Assert.That(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
@@ -308,7 +308,7 @@ public sealed class MainPictureTests
     private static JsonElement PictureOf(Tiny tiny) => tiny.Html().GetProperty("main");
 
     private static JsonElement[] Callouts(JsonElement chart, bool isMarked) =>
-        [.. chart.All("callouts").Where(one => one.GetProperty("isMarked").GetBoolean() == isMarked)];
+        [.. chart.All("callouts").Where(json => json.GetProperty("isMarked").GetBoolean() == isMarked)];
 
     private static double[][] PointsOf(JsonElement line) => line.GetProperty("points").Deserialize<double[][]>()!;
 

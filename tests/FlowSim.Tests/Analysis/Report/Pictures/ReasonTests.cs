@@ -106,8 +106,8 @@ public sealed class ReasonTests
         foreach (Dictionary<string, string> row in diverged)
         {
             (string Node, int Image)[] executions = Executions(tiny, row);
-            Assert.That(executions.Last(one => one.Node == row["node"]).Image, Is.EqualTo(1));
-            Assert.That(executions.Where(one => one.Node != row["node"]).Select(one => one.Image),
+            Assert.That(executions.Last(execution => execution.Node == row["node"]).Image, Is.EqualTo(1));
+            Assert.That(executions.Where(execution => execution.Node != row["node"]).Select(execution => execution.Image),
                 Is.Not.Empty.And.All.Zero);
         }
     }
@@ -120,7 +120,7 @@ public sealed class ReasonTests
             .First(row => (row["diverged"], row["role"]) is ("1", "execution"));
 
         Assert.That(Reason(tiny), Does.Contain("old and new images gave different results for the same block"));
-        Assert.That(Executions(tiny, first).Select(one => one.Image).Distinct(), Is.EquivalentTo((int[])[0, 1]));
+        Assert.That(Executions(tiny, first).Select(entry => entry.Image).Distinct(), Is.EquivalentTo((int[])[0, 1]));
     }
 
     [TestCase("chunks-affected: 0%, bug: { chunks-affected: 100% }", "a bug in their image changed a result")]

@@ -46,7 +46,7 @@ public sealed class RunStoryTests
         using Tiny tiny = new(Halting);
         string output = tiny.Run().Output;
         JsonNode halt = JsonNode.Parse(File.ReadAllText(Path.Combine(tiny.Derived, "result.json")))!
-            ["scenarios"]![0]!["findings"]!.AsArray().Last(one => (string?)one!["code"] is "halt")!;
+            ["scenarios"]![0]!["findings"]!.AsArray().Last(json => (string?)json!["code"] is "halt")!;
         JsonNode cause = halt["causes"]!.AsArray().Single()!;
 
         Assert.That(output, Does.Match(@"Cause:\s+a\s+lost\s+quorum\.").And.Contain(

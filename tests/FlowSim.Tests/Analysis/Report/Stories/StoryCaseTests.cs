@@ -52,7 +52,7 @@ public sealed class StoryCaseTests
         Told told = new("4 1 2 3 1", keys + "0s..20s } ]");
 
         Assert.That(told.Course.Sealed.Steps[0].At, Is.InRange(11_000, 29_000));
-        Assert.That(told.Run.Disruptions!.Where(one => one.During.From == SimTime.Zero), Is.Empty);
+        Assert.That(told.Run.Disruptions!.Where(disruption => disruption.During.From == SimTime.Zero), Is.Empty);
     }
 
     [TestCase("loss: 100%, from: ONE, to: TWO", "from consensus-001 to consensus-002 are lost")]
@@ -76,7 +76,7 @@ public sealed class StoryCaseTests
     public void A_stall_of_collection_names_its_nodes(string fault, string cause, string nodes)
     {
         Told told = new("4 1 2 3 2", $"{OneCluster}; faults: [ {{ {fault}, during: 60s.. }} ]");
-        Disruption stall = told.Run.Disruptions!.Single(one => one.Stage is StalledStage.Collection);
+        Disruption stall = told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Collection);
 
         Assert.That((stall.Obstacle.Cause.ToString(), stall.During),
             Is.EqualTo((cause, new Outage(SimTime.FromSeconds(60), null))));
@@ -128,7 +128,7 @@ public sealed class StoryCaseTests
     {
         const string keys = "upgrade-study: { " + Drain + ", rollout: { roles: execution-and-verification }, drain: ";
         Told told = new("4 1 3 5 1", keys + "{ absent-verifiers: 3, absent-for: 4m } }");
-        Disruption wait = told.Run.Disruptions!.MaxBy(one => one.Held)!;
+        Disruption wait = told.Run.Disruptions!.MaxBy(disruption => disruption.Held)!;
 
         Assert.That(wait.Obstacle.Nodes.Select(node => node.Name),
             Is.EqualTo((string[])["verification-003", "verification-004", "verification-005"]));
@@ -157,17 +157,17 @@ public sealed class StoryCaseTests
         Told told = new("8 1 7 4 2", "upgrade-study: { strategies: [hcu], change: { chunks-affected: 5% }, "
             + $"rollout: {{ waves: [25%, 25%, 25%, rest], over: 2m, across: epoch-switchover }}, {procedure}, "
             + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image } }");
-        var rows = told.Story.MainEvents.ToLookup(one => one.Series?.Plural);
-        DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(one => one.Divergence is not null);
+        var rows = told.Story.MainEvents.ToLookup(storyEvent => storyEvent.Series?.Plural);
+        DivergenceCase rejoin = told.Run.Divergence!.Cases.Single(nodeCase => nodeCase.Divergence is not null);
         StoryEvent outage = rows["injected faults"].Single();
 
         Assert.That((rows["waves"].Count(), rows["switchovers"].Count(), rows["activations"].Count()),
             Is.EqualTo((4, 1, 1)));
         Assert.That(outage.Nodes.Single(), Is.EqualTo(rejoin.Node));
         Assert.That((rejoin.BeganAt - outage.At).TotalSeconds, Is.EqualTo(60).Within(1));
-        Assert.That(told.Story.MainEvents.Select(one => one.At), Has.None.EqualTo(SimTime.Zero));
+        Assert.That(told.Story.MainEvents.Select(storyEvent => storyEvent.At), Has.None.EqualTo(SimTime.Zero));
         object? pause = told.Chapter("Sealing stops, as planned").Episode;
-        Assert.That(told.Story.MainEvents.Count(one => one.Episode == pause), Is.EqualTo(2), "its start and end");
+        Assert.That(told.Story.MainEvents.Count(storyEvent => storyEvent.Episode == pause), Is.EqualTo(2), "its start and end");
     }
 
     [TestCase(0, true), TestCase(45, false)]
@@ -214,14 +214,14 @@ public sealed class StoryCaseTests
     {
         Told told = new("30 1 7 12 1", "upgrade-study: { strategies: [rolling], change: { chunks-affected: 2% }, "
             + "rollout: { waves: [40%, rest], over: 2m } }", seed: 4);
-        TimelineEvent[] exits = [.. told.Course.Events.Where(one => one.Kind is TimelineEventKind.ExecutionFork)
-            .DistinctBy(one => one.Node)];
-        StoryEvent chapter = told.Chapter("each leader exits when it builds a block");
+        TimelineEvent[] exits = [.. told.Course.Events.Where(entry => entry.Kind is TimelineEventKind.ExecutionFork)
+            .DistinctBy(entry => entry.Node)];
+        StoryEvent storyEvent = told.Chapter("each leader exits when it builds a block");
 
-        Assert.That(chapter.At, Is.EqualTo(exits[0].At));
-        Assert.That(chapter.Text, Does.EndWith(FormattableString.Invariant(
+        Assert.That(storyEvent.At, Is.EqualTo(exits[0].At));
+        Assert.That(storyEvent.Text, Does.EndWith(FormattableString.Invariant(
             $"{exits.Length} of 30 consensus nodes by {exits[^1].At.TotalSeconds:0} s.")));
-        Assert.That(told.Story.Timeline().Select(row => row.Text), Does.Contain(chapter.Text));
+        Assert.That(told.Story.Timeline().Select(row => row.Text), Does.Contain(storyEvent.Text));
         Assert.That(told.Text, Does.Contain("the network still follows the old rules").And.Not.Contain("pre-act"));
     }
 
@@ -246,8 +246,8 @@ public sealed class StoryCaseTests
         Told told = new("4 2 2 3 2",
             "upgrade-study: { strategies: [hcu], rollout: { waves: [25%, 40%, rest], over: 3m } }");
         StoryEvent[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
-        SimTime Restart(string node) => told.Course.Events.First(one => one is { Kind: TimelineEventKind.Runs, Value: 1 }
-            && told.Spec.Nodes[one.Node].Name == node).At;
+        SimTime Restart(string node) => told.Course.Events.First(entry => entry is { Kind: TimelineEventKind.Runs, Value: 1 }
+            && told.Spec.Nodes[entry.Node].Name == node).At;
 
         Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
         Assert.That(waves[2].Nodes, Does.Contain("access-002").And.Contain("consensus-002"));
@@ -352,10 +352,10 @@ public sealed class StoryCaseTests
 
         public RunStory Story { get; }
 
-        public string Text => string.Join(' ', Story.Events.Select(one => one.Text));
+        public string Text => string.Join(' ', Story.Events.Select(storyEvent => storyEvent.Text));
 
         public double Real(string text) => Story.Clock!.Real(Chapter(text).At.TotalSeconds);
 
-        public StoryEvent Chapter(string text) => Story.Events.Single(one => one.Text.Contains(text));
+        public StoryEvent Chapter(string text) => Story.Events.Single(storyEvent => storyEvent.Text.Contains(text));
     }
 }

@@ -25,9 +25,9 @@ public sealed class AmbiguousBoundTests
         {
             IReadOnlyList<BoundWarning> warnings = Warnings($"{key}: [{{ {bound}, than: a }}]");
             string entry = $"{{ {meant}, than: a }}";
-            Assert.That(warnings.Select(one => one.Cause), Is.EqualTo(causes.Split(' ')));
-            Assert.That(warnings.Select(one => one.Write.Single()), Is.All.EqualTo(entry));
-            Assert.That(warnings.Select(one => one.Message), Is.All.Contains($"write {entry}"));
+            Assert.That(warnings.Select(warning => warning.Cause), Is.EqualTo(causes.Split(' ')));
+            Assert.That(warnings.Select(warning => warning.Write.Single()), Is.All.EqualTo(entry));
+            Assert.That(warnings.Select(warning => warning.Message), Is.All.Contains($"write {entry}"));
             Assert.That(Warnings($"{key}: [{entry}]"), Is.Empty);
         }
     }
@@ -40,7 +40,7 @@ public sealed class AmbiguousBoundTests
     {
         string plain = bound.Replace('−', '-').Replace('–', '-');
         string[] both = [.. ((string[])[bound, plain])
-            .Select(one => Load(Sets, $"limits: [{{ {one}, than: a }}]").Scenarios[0].Limits[0].AsSetLimit.Text)];
+            .Select(text => Load(Sets, $"limits: [{{ {text}, than: a }}]").Scenarios[0].Limits[0].AsSetLimit.Text)];
         Assert.That(both[0], Is.EqualTo(both[1]));
     }
 
@@ -51,7 +51,7 @@ public sealed class AmbiguousBoundTests
     {
         Scenario[] both = [.. ((string[])[warned, literal])
             .Select(bound => Load(Sets, $"limits: [{{ {bound}, than: a }}]").Scenarios[0])];
-        Assert.That(both.Select(one => one.Limits[0].Warnings.Count), Is.EqualTo([1, 0]));
+        Assert.That(both.Select(scenario => scenario.Limits[0].Warnings.Count), Is.EqualTo([1, 0]));
         Assert.That(both[1].Limits[0].AsSetLimit.Text, Is.EqualTo(both[0].Limits[0].AsSetLimit.Text));
     }
 

@@ -68,11 +68,11 @@ public sealed class BoundJudgeTests
     public void A_rate_needs_a_case_in_some_run(int cases, string expected)
     {
         const string Rate = "diverged-per-rejoin";
-        VariantRuns there = new(VariantComparison.BaseCase, [.. Runs(Rate, "", "0 0").Runs.Select((run, i) => run with
+        VariantRuns variant = new(VariantComparison.BaseCase, [.. Runs(Rate, "", "0 0").Runs.Select((run, i) => run with
         {
             Counts = new Dictionary<string, RateCount>() { [Rate] = new(0, i * cases, 0) },
         })]);
-        Assert.That(Told(OfExpect.Judge(Cap(Rate, 0), "b", there)), Is.EqualTo(expected));
+        Assert.That(Told(OfExpect.Judge(Cap(Rate, 0), "b", variant)), Is.EqualTo(expected));
     }
 
     [Test]
@@ -88,9 +88,9 @@ public sealed class BoundJudgeTests
     private static VariantRuns Runs(string metric, string first, string second)
     {
         (RunKey Key, string Word)[] all = [.. Words("a", first), .. Words("b", second)];
-        return new VariantRuns(VariantComparison.BaseCase, [.. all.Where(one => one.Word is not "!").Select(one =>
-            new Measurement(one.Key, Values(one.Word), new DurationHistogram(), new ViewSeries(1, [])))])
-        { Violations = [.. all.Where(one => one.Word is "!").Select(one => one.Key)] };
+        return new VariantRuns(VariantComparison.BaseCase, [.. all.Where(entry => entry.Word is not "!").Select(entry =>
+            new Measurement(entry.Key, Values(entry.Word), new DurationHistogram(), new ViewSeries(1, [])))])
+        { Violations = [.. all.Where(entry => entry.Word is "!").Select(entry => entry.Key)] };
 
         static IEnumerable<(RunKey, string)> Words(string set, string text) => text
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)

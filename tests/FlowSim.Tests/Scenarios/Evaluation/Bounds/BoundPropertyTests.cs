@@ -42,7 +42,7 @@ public sealed class BoundPropertyTests
         job.AsTyped("run");
         JsonElement[] bounds = job.Bounds();
         Assert.That(bounds, Has.Length.EqualTo(isNamed[true].Count() + 2));
-        foreach (JsonElement met in bounds.Where(one => one.GetProperty("verdict").ValueEquals("met")))
+        foreach (JsonElement met in bounds.Where(bound => bound.GetProperty("verdict").ValueEquals("met")))
         {
             string metric = met.GetProperty("metric").ToString();
             Assert.That(ValueOf(run, metric) is not null || IsLenient(run, metric), metric);
@@ -71,7 +71,7 @@ public sealed class BoundPropertyTests
     /// <summary>A cap on <c>off-schedule</c> judges whether that symptom was observed.</summary>
     private static bool IsLenient(Measurement? run, string metric) =>
         metric is "off-schedule" && run is not null
-        && (run.Halted is null || Symptoms.Detect(run).Any(one => one.Kind is SymptomKind.OffSchedule));
+        && (run.Halted is null || Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.OffSchedule));
 
     /// <summary>Judges a bound that every exact value meets, in one run and in a set of its copies.</summary>
     private static void AssertDirectly(MetricDefinition metric, RunKey key, Measurement? run)
@@ -87,11 +87,11 @@ public sealed class BoundPropertyTests
         RunKey[] copies = [.. from set in (string[])["a", "b"]
                               from seed in Enumerable.Range(1, 5)
                               select key with { Set = set, Seed = (ulong)seed }];
-        VariantRuns there = run is null ? new(VariantComparison.BaseCase, []) { Violations = copies }
+        VariantRuns variant = run is null ? new(VariantComparison.BaseCase, []) { Violations = copies }
             : new(VariantComparison.BaseCase, [.. copies.Select(copy => run with { Key = copy })]);
         foreach (SetLimit limit in (SetLimit[])[wide, wide with { Than = "a" }])
         {
-            SetCheck limited = BoundJudge.OfLimits.Judge(limit, "b", there);
+            SetCheck limited = BoundJudge.OfLimits.Judge(limit, "b", variant);
             Assert.That(limited.Verdict, Is.EqualTo(BoundVerdict.Unknown), metric.Name);
             Assert.That(BoundText.Remedy(limited.Cause!.Value), Does.Not.Contain("seeds"), metric.Name);
         }

@@ -46,7 +46,7 @@ public sealed class BoundScopeTests
             "metric: block-rate, min: 100", "metric: mean-view-time, max: -5%, than: a");
         string? set = draw.Maybe(60, "set", isSwept ? ["b"] : ["b", "own"]);
         string first = draw.Pick(Conditions);
-        string[] more = [.. Conditions.Where(one => one == first || draw.Chance(50))];
+        string[] more = [.. Conditions.Where(condition => condition == first || draw.Chance(50))];
         string[] widening =
         [
             Choices.Map(range, set, $"in: [{first}]"),
@@ -150,7 +150,7 @@ public sealed class BoundScopeTests
         Assert.That(cases.Where(test => test.Fails != (test.Verdict is "missed" or "unknown")), Is.Empty, context);
     }
 
-    private static int CodeOf(JsonElement[] bounds) => bounds.Fields("verdict").All(one => one is "met") ? 0 : 1;
+    private static int CodeOf(JsonElement[] bounds) => bounds.Fields("verdict").All(text => text is "met") ? 0 : 1;
 
     /// <summary>The bounds of the one scenario or variant that was run.</summary>
     private static JsonElement[] BoundsOf(Tiny job)

@@ -111,7 +111,7 @@ public sealed class ConsensusRecordingTests
         using RecordedFiles files = new RecordedFiles().With("consensus");
         using RecordedFiles packed = new();
         string cases = Path.Combine(files.Folder, "consensus");
-        foreach (string other in Directory.GetDirectories(cases).Where(one => Path.GetFileName(one) is not "restart"))
+        foreach (string other in Directory.GetDirectories(cases).Where(text => Path.GetFileName(text) is not "restart"))
             Directory.Delete(other, recursive: true);
         string archive = Path.Combine(packed.Folder, "one.zip");
         System.IO.Compression.ZipFile.CreateFromDirectory(files.Folder, archive);

@@ -64,7 +64,7 @@ public sealed class SealingRecordingTests
             .WithText("sealing", Rows,
                 $"{rows[0]}\n{rows.First(row => row.StartsWith($"{situation},", StringComparison.Ordinal))}\n")
             .WithText("sealing", "situations.yaml", scenarios[0] + Start
-                + scenarios.Single(one => one.StartsWith($"{situation}\n", StringComparison.Ordinal)));
+                + scenarios.Single(scenario => scenario.StartsWith($"{situation}\n", StringComparison.Ordinal)));
     }
 
     private static (int Code, string Output) Conform(RecordedFiles files)

@@ -54,7 +54,7 @@ public sealed class PastedFlagsTests
     {
         ScenarioResult result = Simulate.Yaml(TextOf(
             $"{Plain}, parameters: {{ flags: --required-construction-seal-approvals={approvals} }}")).Scenarios[0];
-        Assert.That(result.Findings.Where(one => one.Code is "unapproved-seals").Select(one => one.Evidence.Count),
+        Assert.That(result.Findings.Where(finding => finding.Code is "unapproved-seals").Select(finding => finding.Evidence.Count),
             isReported ? Has.One.InRange(50, 80) : Is.Empty);
         Assert.That(result.Samples[0].Runs[0]["emergency-seals"], Is.Zero);
     }
@@ -113,7 +113,7 @@ public sealed class PastedFlagsTests
     {
         ScenarioResult result = Simulate.Yaml(TextOf($"{Plain}, sets: [{{ name: a, flags: --loglevel=info }}, "
             + "{ name: b, flags: --chunk-alpha=9 --required-verification-seal-approvals=1 }]")).Scenarios[0];
-        Assert.That(result.Findings.Count(one => one.Code is "ignored-flag"), Is.EqualTo(2));
+        Assert.That(result.Findings.Count(finding => finding.Code is "ignored-flag"), Is.EqualTo(2));
         Assert.That(result.IgnoredFlags, Has.All.StartWith("In b, "));
         Assert.That(result.Status, Is.EqualTo(ResultStatus.Ok));
     }

@@ -120,7 +120,7 @@ public sealed class RealFileTests
             {
                 RunSpec spec = Plan.Of(files.With("f.json", text.ToString()).Load())[0].Spec;
                 planned++;
-                if (spec.Nodes.Any(one => spec.Nodes.Any(other => spec.Network.OneWay[one.Region][other.Region] < 0)))
+                if (spec.Nodes.Any(node => spec.Nodes.Any(other => spec.Network.OneWay[node.Region][other.Region] < 0)))
                     throw new InvalidOperationException("two nodes have no latency");
             }
             catch (Exception wrong) when (wrong is not ScenarioException)

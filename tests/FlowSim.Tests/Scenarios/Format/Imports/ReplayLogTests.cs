@@ -183,7 +183,7 @@ public sealed class ReplayLogTests
                 .Select(_ => random.GetString("oox", random.Next(1, 5)))];
             List<Queue<string>> open = [.. blocks.Select((block, i) => new Queue<string>(Lines(block, i)))];
             StringBuilder text = new();
-            for (; open.Count > 0; open.RemoveAll(one => one.Count == 0))
+            for (; open.Count > 0; open.RemoveAll(texts => texts.Count == 0))
                 text.Append(open[random.Next(Math.Min(3, open.Count))].Dequeue());
             string users = string.Concat(blocks.Select(block => block[..^1]));
             ReplayLog log = Read(text.ToString());
@@ -245,12 +245,12 @@ public sealed class ReplayLogTests
     {
         using Written files = new();
         File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
-        RunbookRequest order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
+        RunbookRequest request = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Strategy.Rehearsals(order)));
+        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request)));
         Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
         Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
-        Assert.That(order.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");
+        Assert.That(request.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");
     }
 
     private static string Failing(string blocks, string error) => Log(blocks).Replace("it differs", error);

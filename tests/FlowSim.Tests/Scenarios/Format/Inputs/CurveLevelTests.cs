@@ -28,8 +28,8 @@ public sealed class CurveLevelTests
     public void A_bound_compares_with_its_line_at_the_same_level([Values("expect", "limits")] string key)
     {
         ScenarioResult result = Run(Links, Delays, Sets, $"{key}: [{Bound("than: a")}]");
-        Assert.That(result.Bounds.Select(one => one.Set), Is.EqualTo(["b+0s", "b+100ms"]));
-        Assert.That(result.Bounds.Select(one => one.Value),
+        Assert.That(result.Bounds.Select(bound => bound.Set), Is.EqualTo(["b+0s", "b+100ms"]));
+        Assert.That(result.Bounds.Select(bound => bound.Value),
             Is.EqualTo((double[])[At("b+0s") - At("a+0s"), At("b+100ms") - At("a+100ms")]).Within(1e-4));
 
         double At(string set) => result.Find("wait-to-finality-p50", set)!.Estimate!.Value;
@@ -49,7 +49,7 @@ public sealed class CurveLevelTests
 
         static IEnumerable<string> PairsIn(ScenarioFile file) =>
             from limit in file.Scenarios[0].Limits
-            from set in file.Scenarios[0].Sets.Select(one => one.Name).Where(limit.AsSetLimit.AppliesTo)
+            from set in file.Scenarios[0].Sets.Select(parameterSet => parameterSet.Name).Where(limit.AsSetLimit.AppliesTo)
             select $"{set}/{limit.AsSetLimit.ReferenceOf(set)}";
     }
 

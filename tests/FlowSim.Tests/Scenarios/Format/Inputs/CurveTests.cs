@@ -16,12 +16,12 @@ public sealed class CurveTests
         Assert.That(result.Decision, Is.Null);
         Assert.That(result.Claims[0].Sets, Is.Empty);
 
-        ComposedAnswer statement = ResultText.Of(result);
-        Assert.That(result.Claims[0].Sentence, Is.EqualTo(statement.Claims[0].Sentence));
-        Assert.That(ComposedAnswerWriter.Markdown(statement), Does.Not.Match("better|best").And.Contain("is no gain"));
-        Assert.That(statement.Claims[0].Content.Figures.Select(one => one.Value),
+        ComposedAnswer answer = ResultText.Of(result);
+        Assert.That(result.Claims[0].Sentence, Is.EqualTo(answer.Claims[0].Sentence));
+        Assert.That(ComposedAnswerWriter.Markdown(answer), Does.Not.Match("better|best").And.Contain("is no gain"));
+        Assert.That(answer.Claims[0].Content.Figures.Select(value => value.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
-        Assert.That(statement.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
+        Assert.That(answer.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
             Is.EqualTo(Values("protocol-runtime")));
 
         double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
@@ -67,7 +67,7 @@ public sealed class CurveTests
         Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
         Assert.That(ResultText.Of(result).Appendix.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
         Curves chart = new FigureCharts(result, null).Sweep[0];
-        Assert.That(chart.Facets.Select(one => (one.Title, one.Marks.Count())), Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
+        Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())), Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
         Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
             .Points.Select(point => string.Concat(point.Place)),
                 Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
@@ -83,7 +83,7 @@ public sealed class CurveTests
         Assert.That(parts.Results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
             Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
         Assert.That((result.Sets[0], result.Decision!.Reference), Is.EqualTo(("800ms", "800ms")));
-        Assert.That(result.Estimates.Select(one => one.VersusBaseline?.Reference).OfType<string>().Distinct(),
+        Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline?.Reference).OfType<string>().Distinct(),
             Is.EqualTo(["800ms"]));
         Assert.That(result.Claims[0].Sentence, Does.Not.Contain("900ms"));
     }
@@ -95,9 +95,9 @@ public sealed class CurveTests
             "sweep: { chunks-affected: [50%], slow-link.extra: [0s, 50ms] }");
         Assert.That(result.Decision, Is.Null);
         Assert.That(result.Curve!.Levels.Select(level => level.Sets.Count), Is.EqualTo([2, 2]));
-        Assert.That(result.Contrasts.Select(one => result.LevelsOf(one.Set).Except(result.LevelsOf(one.Reference))),
+        Assert.That(result.Contrasts.Select(contrast => result.LevelsOf(contrast.Set).Except(result.LevelsOf(contrast.Reference))),
             Is.Not.Empty.And.All.Empty);
-        Assert.That(result.Claims.Select(one => one.Sentence),
+        Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Some.Contains("halted at every level of added link latency with rolling"));
         Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
@@ -111,7 +111,7 @@ public sealed class CurveTests
     {
         string[] causes = ["publication-delay-p50", "finality-p50"], runtime = ["protocol-runtime"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(one => one.Rows[0].Key!.Metric)
+        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric)
             .Select(PeriodMetrics.Plain).Intersect([.. causes, .. runtime]), Is.EqualTo(areShown ? runtime : []));
         if (!areShown) return;
         using StringWriter csv = new();
@@ -126,8 +126,8 @@ public sealed class CurveTests
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
-            .Where(one => one.Section <= Section.Evidence)
-            .SelectMany(one => one.Content.Figures).Select(one => one.Value);
+            .Where(claim => claim.Section <= Section.Evidence)
+            .SelectMany(claim => claim.Content.Figures).Select(value => value.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
         Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
             Is.EqualTo([result.Sets.Count, result.Sets.Count]));

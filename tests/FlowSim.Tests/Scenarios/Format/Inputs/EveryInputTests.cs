@@ -96,10 +96,10 @@ public sealed class EveryInputTests
     {
         using (Assert.EnterMultipleScope())
         {
-            foreach (EntryKey key in EntryPaths.OfTroubles.Where(one => Exception(one.Path) is null))
+            foreach (EntryKey key in EntryPaths.OfTroubles.Where(entryKey => Exception(entryKey.Path) is null))
             {
                 YamlMapping entry = Entry(key);
-                string[] inside = [.. key.Steps.Skip(1).Select(one => one.Field.Key)];
+                string[] inside = [.. key.Steps.Skip(1).Select(step => step.Field.Key)];
                 Compare(key.Path, key.Shape.Schema(isPartial: true), Base("").With(key.Root.Key, Yaml.List(entry)),
                     (keys, value) => keys.With(key.Root.Key, Yaml.List(entry.Put(value, inside))));
             }
@@ -118,13 +118,13 @@ public sealed class EveryInputTests
     [Long]
     public void So_does_each_key_of_an_entry_of_any_list([ValueSource(nameof(ListPaths))] string list)
     {
-        YamlMapping usual = Entries.Where(one => one.Value is not "" && $"{list}.".StartsWith($"{one.Key}.",
+        YamlMapping usual = Entries.Where(entry => entry.Value is not "" && $"{list}.".StartsWith($"{entry.Key}.",
                 StringComparison.Ordinal))
-            .Aggregate(Base($"{list}."), (all, one) => Put(all, one.Key, Yaml.List(Parsed(one.Value))));
+            .Aggregate(Base($"{list}."), (all, pair) => Put(all, pair.Key, Yaml.List(Parsed(pair.Value))));
         Assert.That(Outcome(usual), Does.Not.StartWith("!"));
         using (Assert.EnterMultipleScope())
         {
-            foreach ((string path, JsonNode schema) in KeysOf(Lists().Single(one => one.Path == list))
+            foreach ((string path, JsonNode schema) in KeysOf(Lists().Single(entry => entry.Path == list))
                 // Only a user's own program has procedures.
                 .Where(key => Exception(key.Path) is null && !key.Path.Contains(".procedure"))
                 // An image repeats hundreds of keys.
@@ -193,7 +193,7 @@ public sealed class EveryInputTests
         string unchanged = Outcome(usual);
         (string Value, string Run)? best = null;
         foreach (string sample in Forms(schema).SelectMany(form => form["enum"]?.AsArray().Reverse() ?? [])
-            .Select(word => word!.ToString()).Concat(Samples).Where(one => input.Field.Shape.Takes(Yaml.Word(one))))
+            .Select(word => word!.ToString()).Concat(Samples).Where(text => input.Field.Shape.Takes(Yaml.Word(text))))
         {
             string run = Outcome(write(usual, Yaml.Word(sample)));
             if (best is null || run is not ['!', ..]) best = (sample, run);
@@ -206,8 +206,8 @@ public sealed class EveryInputTests
         // have a cluster.
         if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group" or "cluster"))
             Assert.That(expected, Does.Not.StartWith("!"), path);
-        string name = input.Names.Concat(input.Endings).Where(one => InputList.FindByName(one) == input)
-            .MinBy(one => one.Length)!;
+        string name = input.Names.Concat(input.Endings).Where(text => InputList.FindByName(text) == input)
+            .MinBy(text => text.Length)!;
         Same(expected, $"sets: [{{ name: a, {name}: {value} }}]");
         Same(expected, $"sweep: {{ {path}: [{value}] }}");
         // A study has one schedule for all its sets and conditions.
@@ -258,7 +258,7 @@ public sealed class EveryInputTests
     }
 
     private static IEnumerable<JsonNode> Forms(JsonNode schema) =>
-        (schema["anyOf"]?.AsArray().SelectMany(one => Forms(one!)) ?? []).Append(schema);
+        (schema["anyOf"]?.AsArray().SelectMany(json => Forms(json!)) ?? []).Append(schema);
 
     private static IEnumerable<(string, JsonNode)> Below(string path, JsonNode schema) => Forms(schema)
         .SelectMany(form => form["properties"]?.AsObject() ?? [])

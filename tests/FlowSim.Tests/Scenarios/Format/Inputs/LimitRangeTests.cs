@@ -37,7 +37,7 @@ public sealed partial class LimitRangeTests
             string[] opening = Opening(result);
             string where = $"seed {seed}: {string.Join(' ', opening)}";
             BoundVerdict[] verdicts =
-                [.. sets.Select(set => result.Bounds.Single(one => one.Set == set).Verdict)];
+                [.. sets.Select(set => result.Bounds.Single(bound => bound.Set == set).Verdict)];
             Assert.That(Read(opening, levels), Is.EqualTo(Expected(verdicts)), where);
             Assert.That(Opening(Run(levels, limits)), Is.EqualTo(opening), where);
         }
@@ -111,7 +111,7 @@ public sealed partial class LimitRangeTests
     ];
 
     private static bool BeginsMet(IEnumerable<BoundVerdict> outwards) =>
-        outwards.Where(one => one is not BoundVerdict.Unknown).Take(1).Contains(BoundVerdict.Met);
+        outwards.Where(verdict => verdict is not BoundVerdict.Unknown).Take(1).Contains(BoundVerdict.Met);
 
     /// <summary>What a reader learns of each level; null for nothing.</summary>
     private static BoundVerdict?[] Read(string[] opening, string[] levels)
@@ -124,7 +124,7 @@ public sealed partial class LimitRangeTests
                 : BoundVerdict.Met;
             foreach (Match range in Range().Matches(Regex.Replace(clause, @" \(.*?\)", "")))
             {
-                int[] ends = [.. range.Groups["level"].Captures.Select(one => Array.IndexOf(levels, one.Value))];
+                int[] ends = [.. range.Groups["level"].Captures.Select(capture => Array.IndexOf(levels, capture.Value))];
                 for (int i = ends.Min(); i <= ends.Max(); i++)
                 {
                     Assert.That(told[i], Is.Null, "A level has one verdict.");

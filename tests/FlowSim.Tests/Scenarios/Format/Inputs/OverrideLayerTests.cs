@@ -17,10 +17,10 @@ public sealed class OverrideLayerTests
     [TestCase("crash.count: 2", "faults: [{ crash: { role: consensus, count: 2 }, during: 0s.. }]")]
     [TestCase("faults.crash.share: 0%", "faults: []")]
     [TestCase("faults.crash.count: 0", "faults: none")]
-    public void Two_spellings_of_a_set_have_one_run(string one, string other)
+    public void Two_spellings_of_a_set_have_one_run(string text, string other)
     {
         string[] ids =
-            Ids($"faults: [{Crash}]", $"sets: [{{ name: a }}, {{ name: b, {one} }}, {{ name: c, {other} }}]");
+            Ids($"faults: [{Crash}]", $"sets: [{{ name: a }}, {{ name: b, {text} }}, {{ name: c, {other} }}]");
         Assert.That(ids[1], Is.EqualTo(ids[2]).And.Not.EqualTo(ids[0]));
     }
 
@@ -54,7 +54,7 @@ public sealed class OverrideLayerTests
         string[] keys = [$"faults: [{Crash}]", $"sets: [{{ name: a }}, {{ name: b, {own} }}]"];
         PlannedRun[] runs = Runs([.. keys, $"conditions: [{{ name: c, {other} }}]"]);
         Assert.That(runs[3].Id, Is.EqualTo(runs[1].Id));
-        Assert.That(runs[0].Scenario.Cancelled.Select(one => one.Set), Is.EqualTo(["b"]));
+        Assert.That(runs[0].Scenario.Cancelled.Select(cancelled => cancelled.Set), Is.EqualTo(["b"]));
         Assert.That(Ids([.. keys, $"conditions: [{{ name: c, {other}, overrides-sets: true }}]"])[3],
             Is.EqualTo(runs[2].Id));
     }
@@ -128,7 +128,7 @@ public sealed class OverrideLayerTests
             "conditions: [{ name: c, persist: 9ms }]", "sweep: { uplink: [9Mbps, 1Gbps] }"];
         ScenarioFile file = Load(keys);
         LiveScenario live = new(file, file.Scenarios[0], Plan.Of(file));
-        LiveControl control = live.Controls.Single(one => one.Id == id);
+        LiveControl control = live.Controls.Single(liveControl => liveControl.Id == id);
         Assert.That(live.Draft(new LiveEdits().With(control, "90ms")).Plan.Select(run => run.Id),
             Is.EqualTo(Ids([.. keys, edited])));
     }

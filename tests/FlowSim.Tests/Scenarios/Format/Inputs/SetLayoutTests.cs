@@ -57,7 +57,7 @@ public sealed class SetLayoutTests
     {
         IReadOnlyList<PlannedRun> runs = Planned(table);
         Assert.That(runs.Select(run => run.Set.Name), Is.EqualTo(sets.Split(' ')).IgnoreCase);
-        Assert.That(PlanNotes.Describe(runs).Where(one => one.Contains("sets.csv:")),
+        Assert.That(PlanNotes.Describe(runs).Where(text => text.Contains("sets.csv:")),
             note is null ? Is.Empty : Has.One.Contains(note));
     }
 

@@ -15,9 +15,9 @@ public sealed class SimulatedLevelTests
         ScenarioResult result = Run(Ten, Crashes, "sweep: { crash.share: [0%, 19%, 30%, 34%] }");
         Assert.That(result.Claims[0].Sentence,
             Does.Contain(" at 3 of 10 offline nodes (30%) and above, "));
-        Assert.That(result.Claims.Select(one => one.Sentence),
+        Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
-        Assert.That(result.Findings.Single(one => one.Code is "no-effect").Message,
+        Assert.That(result.Findings.Single(finding => finding.Code is "no-effect").Message,
             Does.Contain("round down to the same 3 of 10 nodes"));
         Assert.That(Stops(result), Is.EqualTo(["0%", "10%", "30%"]));
         Assert.That(result.LevelsOf("share=34%").Single().Value, Is.EqualTo(0.34));
@@ -35,7 +35,7 @@ public sealed class SimulatedLevelTests
     public void Each_set_has_its_own_level(string keys, string sweep, string levels)
     {
         var all = SimulatedLevels.List(Load(AllRoles, keys, $"sweep: {{ {sweep} }}").Scenarios[0]);
-        Assert.That(all.DistinctBy(one => one.Set).Select(one => SweepLabels.Brief(one.Level)).Distinct(),
+        Assert.That(all.DistinctBy(entry => entry.Set).Select(entry => SweepLabels.Brief(entry.Level)).Distinct(),
             Is.EqualTo(levels.Split('|')));
     }
 
@@ -58,7 +58,7 @@ public sealed class SimulatedLevelTests
         Assert.That(result.Answer, Does.Match(@"at outage length 10s, .* at 90s and .* at 300s\.")
             .And.Contain("at 90s and above"));
         Assert.That(Stops(result), Is.EqualTo(["10s", "90s", "300s"]));
-        Assert.That(result.Levels.Select(one => one.Level.Value), Is.All.Null);
+        Assert.That(result.Levels.Select(entry => entry.Level.Value), Is.All.Null);
     }
 
     private static IEnumerable<string> Stops(ScenarioResult result) =>

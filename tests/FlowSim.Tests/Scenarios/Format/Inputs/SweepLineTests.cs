@@ -23,7 +23,7 @@ public sealed class SweepLineTests
         AnswerClaim[] lists = [.. Answer(result).Where(claim => claim.Content.Figures.Any())];
         Assert.That(lists[^1].Sentence, Does.Match($"{span}:\n  a: .* and .*\n  b: .* and "));
         Assert.That(lists, Has.Length.EqualTo(metrics.Length));
-        Assert.That(lists[^1].Content.Figures.Select(figure => figure.Value),
+        Assert.That(lists[^1].Content.Figures.Select(value => value.Value),
             Is.EqualTo(result.Sets.Select(set => result.Find(metrics[^1], set)!.Estimate!.Value)));
     }
 

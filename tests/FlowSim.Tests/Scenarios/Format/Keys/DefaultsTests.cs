@@ -73,10 +73,10 @@ public sealed class DefaultsTests
     [TestCase(Metering, "behaviours: [ { name: fees, sensitivity: 1 } ]", "as-written", 250_000_000, 1_000_000_000)]
     [TestCase(Metering, "behaviours: [ { name: fees, sensitivity: 0 } ]", "as-written", 250_000_000, 0)]
     public void Without_sensitivities_each_behaviour_keeps_its_own(
-        string first, string second, string label, long one, long two) => Assert.That(
+        string first, string second, string label, long number, long two) => Assert.That(
         Plan.Of(Written.Load(Grid(first, second))).Select(run =>
             (run.Set.Name, run.Spec.Upgrade!.Images[1].ForEveryBlock.SensitivityPerBillion)),
-        Is.EqualTo(new[] { ($"one+all+{label}", one), ($"two+all+{label}", two) }));
+        Is.EqualTo(new[] { ($"one+all+{label}", number), ($"two+all+{label}", two) }));
 
     [TestCase(Metering, "if the new rules change 25% of chunks", "0.25")]
     [TestCase("behaviours: [ { name: fees, sensitivity: 1 } ]", "with each behaviour's own sensitivity", "")]

@@ -24,7 +24,7 @@ public sealed class FaultDeclarationTests
     {
         Impairment healthy = new();
         List<string> labels = [];
-        foreach (var property in typeof(Impairment).GetProperties().Where(one => one.CanWrite))
+        foreach (var property in typeof(Impairment).GetProperties().Where(candidate => candidate.CanWrite))
         {
             // A loss of data is part of a crash.
             if (property.Name is nameof(Impairment.Loses)) continue;

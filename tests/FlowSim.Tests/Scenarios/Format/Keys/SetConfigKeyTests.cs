@@ -29,7 +29,7 @@ public sealed class SetConfigKeyTests
         IReadOnlyList<PlannedRun> runs = Plan.Of(file);
         string alone = LoneScenario.TextOf(LoneVariant.Build(file.Files.Root, file.Scenarios[1]));
 
-        Assert.That(runs.Select(run => run.Spec.LiveChanges.Select(one => one.At.TotalSeconds)),
+        Assert.That(runs.Select(run => run.Spec.LiveChanges.Select(change => change.At.TotalSeconds)),
             Is.EqualTo((double[][])[[11], [12], [], [], [11, 13], [12, 13], [13], [13]]));
         Assert.That(runs[2].InputHash, Is.EqualTo(Planned("").InputHash));
         Assert.That(Plan.Of(ScenarioFile.Of("alone.yaml", alone)).Select(run => run.InputHash),

@@ -44,8 +44,8 @@ public sealed class SchemaSpellingTests
                select (key.Item, sample, text),
         ];
         Assert.That(accepted, Has.Length.GreaterThan(1_500 / step), "the walk reached the whole format");
-        IEnumerable<string> refused = accepted.Where(one => ajv.Problem(one.Text) is not null)
-            .GroupBy(one => one.Key, one => one.Sample)
+        IEnumerable<string> refused = accepted.Where(entry => ajv.Problem(entry.Text) is not null)
+            .GroupBy(entry => entry.Key, entry => entry.Sample)
             .Select(same => $"{same.Key.Key} ({same.Key.Shape.Expected}): {string.Join(" | ", same)}");
         Assert.That(string.Join('\n', refused), Is.Empty);
     }
@@ -57,7 +57,7 @@ public sealed class SchemaSpellingTests
     private static string Kind(Field key) => $"{key.Shape.Expected} {key.UnsetWord} {key.MayBeEmpty}";
 
     private static IEnumerable<Field> Fields(YamlShape shape, HashSet<YamlShape> seen) => !seen.Add(shape) ? []
-        : [.. shape.Fields, .. shape.Inner.SelectMany(one => Fields(one, seen))];
+        : [.. shape.Fields, .. shape.Inner.SelectMany(candidate => Fields(candidate, seen))];
 
     private sealed class Renamed(string name, Field key) : Field(name, key.Shape, "", isRequired: false);
 }

@@ -14,9 +14,9 @@ public sealed class ControlTests
             "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% } }",
             "expect: [{ metric: tx-seal-p90:during, max: 1%, than: control }, "
                 + "{ metric: tx-seal-p90:during, max: 900%, than: control }]")).Scenarios[0];
-        Assert.That(SamplePeriods.All(result).Select(one => one.Set), Is.EqualTo(["upgraded"]));
-        Assert.That(result.Findings.Select(one => one.Code), Has.None.AnyOf("not-activated", "plan-deviation"));
-        Assert.That(result.Problems.Where(one => one.Bound is not null).Select(one => one.Bound!.Entry),
+        Assert.That(SamplePeriods.All(result).Select(sample => sample.Set), Is.EqualTo(["upgraded"]));
+        Assert.That(result.Findings.Select(finding => finding.Code), Has.None.AnyOf("not-activated", "plan-deviation"));
+        Assert.That(result.Problems.Where(problem => problem.Bound is not null).Select(problem => problem.Bound!.Entry),
             Is.EqualTo([0]));
     }
 
@@ -38,7 +38,7 @@ public sealed class ControlTests
     {
         ScenarioResult result = Simulate.Yaml(Text(AllRoles, "upgrade-study: { strategies: [hcu], "
             + $"change: {{ chunks-affected: 100% }}, drain: {{ window: 1m }}{more} }}")).Scenarios[0];
-        Assert.That(result.Findings.Select(one => one.Code), Has.None.EqualTo("halt"));
-        Assert.That(result.Divergence!.Arms[0].Cases.Where(one => one.DivergedInWindow), Is.Empty);
+        Assert.That(result.Findings.Select(finding => finding.Code), Has.None.EqualTo("halt"));
+        Assert.That(result.Divergence!.Arms[0].Cases.Where(windowed => windowed.DivergedInWindow), Is.Empty);
     }
 }

@@ -50,7 +50,7 @@ public sealed class EntryPathTests
     {
         PlannedRun Under(string more) => Runs(Script, $"sets: [{{ name: a, {own} }}]",
             $"conditions: [{{ name: c, rollouts.2.from: 29s{more} }}]")[^1];
-        Assert.That(Under("").Scenario.Cancelled.Select(one => one.Set), Is.EqualTo(["a"]));
+        Assert.That(Under("").Scenario.Cancelled.Select(cancelled => cancelled.Set), Is.EqualTo(["a"]));
         Assert.That(Under("").Spec.Upgrade!.Rollouts[1].From.TotalSeconds, Is.LessThan(29));
         Assert.That(Under(", overrides-sets: true").Spec.Upgrade!.Rollouts[1].From.TotalSeconds, Is.EqualTo(29));
     }
@@ -72,7 +72,7 @@ public sealed class EntryPathTests
     {
         ScenarioFile file = Load(Script, "sets: [{ name: a }, { name: b, set-config.at: 7s }]");
         LiveScenario live = new(file, file.Scenarios[0], Plan.Of(file));
-        LiveEdits edits = new LiveEdits().With(live.Controls.Single(one => one.Id is "set-config.at"), "8s");
+        LiveEdits edits = new LiveEdits().With(live.Controls.Single(control => control.Id is "set-config.at"), "8s");
         Assert.That(live.Draft(edits).Plan.Select(run => run.Spec.LiveChanges[0].At.TotalSeconds),
             Is.EqualTo([9, 7, 8]));
     }

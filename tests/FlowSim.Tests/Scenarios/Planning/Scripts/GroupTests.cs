@@ -29,11 +29,11 @@ public sealed class GroupTests
 
         string Names(NodeSet nodes) => $"[{string.Join(", ", Members(nodes).Select(i => grouped.Nodes[i].Name))}]";
 
-        RunSpec Script(string[] one, string[] other, string except) => Runs($"seeds: [{seed}]",
-            Upgrade($"rollouts: [{{ image: v2, from: 5s, of: {one[0]} }}, {{ image: v1, from: 30s, of: {one[1]} }}, "
+        RunSpec Script(string[] texts, string[] other, string except) => Runs($"seeds: [{seed}]",
+            Upgrade($"rollouts: [{{ image: v2, from: 5s, of: {texts[0]} }}, {{ image: v1, from: 30s, of: {texts[1]} }}, "
                 + $"{{ image: v2, from: 12s, of: {{ role: {role}, except: {except} }} }}], "
-                + $"mistakes: [{{ act: stage, image: v2.1, at: 20s, of: {one[2]} }}]"),
-            $"faults: [{{ crash: {one[3]}, during: 18s..22s }}, {{ partition: [{other[0]}, rest], during: 3s..6s }}]",
+                + $"mistakes: [{{ act: stage, image: v2.1, at: 20s, of: {texts[2]} }}]"),
+            $"faults: [{{ crash: {texts[3]}, during: 18s..22s }}, {{ partition: [{other[0]}, rest], during: 3s..6s }}]",
             $"liars: [{{ vote-withholder: {other[1]} }}]",
             $"set-config: [{{ at: 9s, of: {other[2]}, values: {{ cruise-ctl-enabled: false }} }}]")[0].Spec;
     }
@@ -42,8 +42,8 @@ public sealed class GroupTests
     public void A_rollback_reaches_the_canaries_which_differ_by_seed()
     {
         IReadOnlyList<Rollout>[] all = [.. Runs(Seeds, Upgrade(Rollback)).Select(run => run.Spec.Upgrade!.Rollouts)];
-        Assert.That(all.Select(one => Members(one[1].Nodes)), Is.EqualTo(all.Select(one => Members(one[0].Nodes))));
-        Assert.That(all.DistinctBy(one => string.Join(' ', Members(one[0].Nodes))).Count(), Is.GreaterThan(3));
+        Assert.That(all.Select(rollouts => Members(rollouts[1].Nodes)), Is.EqualTo(all.Select(rollouts => Members(rollouts[0].Nodes))));
+        Assert.That(all.DistinctBy(rollouts => string.Join(' ', Members(rollouts[0].Nodes))).Count(), Is.GreaterThan(3));
     }
 
     [Test, Long]
@@ -57,7 +57,7 @@ public sealed class GroupTests
                 + "releases: [{ image: new, at: 0s }], operators: { downtime: 5s, swap-delay: 5s }, "
                 + "mistakes: [{ act: stage, image: new, of: { group: absent }, at: 85s }] }",
             "faults: [{ crash: { group: absent, role: execution, count: 1 }, during: 20s..90s }]")).Scenarios[0];
-        Assert.That(result.Divergence!.Arms[0].Cases.Count(one => one.DivergedInWindow), Is.EqualTo(3));
+        Assert.That(result.Divergence!.Arms[0].Cases.Count(windowed => windowed.DivergedInWindow), Is.EqualTo(3));
     }
 
     [TestCase("role: execution, count: 1", true)]
@@ -66,7 +66,7 @@ public sealed class GroupTests
     public void A_repeated_selector_without_a_name_is_a_caveat(string keys, bool isNoted) => Assert.That(
         PlanCaveats.FindAll([Runs($"faults: [{{ crash: {{ {keys} }}, during: 20s..30s }}]",
                 Upgrade($"mistakes: [{{ act: stage, image: v2, at: 25s, of: {{ {keys} }} }}]"))])
-            .Any(one => one.Cause is "repeated-selector"), Is.EqualTo(isNoted));
+            .Any(caveat => caveat.Cause is "repeated-selector"), Is.EqualTo(isNoted));
 
     [TestCase("share: 40%", "count: 3", 5)]
     [TestCase("count: 2", "nodes: [consensus-001]", 3)]
@@ -74,8 +74,8 @@ public sealed class GroupTests
     [TestCase("group: a, count: 2", "group: b, count: 3", 5)]
     [TestCase("group: a, count: 2", "nodes: [consensus-001]", 3)]
     [TestCase("except: [a]", "group: a, count: 2", 5)]
-    public void Overlapping_crashes_take_different_nodes(string one, string other, int offline) => Assert.That(
-        Runs(Seeds, Crashes(one, other)).Select(run => Offline(run).Distinct().Count()), Has.All.EqualTo(offline));
+    public void Overlapping_crashes_take_different_nodes(string text, string other, int offline) => Assert.That(
+        Runs(Seeds, Crashes(text, other)).Select(run => Offline(run).Distinct().Count()), Has.All.EqualTo(offline));
 
     [Test]
     public void Crashes_that_do_not_collide_keep_their_draws()
@@ -103,11 +103,11 @@ public sealed class GroupTests
     [TestCase("group: a, count: 1", "except: { group: a }", "write 'except: [a]'")]
     [TestCase("group: a, count: 1", "except: [b]", "no node or group 'b'")]
     [TestCase("group: consensus-001, count: 1", "count: 1", "is the name of a node")]
-    public void A_refusal_names_its_cause(string one, string other, string words) => Assert.That(
-        () => Runs(Crashes(one, other)), Throws.TypeOf<ScenarioException>().With.Message.Contains(words));
+    public void A_refusal_names_its_cause(string text, string other, string words) => Assert.That(
+        () => Runs(Crashes(text, other)), Throws.TypeOf<ScenarioException>().With.Message.Contains(words));
 
-    private static string Crashes(string one, string other) =>
-        $"faults: [{{ during: 0s.., crash: {{ {one} }} }}, {{ during: 20s..30s, crash: {{ {other} }} }}]";
+    private static string Crashes(string text, string other) =>
+        $"faults: [{{ during: 0s.., crash: {{ {text} }} }}, {{ during: 20s..30s, crash: {{ {other} }} }}]";
 
     private static int[] Offline(PlannedRun run) => [.. run.Spec.NodeFaults.SelectMany(fault => Members(fault.Nodes))];
 }

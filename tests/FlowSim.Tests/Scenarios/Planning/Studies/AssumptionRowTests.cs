@@ -37,6 +37,6 @@ public sealed class AssumptionRowTests
     [TestCase("a=x a=y b=x", "x or y")]
     [TestCase("a b", null)]
     public void A_value_names_its_sets_if_that_is_short(string values, string? expected) => Assert.That(
-        new PerSet<string>(values.Split(' '), one => one[..1]).Text(one => one.Split('=').ElementAtOrDefault(1)),
+        new PerSet<string>(values.Split(' '), text => text[..1]).Text(text => text.Split('=').ElementAtOrDefault(1)),
         Is.EqualTo(expected));
 }

@@ -74,7 +74,7 @@ public sealed class FlowGoDefaultTests
     public void Each_verifier_restarts_within_its_own_swap_delay()
     {
         RunSpec spec = Hcu("operators: { swap-delay: { uniform: [0s, 200s] } }").Spec;
-        Rollout rollout = spec.Upgrade!.Rollouts.Single(one => one.NotBefore is not null);
+        Rollout rollout = spec.Upgrade!.Rollouts.Single(candidate => candidate.NotBefore is not null);
         double[] seconds =
         [
             .. Enumerable.Range(1, 1_000).SelectMany(seed =>
@@ -101,7 +101,7 @@ public sealed class FlowGoDefaultTests
     public void A_rollout_without_a_length_leaves_time_to_load_the_state()
     {
         PlannedRun run = PlanStudy("mainnet-2025", "strategies: rolling", Tiny)[0];
-        Rollout executors = run.Spec.Upgrade!.Rollouts.Single(one => HasExecutors(one, run.Spec));
+        Rollout executors = run.Spec.Upgrade!.Rollouts.Single(rollout => HasExecutors(rollout, run.Spec));
         Assert.That(executors.WaitsForCatchUp, Is.True);
         Assert.That((run.Scenario.StudyActivation!.Value - executors.From).TotalSeconds, Is.GreaterThan(3 * 610));
     }
@@ -119,8 +119,8 @@ public sealed class FlowGoDefaultTests
     {
         string study = $"strategies: rolling, rollout: {{ over: 2m, {key}";
         PlannedRun run = PlanStudy("mainnet-2025", $"{study} }}", Tiny)[0];
-        Assert.That(run.Spec.Upgrade!.Rollouts.Single(one => HasExecutors(one, run.Spec)).WaitsForCatchUp, Is.True);
-        Assert.That(run.Scenario.StudyAssumptionRows.Select(one => one.Text), Has.Some.Contain("instead of 'over'"));
+        Assert.That(run.Spec.Upgrade!.Rollouts.Single(rollout => HasExecutors(rollout, run.Spec)).WaitsForCatchUp, Is.True);
+        Assert.That(run.Scenario.StudyAssumptionRows.Select(assumption => assumption.Text), Has.Some.Contain("instead of 'over'"));
         Assert.That(() => PlanStudy("mainnet-2025", $"{study}, wait-for: caught-up }}", Tiny),
             Throws.TypeOf<ScenarioException>().With.Message.Contain("2m is too short"));
     }
@@ -145,7 +145,7 @@ public sealed class FlowGoDefaultTests
         IReadOnlyList<PlannedRun> runs = Runs("mainnet-2026", Tiny, "pipeline: { workload: { rate: 0.1 } }",
             "processing: { load-state: 2m }",
             (act is null ? $"duration: 5m\n    {fault}" : Script(act)).Replace("TWO", Two));
-        Stall stall = Measure(runs[0]).Health!.Stalls.Single(one => one.Stage is StalledStage.Sealing);
+        Stall stall = Measure(runs[0]).Health!.Stalls.Single(candidate => candidate.Stage is StalledStage.Sealing);
         Assert.That((stall.IsOpen, stall.Length.TotalSeconds is > 120 and < 160), Is.EqualTo((false, true)));
         Assert.That(PlanNotes.Describe(runs), Has.Some.Contain("only 1 of 3 execution nodes work"));
     }
@@ -165,7 +165,7 @@ public sealed class FlowGoDefaultTests
     {
         PlannedRun run = Hcu($"time-compression: 1, restores: {{ {restores} }}");
         EventScreen screen = EventScreen.OfRestores(run.Spec, Role.Execution, new Window(SimTime.Zero, run.End))!;
-        string note = PlanNotes.Describe([run]).Single(one => one.Contains("restores leave fewer"));
+        string note = PlanNotes.Describe([run]).Single(text => text.Contains("restores leave fewer"));
         Assert.That(int.Parse(Regex.Match(note, @"about (\d+)% of runs").Groups[1].Value, CultureInfo.InvariantCulture),
             Is.EqualTo(Enumerable.Range(1, 1_000).Count(Stalls) / 10.0).Within(5));
 

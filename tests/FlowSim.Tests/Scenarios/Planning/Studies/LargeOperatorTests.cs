@@ -31,7 +31,7 @@ public sealed class LargeOperatorTests
     public void Without_operators_each_node_has_its_own(int consensus, int named) => Assert.That(
         LateSelection.Large(SomeStudy.Runs("strategies: rolling, rollout: { late: { share: 34%, by: 1m } }",
             $"nodes: {{ consensus: {consensus}, collection: 1, execution: 3, verification: 3, access: 1 }}"))
-            .Sum(one => one.All.Count * one.Chance), Is.EqualTo(named));
+            .Sum(operators => operators.All.Count * operators.Chance), Is.EqualTo(named));
 
     [Test]
     public void A_selector_replaces_the_share_of_a_lower_layer_and_survives_the_expansion()
@@ -59,9 +59,9 @@ public sealed class LargeOperatorTests
         PlanText.Write(plan, Plan.Of(ScenarioFile.Load(drawn.Scenario)));
         Assert.That(plan.ToString(), Does.Contain(Sentence));
         Assert.That((drawn.Run().Code, selected.Run().Code), Is.EqualTo((0, 0)));
-        Assert.That(drawn.Result().All("findings").Single(one => one.Text("code") is not "lost-transactions")
+        Assert.That(drawn.Result().All("findings").Single(json => json.Text("code") is not "lost-transactions")
             .Text("message"), Does.StartWith(Sentence));
-        Assert.That(selected.Result().All("findings").Select(one => one.Text("code")), Does.Contain("outage"));
+        Assert.That(selected.Result().All("findings").Select(json => json.Text("code")), Does.Contain("outage"));
     }
 
     private static string Study(string late, string seeds) => "format: 2\nscenarios:\n  - name: tiny\n"

@@ -29,10 +29,10 @@ public sealed class LivenessStudyTests
         Assert.That(many["finalization-stall"], Is.InRange(86_400 - 300, 86_400 + 300));
         Assert.That(new[] { few, many }.Select(run => (run["halted"], run["next-epoch-missed"])),
             Has.All.EqualTo((0d, 0d)));
-        ComposedAnswer statement = ResultText.Of(result);
-        Assert.That(statement.Answer, Does.Match("43%.*: finalization stalled for 24 h, because consensus lost its"));
-        Assert.That(statement.Answer, Does.Not.Match("(?i)nothing stalled"));
-        Assert.That(statement.ListSentences(Section.Assumptions), Has.One.Contains("'time-compression: 1' under")
+        ComposedAnswer answer = ResultText.Of(result);
+        Assert.That(answer.Answer, Does.Match("43%.*: finalization stalled for 24 h, because consensus lost its"));
+        Assert.That(answer.Answer, Does.Not.Match("(?i)nothing stalled"));
+        Assert.That(answer.ListSentences(Section.Assumptions), Has.One.Contains("'time-compression: 1' under")
             .And.One.Contains($"--set {Quote.Argument(few.Key.Set)} --seed 1"));
         Assert.That(many["execution-paused"], Is.Null, "it would be the simulated 10 min");
         Assert.That(result.Divergence!.Arms.SelectMany(arm => arm.Stalls), Is.Empty);
@@ -46,7 +46,7 @@ public sealed class LivenessStudyTests
             $"{Version}, rollout: {{ over: 1d, waves: 1, wait-for: caught-up, phase: staking, late: {{ by: 1d }} }}",
             "nodes: { consensus: 20, collection: 1, execution: 2, verification: 3, access: 1 }", "seeds: [2]",
             LightLoad, "sweep: { late: [25%, 40%] }")).Scenarios.Single();
-        Assert.That(result.Samples.Select(one => one.Runs[0].Find("finalization-stall")!.Value.Censoring),
+        Assert.That(result.Samples.Select(scope => scope.Runs[0].Find("finalization-stall")!.Value.Censoring),
             Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(ResultText.Of(result).ListSentences(Section.Assumptions),
             Has.One.Contains($"--set {Quote.Argument(result.Samples[0].Runs[0].Key.Set)} --seed 2"));
@@ -55,12 +55,12 @@ public sealed class LivenessStudyTests
     [Test, Long]
     public void A_sweep_of_the_phase_has_a_column_for_each()
     {
-        ComposedAnswer statement = ResultText.Of(Result(
+        ComposedAnswer answer = ResultText.Of(Result(
             $"strategies: [rolling], {Compatible}, rollout: {{ roles: [consensus], waves: 1, wait-for: caught-up }}",
             "sweep: { phase: [staking, dkg] }"));
-        Assert.That(statement.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
+        Assert.That(answer.Answer, Does.StartWith("Epoch fallback mode began with phase=dkg")
             .And.Match("phase=staking.*the next epoch started"));
-        Assert.That(statement.Parts.Problems!.Columns.Select(column => column.Heading),
+        Assert.That(answer.Parts.Problems!.Columns.Select(column => column.Heading),
             Is.EqualTo(["phase=staking", "phase=dkg"]));
     }
 
@@ -92,7 +92,7 @@ public sealed class LivenessStudyTests
         Measurement run = result.Samples[0].Runs[0];
         Assert.That((run["next-epoch-missed"], run.Health!.Fallback is not null), Is.EqualTo((missed, missed > 0)));
         Assert.That(run["finalization-stall"], Is.Zero);
-        Assert.That(result.Findings.Select(one => one.Code), Has.None.EqualTo("not-activated"));
+        Assert.That(result.Findings.Select(finding => finding.Code), Has.None.EqualTo("not-activated"));
     }
 
     /// <summary>Half of each role is late, so sealing needs them. No runbook or drain can act for them.</summary>

@@ -19,9 +19,9 @@ public sealed class ObservationPeriodTests
     public void The_window_depends_on_neither_factor_nor_waves(string over, string rollout, string more, int hours)
     {
         (int Waves, string Factor)[] variants = [(1, "1"), (1, "7"), (1, "auto"), (8, "auto"), (3, "auto")];
-        PlannedRun[] runs = [.. variants.Select(one => Runs(Invariant(
-            $"strategies: hcu, rollout: {{ waves: {one.Waves}, over: {over}{rollout} }}, ")
-            + $"time-compression: {one.Factor}, {more}")[0])];
+        PlannedRun[] runs = [.. variants.Select(variant => Runs(Invariant(
+            $"strategies: hcu, rollout: {{ waves: {variant.Waves}, over: {over}{rollout} }}, ")
+            + $"time-compression: {variant.Factor}, {more}")[0])];
         int FactorOf(PlannedRun run) => run.Scenario.Compression?.Factor ?? 1;
         double[] Real(Func<PlannedRun, SimTime> time) =>
             [.. runs.Select(run => time(run).TotalSeconds * FactorOf(run))];
@@ -86,7 +86,7 @@ public sealed class ObservationPeriodTests
             + StoppingVerifiers, Network, LightLoad))
             .Scenarios[0].Divergence!;
         RoleDivergence execution = result.Arms[0].Find(Role.Execution)!;
-        Assert.That(result.Arms[0].Cases.Where(one => one.DivergedInWindow).Select(one => one.Case.Divergence!.At),
+        Assert.That(result.Arms[0].Cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.Case.Divergence!.At),
             Has.All.GreaterThan(result.Window.Until));
         Assert.That((execution.Nodes.Events, execution.Find(CaseKind.Upgrade)!.Diverged.Events), Is.EqualTo((2, 2)));
     }

@@ -84,7 +84,7 @@ public sealed class OneByOneTests
             .Select(step => step.Down.TotalSeconds)];
 
         Assert.That(Gaps(times), Has.Exactly(3).Items.And.All.InRange(420, 540));
-        Assert.That(spec.Upgrade!.Rollouts.Select(one => one is { IsGated: true, SharesGate: true }), Has.All.True);
+        Assert.That(spec.Upgrade!.Rollouts.Select(rollout => rollout is { IsGated: true, SharesGate: true }), Has.All.True);
     }
 
     /// <summary>Compression shortens the soak time, but not the loading of the state.</summary>
@@ -96,7 +96,7 @@ public sealed class OneByOneTests
             $"processing: {{ load-state: {load} }}", "sets: [ { name: careful }, { name: ordinary, upgrade-study: { "
                 + $"rollout: {{ waves: 2, soak: 0s, gate: none{(isCompressed ? ", over: 2d" : "")} }} }} }} ]");
         RunSpec spec = runs[0].Spec;
-        Rollout execution = spec.Upgrade!.Rollouts.Single(one => one.Check is GateCheck.OwnResult);
+        Rollout execution = spec.Upgrade!.Rollouts.Single(rollout => rollout.Check is GateCheck.OwnResult);
         double loading = spec.Processing.LoadState.Value(0) / 1e9, soaking = execution.Waves[0].Soak.TotalSeconds;
         // An idle execution node works for an eighth of the time, so it catches up in a seventh of its time offline.
         double end = execution.From.TotalSeconds + 4 * ((10 + loading) * 8 / 7 + soaking);
@@ -115,9 +115,9 @@ public sealed class OneByOneTests
         GateCheck?[] checks = [null, GateCheck.Exit, GateCheck.OwnResult];
         static GateCheck? CheckOf(Rollout rollout) => rollout.IsGated ? rollout.Check : null;
 
-        Assert.That(rollouts.Select(one => (one.Waves[^1].Soak.TotalSeconds, CheckOf(one))),
+        Assert.That(rollouts.Select(rollout => (rollout.Waves[^1].Soak.TotalSeconds, CheckOf(rollout))),
             Is.EquivalentTo(from soak in (double[])[30, 300] from check in checks select (soak, check)));
-        Assert.That(rollouts.DistinctBy(one => (one.Waves[0].Soak, one.From)), Has.Exactly(2).Items);
+        Assert.That(rollouts.DistinctBy(rollout => (rollout.Waves[0].Soak, rollout.From)), Has.Exactly(2).Items);
         Assert.That(runs.DistinctBy(run => run.Spec.Stop), Has.Exactly(1).Items);
     }
 
@@ -166,5 +166,5 @@ public sealed class OneByOneTests
             .Select(entry => entry.At.TotalSeconds),
     ];
 
-    private static double[] Gaps(double[] times) => [.. times.Zip(times.Skip(1), (one, next) => next - one)];
+    private static double[] Gaps(double[] times) => [.. times.Zip(times.Skip(1), (time, next) => next - time)];
 }

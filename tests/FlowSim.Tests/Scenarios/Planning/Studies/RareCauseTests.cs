@@ -71,7 +71,7 @@ public sealed class RareCauseTests
             SeedStrata strata = run.Scenario.Strata!;
             RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             bool hasCause = metrics.Measure(Simulation.Run(run.Spec, [metrics])).Divergence!.Cases
-                .Any(one => (one.Kind, one.Role) == (strata.Cause.Event, strata.Cause.Role));
+                .Any(nodeCase => (nodeCase.Kind, nodeCase.Role) == (strata.Cause.Event, strata.Cause.Role));
             Assert.That(hasCause, Is.EqualTo(strata.Find(run.Spec.Seed) == Stratum.WithCause), run.Name);
         }
     }
@@ -105,7 +105,7 @@ public sealed class RareCauseTests
         ]));
         using JsonDocument json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
         Assert.That(json.RootElement.GetProperty("scenarios")[0].GetProperty("problems").EnumerateArray()
-            .Select(one => (one.GetProperty("stratum").GetString(), one.GetProperty("ofRuns").GetInt32()))
+            .Select(element => (element.GetProperty("stratum").GetString(), element.GetProperty("ofRuns").GetInt32()))
             .Distinct(), Is.Not.Empty.And.SubsetOf(new[] { ("with-cause", 3), ("without-cause", 1) }));
         string[][] runs = [.. File.ReadLines(Path.Combine(folder, "rare-cause-runs.csv")).Skip(1)
             .Select(line => line.Split(','))];

@@ -19,9 +19,9 @@ internal sealed class ReturningNodeTests
         const string Sweep = "sweep: { offline-for: [48s, 1h] }";
         ulong lastOld = ActivationOf(Runs(study, Nodes, Sweep)[0]) - 1;
         WindowedCase[] returns = Returns(Result(study, Sweep));
-        Assert.That(returns.Select(one => lastOld - one.Case.StateHeight), Is.EqualTo([10, 750]));
-        Assert.That(returns.Select(one => (one.Case.Image, one.Outcome, one.Case.Divergence!.Height)),
-            Is.EqualTo(returns.Select(one => ("new", CaseOutcome.Diverged, one.Case.StateHeight + 1))));
+        Assert.That(returns.Select(windowed => lastOld - windowed.Case.StateHeight), Is.EqualTo([10, 750]));
+        Assert.That(returns.Select(windowed => (windowed.Case.Image, windowed.Outcome, windowed.Case.Divergence!.Height)),
+            Is.EqualTo(returns.Select(windowed => ("new", CaseOutcome.Diverged, windowed.Case.StateHeight + 1))));
     }
 
     [TestCase("", "old", CaseOutcome.NotDiverged)]
@@ -34,7 +34,7 @@ internal sealed class ReturningNodeTests
             + $"restarts: {{ every: upgrade, for: 1m, returns-with: image-on-disk, {One} }}");
         WindowedCase back = Returns(result).Single();
         Assert.That((back.Case.Image, back.Outcome), Is.EqualTo((image, outcome)));
-        WindowedCase last = Cases(result).Last(one => one.Case.Node == back.Case.Node);
+        WindowedCase last = Cases(result).Last(windowed => windowed.Case.Node == back.Case.Node);
         Assert.That((last.Case.Image, last.Outcome), Is.EqualTo(("new", outcome)));
     }
 
@@ -44,11 +44,11 @@ internal sealed class ReturningNodeTests
     {
         ScenarioResult result = Result(
             $"strategies: hcu, {AllChange}, restarts: {{ every: 10s, for: 10m, returns-with: {image}, {One} }}");
-        WindowedCase back = Returns(result).First(one => one.Case.BeganAt > result.Divergence!.PlannedActivation);
+        WindowedCase back = Returns(result).First(windowed => windowed.Case.BeganAt > result.Divergence!.PlannedActivation);
         Assert.That(back.Case.BeganAt - result.Divergence!.PlannedActivation!.Value,
             Is.GreaterThan(SimDuration.FromSeconds(120)));
         Assert.That(back.Outcome, Is.EqualTo(image is "new-image" ? CaseOutcome.Diverged : CaseOutcome.NotDiverged));
-        Assert.That(Cases(result).Where(one => one.Case.BeganAt > back.Case.BeganAt).Select(one => one.Outcome),
+        Assert.That(Cases(result).Where(windowed => windowed.Case.BeganAt > back.Case.BeganAt).Select(windowed => windowed.Outcome),
             Has.None.AnyOf(CaseOutcome.OutsideWindow, CaseOutcome.Censored));
     }
 
@@ -86,8 +86,8 @@ internal sealed class ReturningNodeTests
             FormattableString.Invariant($"upgrade-height: {height}"),
             FormattableString.Invariant($"upgrade-height: {height + 10}"));
         Measurement run = Simulate.Yaml(tenBlocksLate).Scenarios.Single().Samples[0].Runs[0];
-        DivergenceCase[] cases = [.. run.Divergence!.Cases.Where(one => one.Role is Role.Execution)];
-        SimTime FirstOf(CaseKind kind) => cases.Where(one => one.Kind == kind).Min(one => one.BeganAt);
+        DivergenceCase[] cases = [.. run.Divergence!.Cases.Where(nodeCase => nodeCase.Role is Role.Execution)];
+        SimTime FirstOf(CaseKind kind) => cases.Where(nodeCase => nodeCase.Kind == kind).Min(nodeCase => nodeCase.BeganAt);
         Assert.That(FirstOf(CaseKind.Restart), Is.InRange(FirstOf(CaseKind.OldVersion), FirstOf(CaseKind.Upgrade)));
         Assert.That(run.Health!.Waits.Select(wait => wait.Kind),
             Has.Some.EqualTo(WaitKind.SwapDelay).And.None.EqualTo(WaitKind.Outage));
@@ -124,15 +124,15 @@ internal sealed class ReturningNodeTests
             "seeds: [2]")).Scenarios.Single();
 
         Assert.That(Returns(result), Has.Length.EqualTo(1));
-        Assert.That(Cases(result).Select(one => one.Case.Kind), Has.None.EqualTo(CaseKind.OldVersion));
+        Assert.That(Cases(result).Select(windowed => windowed.Case.Kind), Has.None.EqualTo(CaseKind.OldVersion));
     }
 
     private static ScenarioResult Result(string study, params string[] keys) =>
         Simulate.Yaml(Text(study, [.. keys, Nodes, LightLoad])).Scenarios.Single();
 
     private static IEnumerable<WindowedCase> Cases(ScenarioResult result) =>
-        result.Divergence!.Arms.SelectMany(arm => arm.Cases).Where(one => one.Case.Role is Role.Execution);
+        result.Divergence!.Arms.SelectMany(arm => arm.Cases).Where(windowed => windowed.Case.Role is Role.Execution);
 
     private static WindowedCase[] Returns(ScenarioResult result) =>
-        [.. Cases(result).Where(one => one.Case.Kind is CaseKind.Restart)];
+        [.. Cases(result).Where(windowed => windowed.Case.Kind is CaseKind.Restart)];
 }

@@ -59,7 +59,7 @@ public sealed class RollingHarmTests
         var steps = Steps(spec).ToArray();
 
         Assert.That(steps.Select(step => step.Wave), Is.EqualTo(Enumerable.Range(0, nodes)));
-        Assert.That(steps.Zip(steps.Skip(1), (one, next) => (next.Down - one.Down).TotalSeconds),
+        Assert.That(steps.Zip(steps.Skip(1), (step, next) => (next.Down - step.Down).TotalSeconds),
             Has.All.InRange(300, 335));
     }
 

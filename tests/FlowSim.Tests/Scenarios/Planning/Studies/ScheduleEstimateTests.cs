@@ -23,7 +23,7 @@ public sealed class ScheduleEstimateTests
         // The closed form draws the affected chunks again for each event of a node, which adds up to 1%.
         Assert.That(estimate.Share, Is.EqualTo(ClosedForm(every, days)).Within(4).Percent);
         Assert.That(estimate.StandardError, Is.InRange(0.005 * estimate.Share, 0.012 * estimate.Share));
-        Assert.That(estimate.Causes.Select(one => one.Cause), Is.EqualTo((CaseKind[])[cause]));
+        Assert.That(estimate.Causes.Select(share => share.Cause), Is.EqualTo((CaseKind[])[cause]));
     }
 
     /// <summary>A node that is back after the swap delay d is exposed to restores for the backup age less d.</summary>
@@ -47,7 +47,7 @@ public sealed class ScheduleEstimateTests
         Assert.That(estimate.Causes[0].Cause, Is.EqualTo(CaseKind.Join));
         Assert.That(estimate.Causes[0].Share, Is.EqualTo(joiner / 7).Within(4).Percent);
         Assert.That(estimate.Share, Is.EqualTo((6 * restored + joiner) / 7).Within(4).Percent);
-        Assert.That(estimate.Causes.Sum(one => one.Share), Is.EqualTo(estimate.Share).Within(1e-9));
+        Assert.That(estimate.Causes.Sum(causeShare => causeShare.Share), Is.EqualTo(estimate.Share).Within(1e-9));
     }
 
     [Test]
@@ -82,7 +82,7 @@ public sealed class ScheduleEstimateTests
     {
         const string Study = $"strategies: [hcu, rolling], {Restores}";
         string line = EstimateText.Line(EstimateOf(Study)!, "hcu");
-        Assert.That(PlanOf(Study).Split('\n').Where(one => one.Contains("Estimate for")),
+        Assert.That(PlanOf(Study).Split('\n').Where(text => text.Contains("Estimate for")),
             Is.EqualTo((string[])[$"  {line}"]));
 
         using LiveSession session = LiveSessionTests.Open(Text(Study, QuickRestores));
@@ -93,7 +93,7 @@ public sealed class ScheduleEstimateTests
     [Test, Long]
     public void Its_unsafe_orderings_are_those_that_diverge_in_a_run()
     {
-        foreach (Ordering ordering in Ordering.All.Where(one => one.Role == Role.Execution))
+        foreach (Ordering ordering in Ordering.All.Where(candidate => candidate.Role == Role.Execution))
         {
             Assert.That(ScheduleEstimator.IsUnsafe(ordering), Is.EqualTo(
                 OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), ordering) == OrderingOutcome.Diverges),

@@ -83,7 +83,7 @@ public sealed class SporkStudyTests
         ScenarioResult result = Simulate.Yaml(Text("strategies: [spork], change: { chunks-affected: 100% }, "
             + $"spork-preparation: {preparation}s{study}", Tiny, Quick)).Scenarios[0];
         Measurement run = result.Samples[0].Runs[0];
-        Stall stall = run.Health!.Stalls.Single(one => one.Stage is StalledStage.Finalization);
+        Stall stall = run.Health!.Stalls.Single(candidate => candidate.Stage is StalledStage.Finalization);
         RealLength length = RealLengths.Compute(run, stall);
 
         Assert.That(length.Seconds.Value, Is.InRange(preparation + 20, preparation + 80));

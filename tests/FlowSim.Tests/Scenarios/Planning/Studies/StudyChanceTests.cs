@@ -97,7 +97,7 @@ public sealed class StudyChanceTests
         foreach (string shard in (string[])["1/2", "2/2"]) tiny.Run("--shard", shard);
         Assert.That(tiny.Run().Output, Does.Contain("0 runs simulated"));
         Assert.That(Estimate(tiny, "usual"), Is.EqualTo(Recomputed(tiny, "usual", 0.2)).Within(1e-3));
-        Assert.That(tiny.Result().All("limits").Select(one => one.Text("condition")),
+        Assert.That(tiny.Result().All("limits").Select(json => json.Text("condition")),
             Is.Not.Empty.And.All.EqualTo("calm"));
 
         ScenarioFile file = ScenarioFile.Load(tiny.Scenario);
@@ -107,7 +107,7 @@ public sealed class StudyChanceTests
     }
 
     private static double Estimate(Tiny tiny, string set) => tiny.Result().All("estimates")
-        .Single(one => (one.Text("set"), one.Text("metric"), one.Text("condition")) == (set, Metric, "calm"))
+        .Single(json => (json.Text("set"), json.Text("metric"), json.Text("condition")) == (set, Metric, "calm"))
         .GetProperty("estimate").GetProperty("value").GetDouble();
 
     private static double Recomputed(Tiny tiny, string set, double chance)

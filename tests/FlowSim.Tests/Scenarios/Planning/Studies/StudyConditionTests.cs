@@ -32,7 +32,7 @@ public sealed class StudyConditionTests
     public void Each_condition_expands_to_a_scenario_with_the_same_runs()
     {
         string text = AssertSameRuns(Written.Load(Early));
-        Assert.That(Written.Load(text).Scenarios.Select(one => one.Name), Is.EqualTo(["s", "s-early"]));
+        Assert.That(Written.Load(text).Scenarios.Select(scenario => scenario.Name), Is.EqualTo(["s", "s-early"]));
         Assert.That(text, Does.Contain("# The chances are lost"));
     }
 
@@ -48,7 +48,7 @@ public sealed class StudyConditionTests
             "assumed: [ { name: down, because: x, instead: [ { name: long, upgrade-study: { outdated: "
                 + "{ verification: 1 } } } ] } ]",
             "challenge: [down=long, emergency-sealing=on]", "limits: [ { metric: halted, max: 0.5, in: [off] } ]"));
-        Assert.That(Written.Load(AssertSameRuns(file)).Scenarios.Select(one => $"{one.Name} {one.Limits.Count}"),
+        Assert.That(Written.Load(AssertSameRuns(file)).Scenarios.Select(scenario => $"{scenario.Name} {scenario.Limits.Count}"),
             Is.EqualTo(["study 0", "study-down-long 0", "study-off 1", "study-down-long-2 0",
                 "study-emergency-sealing-on 0"]));
         foreach (PlannedRun run in Plan.Of(file))
@@ -78,7 +78,7 @@ public sealed class StudyConditionTests
     public void Every_shipped_study_expands_to_the_same_runs(string path)
     {
         ScenarioFile file = ShippedFile.Load(path);
-        Scenario[] studies = [.. file.Scenarios.Where(one => LoneScenario.Read(file.Files.Root, one.NameInFile)
+        Scenario[] studies = [.. file.Scenarios.Where(scenario => LoneScenario.Read(file.Files.Root, scenario.NameInFile)
             .Find("upgrade-study") is YamlMapping study && study.Find("rare-cause") is null)];
         if (studies.Length > 0) AssertSameRuns(file with { Scenarios = studies });
         else Assert.That(Repository.Text(path), Does.Contain("rare-cause"));
@@ -127,15 +127,15 @@ public sealed class StudyConditionTests
 
     private static string AssertSameRuns(ScenarioFile file)
     {
-        string text = ExpandedFile.TextOf(file, file.Scenarios.Where(one => one.Variant is null));
+        string text = ExpandedFile.TextOf(file, file.Scenarios.Where(scenario => scenario.Variant is null));
         Assert.That(Runs(ScenarioFile.Of(file.Name, text)), Is.EqualTo(Runs(file)));
         return text;
 
-        static (string, int, DivergenceWindow?)[] Runs(ScenarioFile of) =>
+        static (string, int, DivergenceWindow?)[] Runs(ScenarioFile scenarioFile) =>
         [
-            .. from scenario in of.Scenarios
+            .. from scenario in scenarioFile.Scenarios
                from set in scenario.Sets
-               select (Plan.BySeed(scenario, set, isWatched: true)(scenario.Seeds[^1]).Id, scenario.Seeds.Count,
+               select (Plan.BySeed(scenario, set, checksInvariants: true)(scenario.Seeds[^1]).Id, scenario.Seeds.Count,
                    scenario.DivergenceWindow),
         ];
     }

@@ -158,8 +158,8 @@ public sealed class StudyProcedureTests
             + "rollout: { over: 1m }, restarts: { every: 5m }", LightLoad)[0];
         Measurement measured = Simulate(run);
         Assert.That(measured.UnsealedSince is not null, Is.EqualTo(halts));
-        Assert.That(measured.Divergence!.Cases.Where(one => one.Divergence is not null && StructuralZeros.Find(
-                [run.Spec], one.Role, one.Kind, one.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : one.Group)
+        Assert.That(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null && StructuralZeros.Find(
+                [run.Spec], nodeCase.Role, nodeCase.Kind, nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group)
             is not null), Is.Empty);
     }
 
@@ -171,7 +171,7 @@ public sealed class StudyProcedureTests
                 Sizes.Of(text.But(("recovery: runbook", "recovery: { diagnosis: 5m }")), full: text)))
             .Where(run => run.Scenario.Name == name);
         Upgrades.RunbookWorld world = runs.Select(run => new Upgrades.RunbookWorld(run))
-            .First(one => one.Measured["execution-forks"] > 0);
+            .First(runbookWorld => runbookWorld.Measured["execution-forks"] > 0);
         Assert.That(world.Measured["finality-lost"], Is.GreaterThan(300));
         Assert.That(world.Causes.First(), Is.EqualTo(IncidentCause.WrongVersion));
         Assert.That((world.Measured["called-off"], world.Measured["recovery-sporks"]), Is.EqualTo((0, 0)));

@@ -102,7 +102,7 @@ public sealed class StudyRolloutTests
     [Test]
     public void Every_strategy_counts_from_its_activation_and_has_room_for_the_return()
     {
-        string all = string.Join(", ", StrategySetup.All.Select(one => one.Name));
+        string all = string.Join(", ", StrategySetup.All.Select(setup => setup.Name));
         foreach (PlannedRun run in Runs($"strategies: [{all}], rollout: {{ over: 2d, late: {{ by: 1d }} }}"))
         {
             Lateness late = run.Spec.Upgrade!.Late!;

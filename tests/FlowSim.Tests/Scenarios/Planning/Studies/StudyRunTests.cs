@@ -24,8 +24,8 @@ public sealed class StudyRunTests
     {
         DivergenceCase[] cases = [.. Simulate(Runs("strategies: protocol-version, change: { chunks-affected: 100% }, "
             + "rollout: { over: 90s, never: 70% }")[0]).Measured.Divergence!.Cases];
-        Assert.That(cases.Where(one => one is { Role: Role.Execution, Kind: CaseKind.OldVersion }), Is.Not.Empty);
-        Assert.That(cases.Where(one => one.Exposure is not null || one.Divergence is not null), Is.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion }), Is.Not.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase.Exposure is not null || nodeCase.Divergence is not null), Is.Empty);
     }
 
     [TestCase("strategies: rolling, change: { chunks-affected: 100% }")]

@@ -225,10 +225,10 @@ public sealed class TimeCompressionTests
             Is.EqualTo(Factor * run.Scenario.DivergenceWindow!.Until.TotalSeconds).Within(1e-3));
 
         // A staged image starts early, which only a restart can cause under hcu.
-        DivergenceCase early = log.Cases.First(one => one.Divergence?.DetectedAt is not null);
+        DivergenceCase early = log.Cases.First(nodeCase => nodeCase.Divergence?.DetectedAt is not null);
         Assert.That(early.Kind, Is.EqualTo(CaseKind.Restart));
         string[][] rows = [.. File.ReadLines($"{folder}/divergence-cases.csv").Select(line => line.Split(','))];
-        string[] row = rows.First(one => Cell(one, "node") == early.Node && Cell(one, "diverged") is "1");
+        string[] row = rows.First(texts => Cell(texts, "node") == early.Node && Cell(texts, "diverged") is "1");
         // The node diverges around a stall, which keeps its real length. So the factor does not give the story's time.
         Assert.That(Number("diverged-at [s]"),
             Is.EqualTo(RunClock.RealTime(measured, early.Divergence!.At).TotalSeconds).Within(1e-3)

@@ -52,9 +52,9 @@ public sealed class UnfinishedObservationTests
             result = Result(Staged, absence, Regex.Match(advice, "'(duration: .*?)'").Groups[1].Value);
         Assert.That(Finding(result), Is.Null);
         Assert.That(OfNodes.Select(metric => result.Find(metric, result.Sets[0])!.Estimate!)
-            .Select(one => (one.Value, one.Censoring)),
+            .Select(estimate => (estimate.Value, estimate.Censoring)),
             Is.EqualTo(((double[])[0.25, 1, 1, 1, 1]).Select(value => (value, CensoringKind.None))));
-        WindowedCase back = result.Divergence!.Arms[0].Cases.Single(one => one.DivergedInWindow);
+        WindowedCase back = result.Divergence!.Arms[0].Cases.Single(windowed => windowed.DivergedInWindow);
         Assert.That(back.Case.BeganAt, Is.GreaterThan(result.Divergence.Window.Until));
     }
 
@@ -65,7 +65,7 @@ public sealed class UnfinishedObservationTests
             $"expect: [ {{ metric: {Share}, max: 0 }}, {{ metric: diverged-per-upgrade, max: 0 }} ]");
         using Tiny tiny = new(text.Replace("name: study", "name: tiny"));
         Assert.That(tiny.Run().Code, Is.Zero);
-        JsonElement finding = tiny.Result().All("findings").Single(one => one.Text("code") is "early-end");
+        JsonElement finding = tiny.Result().All("findings").Single(json => json.Text("code") is "early-end");
         Assert.That(finding.GetProperty("evidence").Text("cause"), Is.EqualTo("nodes-due-back"));
         Assert.That(Lines("estimates.csv", Share), Has.All.Contains("lower-bound").And.Not.Empty);
         Assert.That(Lines("all-runs.csv", "hcu"), Has.All.Contains(Share));
@@ -83,7 +83,7 @@ public sealed class UnfinishedObservationTests
     {
         ScenarioResult result = Result(study, fault);
         Assert.That(Finding(result)!.Message, Does.Not.Contain("diverge"));
-        Assert.That(result.Estimates.Where(one => one.Metric is Share).Select(one => one.Estimate!.Censoring),
+        Assert.That(result.Estimates.Where(estimate => estimate.Metric is Share).Select(metricEstimate => metricEstimate.Estimate!.Censoring),
             Is.EqualTo([CensoringKind.None]));
     }
 
@@ -181,7 +181,7 @@ public sealed class UnfinishedObservationTests
     }
 
     private static ResultFinding? Finding(ScenarioResult result) =>
-        result.Findings.SingleOrDefault(one => one.Code is "early-end");
+        result.Findings.SingleOrDefault(finding => finding.Code is "early-end");
 
     private static ScenarioResult Result(string study, params string[] keys) =>
         Simulate.Yaml(Text(study, [Nodes, .. keys, LightLoad])).Scenarios.Single();

@@ -48,10 +48,10 @@ public sealed class UnsafeOrderingsTests
         {
             RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews);
             Measurement measured = observer.Measure(Simulation.Run(run.Spec, [observer]));
-            nodes.AddRange(measured.Divergence!.Cases.Where(one => one.Role == Role.Execution)
-                .GroupBy(one => one.Node).Select(node => (
-                    node.Any(one => OutcomeOf(one, run, measured) == OrderingOutcome.Diverges),
-                    node.Any(one => one.Divergence is not null))));
+            nodes.AddRange(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Role == Role.Execution)
+                .GroupBy(nodeCase => nodeCase.Node).Select(node => (
+                    node.Any(nodeCase => OutcomeOf(nodeCase, run, measured) == OrderingOutcome.Diverges),
+                    node.Any(nodeCase => nodeCase.Divergence is not null))));
         }
 
         Assert.That(nodes.Select(node => node.Diverged).Distinct().Count(), Is.EqualTo(2));
@@ -117,9 +117,9 @@ public sealed class UnsafeOrderingsTests
             + $"waves: 1, over: 1m }}, restores: {{ every: 1h, backup-age: 2m }}, rare-cause: {{ {ByWeight} }}, "
             + StoppingVerifiers, Tiniest, QuickRestores, "seeds: 1..5")).Scenarios[0].RareCause!;
         ulong[][] seeds = [.. risks.Samples.Select(sample => sample.Runs.Select(run => run.Seed).ToArray())];
-        Assert.That(seeds.SelectMany(one => one).Where(seed => seed < SeedScreening.Stride),
+        Assert.That(seeds.SelectMany(seed => seed).Where(seed => seed < SeedScreening.Stride),
             Is.EquivalentTo((ulong[])[1, 2, 3, 4, 5]));
-        Assert.That(seeds.Where(one => one.Max() >= SeedScreening.Stride), Is.Not.Empty.And.All.Length.EqualTo(1));
+        Assert.That(seeds.Where(seed => seed.Max() >= SeedScreening.Stride), Is.Not.Empty.And.All.Length.EqualTo(1));
         Assert.That(seeds, Has.Length.EqualTo(risks.Screening!.Strata.Count));
 
         StratumRisk total = risks.Find("hcu", Stratum.Total, RiskOutcome.Halt)!;
@@ -158,13 +158,13 @@ public sealed class UnsafeOrderingsTests
             .Sum(line => double.Parse(line.Split(',')[4], CultureInfo.InvariantCulture)), Is.EqualTo(1).Within(1e-8));
     }
 
-    private static OrderingOutcome OutcomeOf(DivergenceCase one, PlannedRun run, Measurement measured)
+    private static OrderingOutcome OutcomeOf(DivergenceCase nodeCase, PlannedRun run, Measurement measured)
     {
         SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
         SimTime announcement = ExpectedStarts.AnnouncementOf(run);
-        SimTime state = one.Group!.Value.IsStateOld == true ? SimTime.Min(one.BeganAt, announcement) : activation;
+        SimTime state = nodeCase.Group!.Value.IsStateOld == true ? SimTime.Min(nodeCase.BeganAt, announcement) : activation;
         return OrderingOutcomes.Run(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
-            ExpectedStarts.EventOf(one.Kind), one.BeganAt, one.Group.Value.IsImageNew, state, announcement,
+            ExpectedStarts.EventOf(nodeCase.Kind), nodeCase.BeganAt, nodeCase.Group.Value.IsImageNew, state, announcement,
             activation));
     }
 }

@@ -22,20 +22,20 @@ public sealed class BriefPlanTests
         for (int round = 0; round < Sizes.Of(40, full: 160); round++)
         {
             Node[] fleet = RandomFleet(random);
-            RunbookRequest order = OrderOf(files, fleet, StrategyRunbook.All[round % StrategyRunbook.All.Count].Name);
+            RunbookRequest request = OrderOf(files, fleet, StrategyRunbook.All[round % StrategyRunbook.All.Count].Name);
             FleetSchedule plan;
             try
             {
-                plan = order.Plan;
+                plan = request.Plan;
             }
             catch (ScenarioException)
             {
-                Assert.That(order.Strategy.Name, Is.AnyOf("hcu", "protocol-version"), "others take every fleet");
+                Assert.That(request.Strategy.Name, Is.AnyOf("hcu", "protocol-version"), "others take every fleet");
                 continue;
             }
 
             if (plan.Steps.Count == 0) continue;
-            AssertAgreement(fleet, order, Resolve(files, order)[0].Spec, $"round {round}");
+            AssertAgreement(fleet, request, Resolve(files, request)[0].Spec, $"round {round}");
             seen.UnionWith(plan.Steps.Select(step => step.Kind.ToString()));
             if (plan.IsDowngrade) seen.Add("downgrade");
             if (plan.KeptNewer.Any()) seen.Add("newer");
@@ -63,9 +63,9 @@ public sealed class BriefPlanTests
     public void An_early_verifier_is_named_although_it_does_not_revert(string strategy, int checks)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
-        Assert.That(order.Plan.Nodes(StepKind.Revert), Is.Empty);
-        Assert.That(VersionChecks.Select(order, order.Plan).Select(check => check.Text),
+        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
+        Assert.That(request.Plan.Nodes(StepKind.Revert), Is.Empty);
+        Assert.That(VersionChecks.Select(request, request.Plan).Select(check => check.Text),
             Has.Exactly(checks).StartsWith("verificationB"));
     }
 
@@ -73,9 +73,9 @@ public sealed class BriefPlanTests
     public void A_runbook_asks_for_backups_and_an_alarm_before_a_recovery_needs_them(string strategy)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), strategy);
-        Assert.That(new BriefSheet(order, []).Make().Step("Back up").Who, Does.Contain("execution and verification"));
-        Assert.That(new BriefSheet(order, []).Make().Step("Watch sealing").Otherwise, Does.Contain("2 min"));
+        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), strategy);
+        Assert.That(new BriefSheet(request, []).Make().Step("Back up").Who, Does.Contain("execution and verification"));
+        Assert.That(new BriefSheet(request, []).Make().Step("Watch sealing").Otherwise, Does.Contain("2 min"));
     }
 
     [Test]
@@ -91,7 +91,7 @@ public sealed class BriefPlanTests
     public void A_halt_of_outdated_nodes_is_not_said_to_end_by_itself()
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
+        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), "protocol-version");
         Measurement resumed = new(new RunKey("s", "a", 1),
             [new MetricValue(RecoveryMetrics.Outages.Name, 0), new MetricValue(RecoveryMetrics.RepairedNodes.Name, 0)],
             new DurationHistogram(), new ViewSeries(1, []));
@@ -99,7 +99,7 @@ public sealed class BriefPlanTests
         Assert.That(Evidence(new FaultyVersion()), Does.EndWith("No alert led to the repair."));
 
         string Evidence(Cause cause) =>
-            new FailureCause(cause, []).Row(order, new(order.Strategy.Rehearsals(order).First(), [resumed]))[^1];
+            new FailureCause(cause, []).Row(request, new(request.Strategy.Rehearsals(request).First(), [resumed]))[^1];
     }
 
     /// <summary>The versions that each node starts in a run, after its current one.</summary>
@@ -115,13 +115,13 @@ public sealed class BriefPlanTests
     public void Only_the_nodes_in_the_table_restart(string strategy, string usual, string others, string expected)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
-        RunSpec spec = Resolve(files, order)[0].Spec;
+        RunbookRequest request = OrderOf(files, FleetOf(usual, others), strategy, minutes: 2);
+        RunSpec spec = Resolve(files, request)[0].Spec;
         Starts starts = new();
         Simulation.Run(spec, [starts]);
-        Assert.That(string.Join("; ", starts.Seen.GroupBy(start => start.Node).Where(own => own.Count() > 1)
-            .Select(own => $"{spec.Nodes[own.Key].Name}: "
-                + string.Join(' ', own.Skip(1).Select(start => spec.Upgrade!.Images[start.Image].Version)))
+        Assert.That(string.Join("; ", starts.Seen.GroupBy(start => start.Node).Where(group => group.Count() > 1)
+            .Select(group => $"{spec.Nodes[group.Key].Name}: "
+                + string.Join(' ', group.Skip(1).Select(start => spec.Upgrade!.Images[start.Image].Version)))
             .Order(StringComparer.Ordinal)), Is.EqualTo(expected));
     }
 
@@ -131,20 +131,20 @@ public sealed class BriefPlanTests
     public void A_script_waits_for_the_same_block_in_the_runbook_and_the_scenario(string name, int block, int offset)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
-        order = order with
+        RunbookRequest request = OrderOf(files, FleetOf("0.49.0", ""), "hcu") with { Height = 1500 };
+        request = request with
         {
-            Timing = VerifierTiming.Candidates(order).Single(one => one.Name == name),
+            Timing = VerifierTiming.Candidates(request).Single(timing => timing.Name == name),
         };
-        Assert.That(Duties.List(order)[2],
+        Assert.That(Duties.List(request)[2],
             Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
-        Assert.That(new BriefSheet(order, []).Make().Step("Start the restart script").Command,
+        Assert.That(new BriefSheet(request, []).Make().Step("Start the restart script").Command,
             Does.EndWith($" finalized {block} && RESTART"));
         Assert.That(Blocks("as-planned"), Is.EqualTo(450 + offset).Within(1));
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
-        long? Blocks(string scenario) => order.Strategy.Rehearsals(order)
-            .Single(one => one.Name == scenario).Upgrade.Rollouts[0].NotBefore;
+        long? Blocks(string scenario) => request.Strategy.Rehearsals(request)
+            .Single(candidate => candidate.Name == scenario).Upgrade.Rollouts[0].NotBefore;
     }
 
     [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]
@@ -182,9 +182,9 @@ public sealed class BriefPlanTests
     public void Flavours_of_the_target_are_upgraded()
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, FleetOf("0.50.0",
+        RunbookRequest request = OrderOf(files, FleetOf("0.50.0",
             "consensusA=v0.50.0-without-adx consensusB=v0.50.0-arm"), "protocol-version");
-        Assert.That((order.Plan.Steps.Count, order.Inventory.IsDone), Is.EqualTo((0, true)));
+        Assert.That((request.Plan.Steps.Count, request.Inventory.IsDone), Is.EqualTo((0, true)));
     }
 
     [TestCase("executionA=0.49.0", "0.50.0")]
@@ -225,18 +225,18 @@ public sealed class BriefPlanTests
             Throws.TypeOf<ScenarioException>().With.Message.Contains(cause));
     }
 
-    private static void AssertAgreement(Node[] fleet, RunbookRequest order, RunSpec spec, string round)
+    private static void AssertAgreement(Node[] fleet, RunbookRequest request, RunSpec spec, string round)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
         Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.FirstOf(i).Version!.ToString())),
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
 
-        Sheet sheet = new BriefSheet(order, []).Make();
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(order);
+        Sheet sheet = new BriefSheet(request, []).Make();
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request);
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)
         {
-            if (order.Plan.Steps[column - 1].Turns is { } turns)
+            if (request.Plan.Steps[column - 1].Turns is { } turns)
             {
                 // In a downgrade, each node waits only for the one before.
                 printed.AddRange(sheet.Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1)
@@ -248,7 +248,7 @@ public sealed class BriefPlanTests
             string times = string.Join(' ', Regex.Matches(table[2][column], @"\d\d:\d\d").Select(time => time.Value)
                 .Distinct());
             // Batches end when their nodes have caught up, so a scenario has only their start.
-            if (order.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
+            if (request.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
             foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
             {
                 string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value
@@ -258,7 +258,7 @@ public sealed class BriefPlanTests
             }
         }
 
-        Assert.That(printed, Is.EquivalentTo(Simulated(spec, order.Strategy.MomentIn(order))), round);
+        Assert.That(printed, Is.EquivalentTo(Simulated(spec, request.Strategy.MomentIn(request))), round);
         if (upgrade.Strategy is not HeightCoordinatedUpgrade) return;
 
         // Real nodes compare their whole tag with the boundary that the page names.
@@ -337,14 +337,14 @@ public sealed class BriefPlanTests
             $"{node.Name},{NodesFormat.NameOf(node.Role)},100,us-east-1,{node.Operator},"
                 + $"{node.Version}{node.Flavour}\n")));
         var inventory = Inventory.Read(files.PathOf("nodes.csv"), to);
-        StrategyRunbook playbook = StrategyRunbook.All.Single(one => one.Name == strategy);
-        return new RunbookRequest(inventory, playbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
+        StrategyRunbook runbook = StrategyRunbook.All.Single(candidate => candidate.Name == strategy);
+        return new RunbookRequest(inventory, runbook.For(inventory), SimDuration.FromSeconds(60 * minutes), Noon, null,
             "mainnet-2025", 1);
     }
 
     /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
-    private static IReadOnlyList<PlannedRun> Resolve(Written files, RunbookRequest order) => Plan.Of(files.With("s.yaml",
-        RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", order.Strategy.Rehearsals(order))).Load());
+    private static IReadOnlyList<PlannedRun> Resolve(Written files, RunbookRequest request) => Plan.Of(files.With("s.yaml",
+        RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request))).Load());
 
     private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);
 

@@ -51,14 +51,14 @@ public sealed class BriefProcedureTests
     public void A_plan_that_halts_gets_a_warning_and_a_tested_remedy()
     {
         using Written files = Fleet("0.49.0");
-        RunbookRequest order = Order(files.PathOf("nodes.csv"), "at-height");
-        RunbookResult[] halted = [new(order.Strategy.Rehearsals(order)[0], [Run("at-height", "as-planned")])];
-        Assert.That(new BriefVerdict(order, halted).Warning,
+        RunbookRequest request = Order(files.PathOf("nodes.csv"), "at-height");
+        RunbookResult[] halted = [new(request.Strategy.Rehearsals(request)[0], [Run("at-height", "as-planned")])];
+        Assert.That(new BriefVerdict(request, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
-        FailureCause trouble = FailureCause.FindAll(order, halted).Single(one => one.Trial(order) is not null);
-        RunbookScenario trial = trouble.Trial(order)!;
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", [trial]));
-        Assert.That(trouble.Row(order, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
+        FailureCause trouble = FailureCause.FindAll(request, halted).Single(cause => cause.Trial(request) is not null);
+        RunbookScenario trial = trouble.Trial(request)!;
+        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", [trial]));
+        Assert.That(trouble.Row(request, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
             Does.Match("With the repair after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
     }
 
@@ -120,32 +120,32 @@ public sealed class BriefProcedureTests
     public void An_upgrade_in_or_shortly_before_the_DKG_gets_a_warning(double hoursToEpochEnd, bool warns)
     {
         DateTime at = new(2027, 1, 13, 14, 0, 0);
-        RunbookRequest order = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
-        order = order with { At = at, Epoch = EpochAhead.Ending(at.AddHours(hoursToEpochEnd), order.Lengths) };
-        Assert.That(Draft(order).Summary.Any(line => line.Text.Contains("'committed'")), Is.EqualTo(warns));
+        RunbookRequest request = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
+        request = request with { At = at, Epoch = EpochAhead.Ending(at.AddHours(hoursToEpochEnd), request.Lengths) };
+        Assert.That(Draft(request).Summary.Any(line => line.Text.Contains("'committed'")), Is.EqualTo(warns));
     }
 
     [Test]
     public void Many_operators_do_not_push_the_steps_off_the_first_page()
     {
-        RunbookRequest order = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
-        IReadOnlyList<SheetPart> parts = Draft(order).Parts;
-        SheetPart own = parts.Single(part => part.Question is "Which nodes are yours?");
-        Assert.That((parts[0].Table.Count, own.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
-        Assert.That(own.Table.Skip(1), Is.EqualTo(Duties.List(order).Skip(Duties.Heads)));
+        RunbookRequest request = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
+        IReadOnlyList<SheetPart> parts = Draft(request).Parts;
+        SheetPart sheetPart = parts.Single(part => part.Question is "Which nodes are yours?");
+        Assert.That((parts[0].Table.Count, sheetPart.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
+        Assert.That(sheetPart.Table.Skip(1), Is.EqualTo(Duties.List(request).Skip(Duties.Heads)));
     }
 
-    private static Sheet Draft(RunbookRequest order) =>
-        new BriefSheet(order, []).Make();
+    private static Sheet Draft(RunbookRequest request) =>
+        new BriefSheet(request, []).Make();
 
     private static RunbookRequest Order(string list, string procedure)
     {
-        RunbookRequest order = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0], SimDuration.FromSeconds(60), null, null,
+        RunbookRequest request = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0], SimDuration.FromSeconds(60), null, null,
             "mainnet-2026", 1);
-        return order.Affecting("", "100%") with
+        return request.Affecting("", "100%") with
         {
             Height = 1500,
-            Chosen = VerifierTiming.Candidates(order).Single(one => Suggestions.IsSame(one.Name, procedure)),
+            Chosen = VerifierTiming.Candidates(request).Single(timing => Suggestions.IsSame(timing.Name, procedure)),
         };
     }
 
@@ -159,9 +159,9 @@ public sealed class BriefProcedureTests
     private static Measurement Run(string procedure, string variant, string verifiers = "0.49.0")
     {
         using Written files = Fleet(verifiers);
-        RunbookRequest order = Order(files.PathOf("nodes.csv"), procedure);
-        IReadOnlyList<RunbookScenario> all = [.. order.Strategy.Rehearsals(order), .. EmergencyCases.Rehearsals(order)];
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv", all));
+        RunbookRequest request = Order(files.PathOf("nodes.csv"), procedure);
+        IReadOnlyList<RunbookScenario> all = [.. request.Strategy.Rehearsals(request), .. EmergencyCases.Rehearsals(request)];
+        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", all));
         return new RunbookWorld(Plan.Of(files.Load()).Single(run => run.Scenario.Name == variant)).Measured;
     }
 }

@@ -45,8 +45,8 @@ public sealed class BriefStepTests
     [Test]
     public void Nobody_stands_by_to_set_a_flag_that_is_set()
     {
-        RunbookRequest order = Drain with { EmergencySealing = true };
-        Assert.That(Step(order, "Decide") + Step(order, "Bypass old verifiers"),
+        RunbookRequest request = Drain with { EmergencySealing = true };
+        Assert.That(Step(request, "Decide") + Step(request, "Bypass old verifiers"),
             Does.Not.Contain("stands by"));
     }
 
@@ -80,8 +80,8 @@ public sealed class BriefStepTests
         }
     }
 
-    private static Sheet Draft(RunbookRequest order) =>
-        new BriefSheet(order, []).Make();
+    private static Sheet Draft(RunbookRequest request) =>
+        new BriefSheet(request, []).Make();
 
-    private static string Step(RunbookRequest order, string name) => Draft(order).Step(name).Text;
+    private static string Step(RunbookRequest request, string name) => Draft(request).Step(name).Text;
 }

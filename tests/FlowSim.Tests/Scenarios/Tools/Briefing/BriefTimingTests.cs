@@ -23,8 +23,8 @@ public sealed class BriefTimingTests
 
         Preparations Of(int window, DateTime epochEnd)
         {
-            RunbookRequest order = OrderOf(window);
-            return new Preparations(order with { Epoch = EpochAhead.Ending(epochEnd, order.Lengths) }, order.Clusters);
+            RunbookRequest request = OrderOf(window);
+            return new Preparations(request with { Epoch = EpochAhead.Ending(epochEnd, request.Lengths) }, request.Clusters);
         }
     }
 }

@@ -60,10 +60,10 @@ public sealed class BriefVersionTests
         Assert.That(FormattableString.Invariant($"{code} {text}"), Does.Match(said));
     }
 
-    private static Sheet Finished(RunbookRequest order)
+    private static Sheet Finished(RunbookRequest request)
     {
         Measurement healthy = new(new RunKey("s", "a", 1), [], new DurationHistogram(), new ViewSeries(1, []));
-        return new BriefSheet(order, [new(new("as-planned", "") { Length = SimDuration.Zero }, [healthy])]).Make();
+        return new BriefSheet(request, [new(new("as-planned", "") { Length = SimDuration.Zero }, [healthy])]).Make();
     }
 
     private static Written Snapshot(string least, int height)

@@ -78,12 +78,12 @@ internal sealed class CheckingOperators : IProbe, IDisposable
     /// <summary>Starts or continues a node's check, and returns whether it has just passed.</summary>
     private bool IsHealthy(int node)
     {
-        if (!running.TryGetValue(node, out (RunningCheck Check, bool HadRejected) one))
-            running[node] = one = (new RunningCheck(nodes[node], now), nodes[node].HasRejected);
-        if (one.Check.OutputBy(now) is not { } output) return false;
-        one.Check.Dispose();
+        if (!running.TryGetValue(node, out (RunningCheck Check, bool HadRejected) entry))
+            running[node] = entry = (new RunningCheck(nodes[node], now), nodes[node].HasRejected);
+        if (entry.Check.OutputBy(now) is not { } output) return false;
+        entry.Check.Dispose();
         running.Remove(node);
-        Readings.Add(new(spec.Nodes[node].Name, output.Split('\n')[0], one.HadRejected, nodes[node].HasRejected));
+        Readings.Add(new(spec.Nodes[node].Name, output.Split('\n')[0], entry.HadRejected, nodes[node].HasRejected));
         return Readings[^1].IsHealthy;
     }
 

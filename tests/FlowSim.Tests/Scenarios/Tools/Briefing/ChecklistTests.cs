@@ -16,7 +16,7 @@ public sealed class ChecklistTests
         SheetStep[] steps = [.. sheet.Steps()];
         Assert.That(steps.SelectMany(step => (string[])[step.Who, step.Action, step.Expected, step.Otherwise]),
             Has.None.Empty);
-        Assert.That(steps.Select(step => step.Command).Where(one => one is NodeScripts.Settings or "sh settings.sh"),
+        Assert.That(steps.Select(step => step.Command).Where(command => command is NodeScripts.Settings or "sh settings.sh"),
             Is.EqualTo([NodeScripts.Settings, "sh settings.sh"]));
         Assert.That(steps.Where(step => step.Expected.StartsWith("HEALTHY", StringComparison.Ordinal))
             .Select(step => step.Command), Has.All.EqualTo(NodeScripts.State));

@@ -17,9 +17,9 @@ public sealed class FailingReleaseTests
     public void A_verifier_that_rejects_a_chunk_stops_the_rollout(int seed)
     {
         List<CheckingOperators.Reading> readings = Stopped(Rollout(Rejecting, "verification", 4, 5, seed));
-        Assert.That(readings.Where(one => one.HasRejected && one.IsHealthy), Is.Empty);
-        Assert.That(readings.First(one => one.HadRejected).Stops, Is.True);
-        Assert.That(readings.Where(one => one.Stops && !one.HasRejected), Is.Empty);
+        Assert.That(readings.Where(reading => reading.HasRejected && reading.IsHealthy), Is.Empty);
+        Assert.That(readings.First(reading => reading.HadRejected).Stops, Is.True);
+        Assert.That(readings.Where(reading => reading.Stops && !reading.HasRejected), Is.Empty);
     }
 
     /// <summary>Such a verifier has the same counters as one that has rejected a chunk, and never prints HEALTHY.
@@ -31,7 +31,7 @@ public sealed class FailingReleaseTests
         using CheckingOperators operators = new(run.Spec, busyWith: 1);
         operators.Follow(run);
         Assert.That((operators.HaveStopped, operators.Passes > 1), Is.EqualTo((false, true)));
-        Assert.That(operators.Readings.Where(one => one.IsHealthy && !one.AsksForLog), Is.Empty);
+        Assert.That(operators.Readings.Where(reading => reading.IsHealthy && !reading.AsksForLog), Is.Empty);
     }
 
     /// <summary>The nodes follow by synchronization. Three of them would halt finalization.</summary>

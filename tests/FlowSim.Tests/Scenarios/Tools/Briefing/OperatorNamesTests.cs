@@ -167,18 +167,18 @@ public sealed class OperatorNamesTests
         EpochAhead keys = new(noon.AddMinutes(2), noon.AddHours(2), noon.AddHours(8));
         string list = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"))
             .Replace("-without-adx", "-without-netgo-without-adx");
-        foreach ((StrategyRunbook playbook, string nodes, long window, EpochAhead? epoch) in
-            from playbook in StrategyRunbook.All
+        foreach ((StrategyRunbook strategy, string nodes, long window, EpochAhead? epoch) in
+            from runbook in StrategyRunbook.All
             from nodes in (string[])[list, Regex.Replace(list, @"(?<=execution-1,.*)0\.49\.0", "0.50.0")]
             from epoch in (EpochAhead?[])[null, keys, keys with { IsFallback = true }]
             from window in epoch is null ? (long[])[600, 2 * 86_400] : [600]
-            select (playbook, nodes, window, epoch))
+            select (runbook, nodes, window, epoch))
         {
             var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
-            RunbookRequest order = new(inventory, playbook.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
+            RunbookRequest request = new(inventory, strategy.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
                 "mainnet-2025", 1);
-            if (epoch is null) order = order with { Timing = VerifierTiming.Drain };
-            SheetText.Write(text, new BriefSheet(order, [])
+            if (epoch is null) request = request with { Timing = VerifierTiming.Drain };
+            SheetText.Write(text, new BriefSheet(request, [])
                 .Make());
         }
 
@@ -192,8 +192,8 @@ public sealed class OperatorNamesTests
     {
         string text = NodeScripts.TextOf(NodeScripts.Check) + NodeScripts.TextOf(NodeScripts.Watch);
         Assert.That(Regex.Matches(text, @"\b[a-z]+(_[a-z]+){2,}|(?<=\bask )[a-z-]+").Select(match => match.Value)
-            .Except(OfScripts.Select(one => one.Name)), Is.Empty);
-        Assert.That(OfScripts.Where(one => !text.Contains(one.Name)), Is.Empty);
+            .Except(OfScripts.Select(entry => entry.Name)), Is.Empty);
+        Assert.That(OfScripts.Where(entry => !text.Contains(entry.Name)), Is.Empty);
     }
 
     [Test]
@@ -209,7 +209,7 @@ public sealed class OperatorNamesTests
         AssertListed(lines[1], "watch", [.. NodeFlags.Select(flag => flag with { Name = $"--{flag.Name}" })]);
         Assert.That(Assigned(lines[2]), Is.EquivalentTo(Constants.Select(constant => constant.Name)));
         Assert.That(Assigned(lines[5]).Prepend(Regex.Match(lines[4], @"\w+\.cdc").Value),
-            Is.EqualTo(OfViewTime.Select(one => one.Name)));
+            Is.EqualTo(OfViewTime.Select(entry => entry.Name)));
 
         static IEnumerable<string> Assigned(string line) =>
             Regex.Matches(line, @"([\w-]+)=").Select(match => match.Groups[1].Value);
@@ -219,8 +219,8 @@ public sealed class OperatorNamesTests
     [Test, Long]
     public void Tune_names_what_exists()
     {
-        Assert.That(ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Select(one => one.Field.Key),
-            Is.EquivalentTo(NodeFlags.Concat(Constants).Select(one => one.Name)));
+        Assert.That(ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Select(setting => setting.Field.Key),
+            Is.EquivalentTo(NodeFlags.Concat(Constants).Select(flag => flag.Name)));
         using Written files = new Written().With("s.yaml", """
             format: 2
             scenarios:
@@ -238,7 +238,7 @@ public sealed class OperatorNamesTests
         string[] names = NamesIn(Output(files,
             "run", files.PathOf("s.yaml"), "--details", "--workers", "1", "--out", files.PathOf("results")), "run");
         Assert.That(names.Select(name => name.TrimStart('-')),
-            Is.SubsetOf(NodeFlags.Concat(Constants).Select(one => one.Name))
+            Is.SubsetOf(NodeFlags.Concat(Constants).Select(flag => flag.Name))
                 .And.Contain("cruise-ctl-max-view-duration"));
     }
 
@@ -255,7 +255,7 @@ public sealed class OperatorNamesTests
     /// </summary>
     private static void AssertListed(string text, string verb, (string Name, string File, int Line)[] listed)
     {
-        Assert.That(NamesIn(text, verb).Except(listed.Select(one => one.Name)), Is.Empty);
+        Assert.That(NamesIn(text, verb).Except(listed.Select(entry => entry.Name)), Is.Empty);
         foreach ((string name, string file, int line) in listed)
             Assert.That(Unescaped(text), Does.Contain(name), $"{file}:{line} is listed, but not printed");
         foreach ((string tool, string[] flags) in Required)
@@ -272,7 +272,7 @@ public sealed class OperatorNamesTests
                 + @"|\b[a-z]+(-[a-z]\w*){2,}|\b[A-Za-z]+_\w+(\.cdc)?|\b[A-Za-z][a-z]+([A-Z][a-z]+)+\b|\bK[PID]\b")
             .Select(match => match.Value).Except(
             [
-                .. CommandLine.Verbs.Subcommands.Single(one => one.Name == verb).Options
+                .. CommandLine.Verbs.Subcommands.Single(command => command.Name == verb).Options
                     .Select(option => option.Name),
                 .. MetricCatalogue.All.Select(metric => metric.Name), "FlowSim",
                 // Placeholders for the operator's values.

@@ -56,11 +56,11 @@ public sealed class RestartRuleTests
         using CheckingOperators operators = new(run.Spec);
         Measurement measured = operators.Follow(run);
         double longest = RunStalls.FindAll(measured).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
-        CheckingOperators.Reading[] others = [.. operators.Readings.Where(one => !one.IsHealthy)];
+        CheckingOperators.Reading[] others = [.. operators.Readings.Where(reading => !reading.IsHealthy)];
         TestContext.Out.WriteLine(FormattableString.Invariant(
             $"{counts.Sum()} nodes, {operators.Readings.Count} checks, longest stall {longest:0} s"));
         TestContext.Out.WriteLine(string.Join('\n', others.AsEnumerable()));
-        Assert.That(others.Where(one => one.Stops), Is.Empty);
+        Assert.That(others.Where(reading => reading.Stops), Is.Empty);
         Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.Older.Count()));
         Assert.That(new RunbookResult(planned, [measured]).Stopped, Is.Zero);
         Assert.That(longest, Is.LessThan(RunStall.Minute));
@@ -124,7 +124,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
-        RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug]).Single(one => one.Stopped.Count > 0).Trial(fleet.Order)!;
+        RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug]).Single(cause => cause.Stopped.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
@@ -206,7 +206,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         RunbookScenario trial =
-            FailureCause.FindAll(fleet.Order, []).Select(one => one.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
+            FailureCause.FindAll(fleet.Order, []).Select(cause => cause.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 
@@ -266,11 +266,11 @@ public sealed class RestartRuleTests
     private static Func<string, string> Upgraded(string names) =>
         row => Regex.Replace(row, $"(?<=^({names}).*)0.49.0", "0.50.0");
 
-    private static IReadOnlyList<YamlNode> RolloutsOf(RunbookScenario rehearsal) =>
-        rehearsal.Upgrade.Written([], "", RunbookScenario.Text).Find("rollouts")!.Each;
+    private static IReadOnlyList<YamlNode> RolloutsOf(RunbookScenario scenario) =>
+        scenario.Upgrade.Written([], "", RunbookScenario.Text).Find("rollouts")!.Each;
 
-    private static RunbookScenario Governed(RunbookScenario rehearsal, string act) =>
-        rehearsal with { Upgrade = rehearsal.Upgrade with { Governance = [Parse(act)] } };
+    private static RunbookScenario Governed(RunbookScenario scenario, string act) =>
+        scenario with { Upgrade = scenario.Upgrade with { Governance = [Parse(act)] } };
 
     private static YamlNode Parse(string text) => YamlText.Parse(InputFile.Of("test", Encoding.UTF8.GetBytes(text)));
 }

@@ -22,18 +22,18 @@ public sealed class RollingPlanTests
     public void A_working_day_gives_a_runbook_and_a_study_of_one_plan()
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
-        RollingTimes times = NodeByNode.TimesOf(order)!;
-        RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(order, times, "flowsim")).Load())[0].Spec;
+        RunbookRequest request = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
+        RollingTimes times = NodeByNode.TimesOf(request)!;
+        RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(request, times, "flowsim")).Load())[0].Spec;
         Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.Some.Contains("verifiers do not share it"));
-        foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, order, "as-planned").Spec])
+        foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, request, "as-planned").Spec])
         {
             AssertIsPlan(times.Plan, spec);
             Assert.That(spec.Pipeline!.Execution.Ledger, Is.EqualTo(FlowSim.Executing.LedgerPlace.InProcess));
         }
 
-        Assert.That(order.Plan.End, Is.InRange(Minutes(470), Minutes(480)));
-        Assert.That(string.Concat(TurnsOf(order).Select(row => row[2])), Is.EqualTo("abcabca"));
+        Assert.That(request.Plan.End, Is.InRange(Minutes(470), Minutes(480)));
+        Assert.That(string.Concat(TurnsOf(request).Select(row => row[2])), Is.EqualTo("abcabca"));
     }
 
     /// <summary>At 2.5 chunks per second, 4/p chunks take 27 min for 0.1%, and 267 min for 0.01%.</summary>
@@ -44,30 +44,30 @@ public sealed class RollingPlanTests
     public void The_soak_follows_from_the_share_and_the_window(int window, long share, int soak, string said)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, 3, window) with { BugShare = share };
-        Assert.That(order.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
-        Assert.That(string.Join(' ', BriefSheet.Reach(order).Select(line => line.Text)), Does.Match(said));
+        RunbookRequest request = OrderOf(files, 3, window) with { BugShare = share };
+        Assert.That(request.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
+        Assert.That(string.Join(' ', BriefSheet.Reach(request).Select(line => line.Text)), Does.Match(said));
     }
 
     [TestCase(30, 120, "as-planned"), TestCase(30, 0, "slow-starts"), TestCase(14 * 24 * 60, 0, "as-planned"), Long]
     public void The_trace_keeps_the_printed_order_and_the_soak(int window, int loading, string scenario)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, 3, window);
-        if (loading > 0) order = order with { LoadState = SimDuration.FromSeconds(loading) };
-        RunSpec spec = RunOf(files, order, scenario).Spec;
+        RunbookRequest request = OrderOf(files, 3, window);
+        if (loading > 0) request = request with { LoadState = SimDuration.FromSeconds(loading) };
+        RunSpec spec = RunOf(files, request, scenario).Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
         (string Node, double Stop, double Start)[] turns = trace.Of(Role.Execution);
-        double soak = order.Plan.InTurns!.Turns!.Plan!.Soak.TotalSeconds / order.Factor;
-        Assert.That(order.Factor > 1, Is.EqualTo(window > 240));
-        Assert.That(turns.Select(one => one.Node), Is.EqualTo(TurnsOf(order).Select(row => row[1])));
+        double soak = request.Plan.InTurns!.Turns!.Plan!.Soak.TotalSeconds / request.Factor;
+        Assert.That(request.Factor > 1, Is.EqualTo(window > 240));
+        Assert.That(turns.Select(turn => turn.Node), Is.EqualTo(TurnsOf(request).Select(row => row[1])));
         Assert.That(trace.Of(Role.Verification), Has.Length.EqualTo(3));
-        double[] next = [.. turns.Skip(1).Select(one => one.Stop), trace.Of(Role.Verification)[0].Stop];
+        double[] next = [.. turns.Skip(1).Select(turn => turn.Stop), trace.Of(Role.Verification)[0].Stop];
         Assert.That(turns.Zip(next, (turn, stop) => stop - turn.Start), Has.All.GreaterThan(loading + soak));
         if (loading == 0) return;
-        Assert.That(turns.Select(one => Morning.AddSeconds(one.Stop - turns[0].Stop)
-            .ToString("HH:mm", CultureInfo.InvariantCulture)), Is.EqualTo(TurnsOf(order).Select(row => row[3])));
+        Assert.That(turns.Select(turn => Morning.AddSeconds(turn.Stop - turns[0].Stop)
+            .ToString("HH:mm", CultureInfo.InvariantCulture)), Is.EqualTo(TurnsOf(request).Select(row => row[3])));
     }
 
     /// <summary>The second bug strikes only the first node, and only during the second node's turn.</summary>
@@ -75,11 +75,11 @@ public sealed class RollingPlanTests
     public void A_result_that_differs_stops_the_rollout(int fromHeight, int upgraded)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, 4, 30);
-        RunbookScenario planned = order.Strategy.Rehearsals(order)[0];
+        RunbookRequest request = OrderOf(files, 4, 30);
+        RunbookScenario planned = request.Strategy.Rehearsals(request)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
             ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
-        files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
+        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
@@ -101,16 +101,16 @@ public sealed class RollingPlanTests
     public void A_downgrade_distrusts_the_abandoned_version()
     {
         using Written files = new();
-        RunbookRequest order = Downgrade(files);
-        Assert.That(RunOf(files, order, NodeByNode.Bug).Spec.Upgrade!.Images.Where(image => image.Bugs.Count > 0)
+        RunbookRequest request = Downgrade(files);
+        Assert.That(RunOf(files, request, NodeByNode.Bug).Spec.Upgrade!.Images.Where(image => image.Bugs.Count > 0)
             .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
-        Assert.That(string.Concat(TurnsOf(order).Select(row => row[0])), Is.EqualTo("1233"));
-        SheetPart first = Draft(order).Parts[0];
+        Assert.That(string.Concat(TurnsOf(request).Select(row => row[0])), Is.EqualTo("1233"));
+        SheetPart first = Draft(request).Parts[0];
         Assert.That((first.Question, first.Steps[0].Command),
             Is.EqualTo((RollingSteps.CompareFirst, NodeScripts.State)));
         Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
-        Assert.That(new FaultyVersion().Remedy(order), Does.StartWith("0.51.0 has a bug."));
-        Assert.That(string.Concat(RepairSteps.For(order).Select(term => term.Text)),
+        Assert.That(new FaultyVersion().Remedy(request), Does.StartWith("0.51.0 has a bug."));
+        Assert.That(string.Concat(RepairSteps.For(request).Select(term => term.Text)),
             Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root.*Use 0.50.0"));
     }
 
@@ -126,10 +126,10 @@ public sealed class RollingPlanTests
     public void The_runbook_says_if_its_soak_cannot_protect_the_network(int executors, string upgraded, int warnings)
     {
         using Written files = new();
-        RunbookRequest order = OrderOf(files, executors, 480);
+        RunbookRequest request = OrderOf(files, executors, 480);
         string path = files.PathOf("nodes.csv");
         File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), $"(?<={upgraded},.*)0.49.0", "0.50.0"));
-        Assert.That(Draft(order with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
+        Assert.That(Draft(request with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
             Has.Exactly(warnings).Contains("may not prevent a halt"));
     }
 
@@ -145,20 +145,20 @@ public sealed class RollingPlanTests
     private static void AssertIsPlan(RollingPlan plan, RunSpec spec)
     {
         Rollout[] rollouts =
-            [.. spec.Upgrade!.Rollouts.Where(one => spec.Nodes[one.Nodes.Members[0]].Role == Role.Execution)];
-        Assert.That(rollouts.Select(one => (one.Check, one.SoaksAfterCatchUp)),
+            [.. spec.Upgrade!.Rollouts.Where(rollout => spec.Nodes[rollout.Nodes.Members[0]].Role == Role.Execution)];
+        Assert.That(rollouts.Select(rollout => (rollout.Check, rollout.SoaksAfterCatchUp)),
             Has.All.EqualTo((GateCheck.OwnResult, true)));
-        Assert.That(rollouts.SelectMany(one => one.Waves).Select(wave => wave.Soak),
+        Assert.That(rollouts.SelectMany(rollout => rollout.Waves).Select(wave => wave.Soak),
             Is.EqualTo(spec.Nodes.Where(node => node.Role == Role.Execution).Select(_ => plan.Soak)));
     }
 
     private static SimDuration Minutes(int count) => SimDuration.FromSeconds(60 * count);
 
-    private static Sheet Draft(RunbookRequest order) =>
-        new BriefSheet(order, []).Make();
+    private static Sheet Draft(RunbookRequest request) =>
+        new BriefSheet(request, []).Make();
 
-    private static IEnumerable<IReadOnlyList<string>> TurnsOf(RunbookRequest order) =>
-        Draft(order).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);
+    private static IEnumerable<IReadOnlyList<string>> TurnsOf(RunbookRequest request) =>
+        Draft(request).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);
 
     private static RunbookRequest Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
 
@@ -170,7 +170,7 @@ public sealed class RollingPlanTests
         [
             "id,role,region,operator,version", "c,consensus,us-east-1,a,0.50.0", "l,collection,us-east-1,a,0.50.0",
             $"r,access,us-east-1,a,{others}",
-            .. "abc".Select(own => $"v{own},verification,us-east-1,{own},{others}"),
+            .. "abc".Select(letter => $"v{letter},verification,us-east-1,{letter},{others}"),
             .. Enumerable.Range(0, executors).Select(i =>
                 FormattableString.Invariant($"e{i},execution,us-east-1,{"abc"[3 * i / executors]},{version}")),
         ]));
@@ -178,15 +178,15 @@ public sealed class RollingPlanTests
             Morning, null, "mainnet-2026", 1);
     }
 
-    private static PlannedRun RunOf(Written files, RunbookRequest order, string scenario) => Plan.Of(files.With("s.yaml",
-            RunbookScenario.FileOf(order, "flowsim", "nodes.csv", order.Strategy.Rehearsals(order))).Load())
+    private static PlannedRun RunOf(Written files, RunbookRequest request, string scenario) => Plan.Of(files.With("s.yaml",
+            RunbookScenario.FileOf(request, "flowsim", "nodes.csv", request.Strategy.Rehearsals(request))).Load())
         .Single(run => run.Scenario.Name == scenario);
 
-    private static RunbookResult OutcomeOf(Written files, RunbookRequest order, string scenario)
+    private static RunbookResult OutcomeOf(Written files, RunbookRequest request, string scenario)
     {
-        PlannedRun run = RunOf(files, order, scenario);
+        PlannedRun run = RunOf(files, request, scenario);
         RunObserver metrics = new(run.Key, run.Spec, run.Scenario.WarmupViews);
-        return new RunbookResult(order.Strategy.Rehearsals(order)[0],
+        return new RunbookResult(request.Strategy.Rehearsals(request)[0],
             [RunCompletion.CompleteAlone(run, metrics.Measure(Simulation.Run(run.Spec, [metrics])))]);
     }
 
@@ -197,7 +197,7 @@ public sealed class RollingPlanTests
         private readonly List<(NodeSpec Node, double Stop, double Start)> upgrades = [];
 
         public (string Node, double Stop, double Start)[] Of(Role role) =>
-            [.. upgrades.Where(one => one.Node.Role == role).Select(one => (one.Node.Name, one.Stop, one.Start))];
+            [.. upgrades.Where(upgrade => upgrade.Node.Role == role).Select(upgrade => (upgrade.Node.Name, upgrade.Stop, upgrade.Start))];
 
         public void On(in TraceEvent entry)
         {

@@ -21,7 +21,7 @@ internal sealed class RunbookFleet : IDisposable
             .Select(row => $"{edit?.Invoke(row) ?? row},{Regions[random.Next(5)]},op{random.Next(operators)}")
             .Prepend("id,role,weight,version,region,operator")));
         Order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
-            StrategyRunbook.All.Single(one => one.Name == strategy),
+            StrategyRunbook.All.Single(runbook => runbook.Name == strategy),
             SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Checked();
     }
 
@@ -34,7 +34,7 @@ internal sealed class RunbookFleet : IDisposable
         .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
 
     public RunbookScenario Scenario(string name = "as-planned") =>
-        Order.Strategy.Rehearsals(Order).Single(one => one.Name == name);
+        Order.Strategy.Rehearsals(Order).Single(scenario => scenario.Name == name);
 
     public PlannedRun Planned(RunbookScenario scenario) =>
         Plan.Of(files.With("s.yaml", RunbookScenario.FileOf(Order, "flowsim", "nodes.csv", [scenario])).Load())[0];
@@ -69,14 +69,14 @@ internal sealed class RunbookFleet : IDisposable
             switch (entry.Notice)
             {
                 case Notice.Stopped when absent.Add(node):
-                    int together = absent.Count(one => spec.Nodes[one].Role == role);
+                    int together = absent.Count(number => spec.Nodes[number].Role == role);
                     Most[role] = Math.Max(Most.GetValueOrDefault(role), together);
                     break;
                 case Notice.Finalized final when role != Role.Execution:
                     Reached(node, final.Block.Height, ref finalized);
                     break;
-                case Notice.Executed own:
-                    Reached(node, own.Result.Height, ref executed);
+                case Notice.Executed ownExecuted:
+                    Reached(node, ownExecuted.Result.Height, ref executed);
                     break;
                 case Notice.ServiceEventEmitted { Event: ServiceEvent.Activation }:
                     ReturnsAtAnnouncement ??= Returns;
@@ -84,10 +84,10 @@ internal sealed class RunbookFleet : IDisposable
             }
         }
 
-        private void Reached(int node, Height own, ref ulong network)
+        private void Reached(int node, Height height, ref ulong network)
         {
-            network = Math.Max(network, own.Value);
-            if (own.Value + 2 >= Math.Min(network, finalized) && absent.Remove(node)) Returns++;
+            network = Math.Max(network, height.Value);
+            if (height.Value + 2 >= Math.Min(network, finalized) && absent.Remove(node)) Returns++;
         }
     }
 }

@@ -136,7 +136,7 @@ internal sealed class ScriptedNode(Role role)
             height < FirstSealed - 1_000 ? null : SealAt(height, Math.Min(height - 7, Sealed)),
         "read-seals" => NextSeal(),
         "read-results" => ResultOf(long.Parse(data["block"]!.ToString(), null)),
-        "list-configs" => ListOf(SettingsOf(role).Union(Settings.Select(one => one.Key))),
+        "list-configs" => ListOf(SettingsOf(role).Union(Settings.Select(setting => setting.Key))),
         "get-config" => System.Text.RegularExpressions.Regex.Unescape(Settings[(string)data!]!.ToJsonString()),
         "set-config" => Set(data.AsObject().Single()),
         _ => throw new InvalidOperationException($"the script sent {command}"),

@@ -106,10 +106,10 @@ public sealed class CheckSafetyTests
     {
         Check check = Of(20, seed => [("finality-p50", 2), ("lost-views", 50 + seed)],
             seed => [("finality-p50", seed % 5 < 3 ? 2.5 : 1.5), ("lost-views", 1)], decides: "finality-p50");
-        Assert.That(check.Moved.Select(one => (one.Metric.Name, one.VerdictKind)),
+        Assert.That(check.Moved.Select(change => (change.Metric.Name, change.VerdictKind)),
             Is.EqualTo(new[] { ("finality-p50", VerdictKind.Undecided), ("lost-views", VerdictKind.Better) }));
         Assert.That(CheckText.Answer(check), Does.Contain("; inconclusive: ").And.Not.Contain("better"));
-        Assert.That(CheckText.Moved(check, most: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
+        Assert.That(CheckText.Moved(check, max: 0)!.Rows.Single()[2], Does.StartWith("finality-p50"));
     }
 
     [Test]

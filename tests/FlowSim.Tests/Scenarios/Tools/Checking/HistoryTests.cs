@@ -97,7 +97,7 @@ internal sealed class HistoryTests : AcceptedNight
         DateOnly night = new(2026, 12, 27);
         Parallel.For(0, 4, i => new HistoryFolder(Folder).Add(night,
             [new HistoryEntry.Checked(FormattableString.Invariant($"s{i}"), "a", "b", 0, null, [])]));
-        Assert.That(new HistoryFolder(Folder).Add(night, [])[^1].Scenarios.Select(one => one.Order),
+        Assert.That(new HistoryFolder(Folder).Add(night, [])[^1].Scenarios.Select(scenario => scenario.Order),
             Is.EquivalentTo((long[])[3, 4, 5, 6]));
     }
 
@@ -118,7 +118,7 @@ internal sealed class HistoryTests : AcceptedNight
         (code, output, _) = Check("--night", "2026-12-28", "--new-seeds", "1");
         Assert.That(code, Is.EqualTo(ExitCode.Ok));
         string folder = Path.Combine(Night.Results, "s");
-        JsonNode rate = NewSeedTests.Json(folder, "pooled").First(one => (string)one["set"]! is "slow");
+        JsonNode rate = NewSeedTests.Json(folder, "pooled").First(json => (string)json["set"]! is "slow");
         (int runs, int unfinished) = ((int)rate["runs"]!, (int)rate["unfinished"]!);
         Assert.That((runs + unfinished, (int)rate["unknown"]!), Is.EqualTo((6, unfinished)));
         Assert.That((double)rate["high"]!, Is.EqualTo(Proportion.Anytime(unfinished, 6, 0).High));

@@ -73,7 +73,7 @@ internal sealed class PooledNightTests : AcceptedNight
         Assert.That((string?)JsonNode.Parse(Text("check.json"))!["answer"], Does.StartWith(opening));
         Assert.That(Text("../s.html"), Does.Contain($"Check of {Date(28)}: {opening}"));
         var junit = XDocument.Parse(Text("check.xml"));
-        Assert.That(junit.Descendants("system-out").Select(one => one.Value), Has.Exactly(2).StartWith(halts));
+        Assert.That(junit.Descendants("system-out").Select(element => element.Value), Has.Exactly(2).StartWith(halts));
         Assert.That(junit.Descendants("failure"), Is.Empty);
     }
 

@@ -67,7 +67,7 @@ public sealed class OpenMetricsTests
 
     [Test]
     public void No_series_has_two_samples_at_one_time() => Assert.That(
-        samples.Select(one => $"{one.Name} {string.Join(',', one.Labels)} {one.At}").ToHashSet(),
+        samples.Select(sample => $"{sample.Name} {string.Join(',', sample.Labels)} {sample.At}").ToHashSet(),
         Has.Count.EqualTo(samples.Length));
 
     [Test]
@@ -79,7 +79,7 @@ public sealed class OpenMetricsTests
             Is.EquivalentTo((string[])["chain=\"cluster-0-0\" 3", "chain=\"cluster-0-1\" 3"]));
 
         string[] ChainsOf(string role) => [.. Select("consensus_hotstuff_cur_view", role)
-            .DistinctBy(one => string.Join(',', one.Labels)).Select(one => one.Labels[^1])];
+            .DistinctBy(sample => string.Join(',', sample.Labels)).Select(sample => sample.Labels[^1])];
     }
 
     /// <summary>Views count from 1, and this node enters nearly each of them.</summary>
@@ -96,7 +96,7 @@ public sealed class OpenMetricsTests
     public void An_offline_node_has_only_up_and_counts_from_zero_afterwards()
     {
         const string Node = "role=consensus num=004";
-        Assert.That(Select("up", Node).Take(7).Select(one => one.Value), Is.EqualTo((double[])[1, 1, 0, 0, 1, 1, 1]));
+        Assert.That(Select("up", Node).Take(7).Select(sample => sample.Value), Is.EqualTo((double[])[1, 1, 0, 0, 1, 1, 1]));
         Assert.That(Select("consensus_hotstuff_cur_view", Node), Has.Length.EqualTo(Select("up", Node).Length - 2));
         Assert.That(Last("consensus_compliance_finalized_blocks_total", Node).Single(),
             Is.LessThan(Last("consensus_compliance_finalized_height", Node).Single() - 10));
@@ -136,12 +136,12 @@ public sealed class OpenMetricsTests
     {
         string[] labels = [.. $"network=small/base/1 {selector}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(label => Regex.Replace(label, "=(.*)", "=\"$1\""))];
-        return [.. samples.Where(one => one.Name == metric && labels.All(label => one.Labels.Contains(label)))];
+        return [.. samples.Where(sample => sample.Name == metric && labels.All(label => sample.Labels.Contains(label)))];
     }
 
     /// <summary>The last value of each series.</summary>
     private double[] Last(string metric, string selector) => [.. Select(metric, selector)
-        .GroupBy(one => string.Join(',', one.Labels)).Select(series => series.Last().Value)];
+        .GroupBy(sample => string.Join(',', sample.Labels)).Select(series => series.Last().Value)];
 
     private sealed record Sample(string Name, string[] Labels, double Value, string At);
 }

@@ -51,11 +51,11 @@ public sealed class RateMetricTests
         foreach (RatePerCase rate in RateMetrics.Main)
         {
             string cases = $"execution-{rate.Column}";
-            CsvRow[] own = [.. printed.Where(row => row.Has("metric", rate.Metric.Name))];
-            Assert.That(own.Select(Key),
+            CsvRow[] rows = [.. printed.Where(row => row.Has("metric", rate.Metric.Name))];
+            Assert.That(rows.Select(Key),
                 Is.EquivalentTo(groups.Where(all => Sum(all, cases) > 0).Select(all => all.Key)));
-            Assert.That(own.Sum(row => row.Number("events")), Is.Positive, cases);
-            foreach (CsvRow row in own)
+            Assert.That(rows.Sum(row => row.Number("events")), Is.Positive, cases);
+            foreach (CsvRow row in rows)
             {
                 IEnumerable<CsvRow> same = groups[Key(row)];
                 (double events, double total) = (Sum(same, $"{cases}-diverged"), Sum(same, cases));
@@ -104,7 +104,7 @@ public sealed class RateMetricTests
             .Replace("every: 5m", "every: 4m")
             + $"    sweep: {{ backup-age: [1m, 90s] }}\n    decides: [{Rejoin}]\n");
         string output = tiny.AsTyped("run", "--workers", "1").Output;
-        CsvRow row = Rates(tiny).Single(one => one.Has("metric", Rejoin) && one.Has("backup-age", "60"));
+        CsvRow row = Rates(tiny).Single(csvRow => csvRow.Has("metric", Rejoin) && csvRow.Has("backup-age", "60"));
         CsvRow[] runs = [.. CsvRow.Read(tiny.Derived, AllRunsCsv.File).Where(run => run.Has("backup-age", "60"))];
         double rate = Sum(runs, "execution-rejoins-diverged") / Sum(runs, "execution-rejoins");
         Assert.That(Sum(runs, "execution-rejoins-censored"), Is.Positive.And.EqualTo(row.Number("censored")));
@@ -133,9 +133,9 @@ public sealed class RateMetricTests
 
         JsonElement result = tiny.Result();
         // No node joins, so that rate is unknown.
-        Assert.That(result.All("expectations").Select(one => one.GetProperty("missed").GetInt32()),
+        Assert.That(result.All("expectations").Select(json => json.GetProperty("missed").GetInt32()),
             Is.EqualTo([0, 6]));
-        Assert.That(result.All("limits").Select(one => one.Text("set")), Has.Some.StartsWith("rolling"));
+        Assert.That(result.All("limits").Select(json => json.Text("set")), Has.Some.StartsWith("rolling"));
         JsonElement pooled = result.GetProperty("divergenceRates").All("arms")[0].All("roles")
             .Single(role => role.Text("role") is "execution").GetProperty("perRejoin");
         Assert.That(pooled.GetProperty("total").GetDouble(), Is.EqualTo(Rates(tiny)[0].Number("total")));
@@ -204,7 +204,7 @@ public sealed class RateMetricTests
         string folder = Path.GetDirectoryName(tiny.Scenario)!;
         using JsonDocument check = JsonDocument.Parse(
             File.ReadAllText(Directory.GetFiles(folder, CheckFiles.Json, SearchOption.AllDirectories).Single()));
-        JsonElement moved = check.RootElement.All("moved").Single(one => one.Text("metric") is "diverged-per-rejoin");
+        JsonElement moved = check.RootElement.All("moved").Single(json => json.Text("metric") is "diverged-per-rejoin");
         Assert.That(now, Is.GreaterThan(before));
         Assert.That((moved.GetProperty("before").GetDouble(), moved.GetProperty("tonight").GetDouble()),
             Is.EqualTo((before, now)).Within(1e-6));

@@ -19,7 +19,7 @@ internal static class FitRun
     public static IgnoredAs[] Ignored(MeasuredData data)
     {
         data.Observations(0.8);
-        return [.. data.Use.Ignored.Select(one => one.Reason)];
+        return [.. data.Use.Ignored.Select(ignoredData => ignoredData.Reason)];
     }
 
     public static FitResult Of(Written files, string[] data, InputFile profile, int seeds = 2, string? flags = null,
@@ -51,9 +51,9 @@ internal static class FitRun
         var all = (YamlMapping)YamlText.Parse(profile);
         static string NameOf(YamlNode entry) => ((YamlScalar)((YamlMapping)entry).Find("name")!).Text;
         YamlNode[] assumed = [.. all.Find("assumed")!.Each.Cast<YamlMapping>()
-            .Select(one => one.With("instead", new YamlList(one.At, [.. one.Find("instead")!.Each.Where(
-                other => kept.Contains($"{NameOf(one)}={NameOf(other)}"))])))
-            .Where(one => !one.Find("instead")!.SaysNothing)];
+            .Select(mapping => mapping.With("instead", new YamlList(mapping.At, [.. mapping.Find("instead")!.Each.Where(
+                other => kept.Contains($"{NameOf(mapping)}={NameOf(other)}"))])))
+            .Where(mapping => !mapping.Find("instead")!.SaysNothing)];
         return InputFile.Of("few.yaml",
             Encoding.UTF8.GetBytes(BlockText.Format(all.With("assumed", new YamlList(all.At, assumed)))));
     }

@@ -90,8 +90,8 @@ public sealed class HiddenNetworkTests
                 (wrong + (isWrong ? 1 : 0), right + (ruledOut > 0 ? 1 : 0), decided + (verdicts > 0 ? 1 : 0));
             TestContext.Progress.WriteLine(Invariant($"{number}: wrong {isWrong}, ruled out {ruledOut}, verdicts ")
                 + Invariant($"{verdicts}, misfit {result.Fit?.Misfit:0.00}, reproduced {result.Check?.IsReproduced}; ")
-                + string.Join("; ", findings.Where(one => one.Out.Count > 0).Select(one =>
-                    $"{one.Assumption.Name}: {FitText.Answer(one)}")));
+                + string.Join("; ", findings.Where(indication => indication.Out.Count > 0).Select(indication =>
+                    $"{indication.Assumption.Name}: {FitText.Answer(indication)}")));
         }
 
         TestContext.Progress.WriteLine(Invariant($"Certain of something false: {wrong}. Ruled out something false: ")

@@ -44,8 +44,8 @@ public sealed class MetricTests
         ("failed query", "{\"status\":\"error\",\"errorType\":\"timeout\",\"error\":\"query timed out\"}"
             + Matrix(Healthy), [IgnoredAs.FailedRequest]),
         ("other metrics", Matrix(Series("up", "a", _ => 1), Healthy), [IgnoredAs.OtherMetric]),
-    }.Select(one => new TestCaseData(one.Text, one.Ignored.Select(reason => reason.ToString()).ToArray())
-        .SetArgDisplayNames(one.Name));
+    }.Select(entry => new TestCaseData(entry.Text, entry.Ignored.Select(reason => reason.ToString()).ToArray())
+        .SetArgDisplayNames(entry.Name));
 
     [TestCaseSource(nameof(Networks))]
     public void The_view_time_is_that_of_live_nodes_on_the_main_chain(string text, string[] ignored)
@@ -72,7 +72,7 @@ public sealed class MetricTests
     public void Series_that_give_nothing_say_why(string text, string reason)
     {
         MeasuredData data = FitRun.Read(text);
-        Assert.That(FitRun.Ignored(data).Select(one => one.ToString()), Is.EqualTo([reason]));
+        Assert.That(FitRun.Ignored(data).Select(ignoredAs => ignoredAs.ToString()), Is.EqualTo([reason]));
         Assert.That((data.Dashboard.Speed, data.Use.Part.Points.Count), Is.EqualTo(((ChainSpeed?)null, 1)));
     }
 

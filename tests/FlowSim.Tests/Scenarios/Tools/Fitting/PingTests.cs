@@ -65,7 +65,7 @@ public sealed class PingTests
     public void Pings_that_cannot_show_jitter_are_ignored(string lines, string reason)
     {
         MeasuredData data = FitRun.Read(string.Concat(Enumerable.Repeat(lines, 100)));
-        Assert.That(FitRun.Ignored(data).Select(one => one.ToString()), Is.EqualTo([reason]));
+        Assert.That(FitRun.Ignored(data).Select(ignoredAs => ignoredAs.ToString()), Is.EqualTo([reason]));
         Assert.That(data.Paths, Is.Empty);
     }
 

@@ -9,12 +9,12 @@ public sealed class RecoverRunbookTests
         return new RecoverInput { Snapshot = path, Profile = profile, Seeds = 1 }.ToOrder();
     }
 
-    private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoveryRequest order)
+    private static (Deadlines Deadlines, string Text) Runbook(Written files, RecoveryRequest request)
     {
         using StringWriter output = new(), error = new();
         RunOptions options = new("recover.yaml", new Selection(null, null, null), files.PathOf("results"), 1,
             IsFresh: false, ChecksInvariants: false);
-        RecoverCommand command = new(order, options, output, error, null);
+        RecoverCommand command = new(request, options, output, error, null);
         Assert.That(command.Run("flowsim recover", default), Is.EqualTo(ExitCode.Ok), error.ToString());
         return (command.Forecast!.Deadlines, File.ReadAllText(files.PathOf("results/recover/recover.md")));
     }
@@ -24,10 +24,10 @@ public sealed class RecoverRunbookTests
     public void A_mainnet_snapshot_gives_mainnets_lengths_with_any_profile(string? profile, bool conflicts)
     {
         using Written files = new();
-        RecoveryRequest order = OrderOf(files, SomeSnapshot.Mainnet, profile);
-        Assert.That(order.Recovery,
+        RecoveryRequest request = OrderOf(files, SomeSnapshot.Mainnet, profile);
+        Assert.That(request.Recovery,
             Is.EqualTo(new RecoveryEpoch(8_516_000, 756_000, 739_500, 604_800, 1_800_160_000 + 604_800)));
-        Assert.That(order.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views"), Is.EqualTo(conflicts));
+        Assert.That(request.Sources.Conflicts.Contains("epoch length 756,000 vs 86,400 views"), Is.EqualTo(conflicts));
     }
 
     [Test]
@@ -56,10 +56,10 @@ public sealed class RecoverRunbookTests
     public void A_small_network_has_its_own_threshold_and_extension_length()
     {
         using Written files = new();
-        RecoveryRequest order = OrderOf(files, SomeSnapshot.Small);
-        Assert.That((order.At.LastToSubmit, order.Recovery.FirstView, order.Later.FirstView),
+        RecoveryRequest request = OrderOf(files, SomeSnapshot.Small);
+        Assert.That((request.At.LastToSubmit, request.Recovery.FirstView, request.Later.FirstView),
             Is.EqualTo((7_560_919UL, 7_561_000UL, 7_561_600UL)));
-        Assert.That(order.Recovery.AheadOfSchedule(order.At), Is.EqualTo(300));
+        Assert.That(request.Recovery.AheadOfSchedule(request.At), Is.EqualTo(300));
     }
 
     private static TestCaseData[] Networks => Sizes.Of<TestCaseData[]>([new(true, 0), new(false, 21_600)],
@@ -75,9 +75,9 @@ public sealed class RecoverRunbookTests
             ViewsLeft = behind == 0 ? 2_300UL : 3_500UL,
             SecondsBehind = behind,
         };
-        RecoveryRequest order = OrderOf(files, snapshot);
-        RecoveryEpoch printed = order.Recovery;
-        long deadline = Runbook(files, order).Deadlines.Earliest(order.At.LastToSubmit) - snapshot.Now;
+        RecoveryRequest request = OrderOf(files, snapshot);
+        RecoveryEpoch printed = request.Recovery;
+        long deadline = Runbook(files, request).Deadlines.Earliest(request.At.LastToSubmit) - snapshot.Now;
         RunSpec spec = Plan.Of(files.With("s.yaml", FormattableString.Invariant($$"""
             format: 2
             scenarios:
@@ -102,7 +102,7 @@ public sealed class RecoverRunbookTests
         Simulation.Run(spec, [new Listener(entry =>
         {
             if (entry is not { Node.Index: 0, Notice: Notice.Finalized { Block: var block } }) return;
-            if (snapshot.View + block.View.Value <= order.At.LastToSubmit) reached = entry.At.TotalSeconds;
+            if (snapshot.View + block.View.Value <= request.At.LastToSubmit) reached = entry.At.TotalSeconds;
             epochs = ((KeyValueSnapshot)block.State!).Epochs;
         }), .. OracleCatalogue.All(spec)]);
         EpochTiming entered = epochs!.Current.Timing;
@@ -118,7 +118,7 @@ public sealed class RecoverRunbookTests
     [TestCase(7.0, 10_700, 10_798)]
     public void A_late_network_reaches_the_deadline_when_its_schedule_says(double? rate, int least, int most)
     {
-        RecoveryRequest order = new RecoverInput
+        RecoveryRequest request = new RecoverInput
         {
             View = 137_142_984,
             FinalView = 137_220_565,
@@ -126,18 +126,18 @@ public sealed class RecoverRunbookTests
             TargetEnd = 1_795_653_991,
             ViewTime = rate is { } views ? new SimDuration((long)(1e9 / views)) : null,
         }.ToOrder();
-        Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
-        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.RequestedAt, Is.InRange(least, most));
+        Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
+        Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt, Is.InRange(least, most));
     }
 
     [Test]
     public void After_a_missed_deadline_the_times_still_count_from_the_reading()
     {
         using Written files = new();
-        RecoveryRequest order = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
-        Deadlines deadlines = new(order, CruiseControlConfig.Default, 1 / 7.0);
-        Assert.That(order.IsMissed);
-        Assert.That(deadlines.Earliest(order.At.LastToSubmit) - order.RequestedAt,
+        RecoveryRequest request = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
+        Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
+        Assert.That(request.IsMissed);
+        Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt,
             Is.InRange(99_500 / 2 - 21_600 - 70, 99_500 / 2 - 21_600));
     }
 
@@ -183,13 +183,13 @@ public sealed class RecoverRunbookTests
     public void Arguments_that_break_a_rule_are_not_printed(ulong shifted, ulong staking, string? rule)
     {
         using Written files = new();
-        RecoveryRequest order = OrderOf(files, SomeSnapshot.Testnet);
+        RecoveryRequest request = OrderOf(files, SomeSnapshot.Testnet);
         RecoveryEpoch epoch =
-            order.Recovery with { FirstView = order.Recovery.FirstView + shifted, StakingViews = staking };
-        if (rule is null) Assert.That(RecoveryRules.Violation(order.At, epoch), Is.Null);
+            request.Recovery with { FirstView = request.Recovery.FirstView + shifted, StakingViews = staking };
+        if (rule is null) Assert.That(RecoveryRules.Violation(request.At, epoch), Is.Null);
         else
         {
-            Assert.That(() => Runbook(files, order with { Recovery = epoch }),
+            Assert.That(() => Runbook(files, request with { Recovery = epoch }),
                 Throws.TypeOf<ScenarioException>().With.Message.Contains(rule));
         }
     }

@@ -34,9 +34,9 @@ internal sealed class RetainedHeap
 
     private static FieldInfo[] FieldsOf(Type? type)
     {
-        const BindingFlags own =
+        const BindingFlags flags =
             BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-        return type is null ? [] : [.. type.GetFields(own), .. FieldsOf(type.BaseType)];
+        return type is null ? [] : [.. type.GetFields(flags), .. FieldsOf(type.BaseType)];
     }
 
     private long ContentBytes(object item) => item switch

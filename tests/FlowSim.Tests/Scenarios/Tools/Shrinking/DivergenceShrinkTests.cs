@@ -28,12 +28,12 @@ public sealed class DivergenceShrinkTests
     public void Random_restores_become_the_one_that_matters()
     {
         var file = ScenarioFile.Of("s.yaml", RestoreStudy.Head + RestoreStudy.Scenario("study", "4m", "[1]"));
-        TrialRunner laboratory = new(file.Files.Pack(), TestHooks.Default, CancellationToken.None);
-        Attempt first = laboratory.Make(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
+        TrialRunner runner = new(file.Files.Pack(), TestHooks.Default, CancellationToken.None);
+        Attempt first = runner.Make(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
             .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))),
             long.MaxValue)!;
         Assert.That((first.Signature as FailureSignature.Missed)?.How, Is.EqualTo(FailureSignature.Miss.Above));
-        Attempt scripted = laboratory.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
+        Attempt scripted = runner.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
         Assert.That(scripted.Run.Spec.Upgrade!.Operators.Restores, Is.Null);
         Assert.That(scripted.Run.Spec.Upgrade.Acts, Has.Count.EqualTo(1));
         Assert.That(DivergenceCause.CasesOf(scripted).Select(DivergenceCause.Of), Is.EqualTo(new[] { OldBackup }));
@@ -75,7 +75,7 @@ public sealed class DivergenceShrinkTests
         Assert.That(text, Does.Contain("restore-backup").And.Contain("like-execution").And.Not.Contain("ledger"));
         using Tiny small = new(text);
         Assert.That(small.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(Answered.Of(small).Arm("base").Cases.Where(one => one.DivergedInWindow)
-            .Select(one => (one.Case.Role, one.Case.Kind)), Is.EqualTo([(Role.Execution, CaseKind.Restore)]));
+        Assert.That(Answered.Of(small).Arm("base").Cases.Where(windowed => windowed.DivergedInWindow)
+            .Select(windowed => (windowed.Case.Role, windowed.Case.Kind)), Is.EqualTo([(Role.Execution, CaseKind.Restore)]));
     }
 }

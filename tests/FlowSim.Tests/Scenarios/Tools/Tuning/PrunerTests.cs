@@ -47,6 +47,6 @@ public sealed class PrunerTests
     }
 
     private static Pruner Of(Func<IReadOnlyList<int>, int, Trial> trial) => new(Home, [0, 1, 2], _ => true,
-        asked => [.. asked.Select(one => trial(one.Set.Levels, one.Seed))],
+        asked => [.. asked.Select(entry => trial(entry.Set.Levels, entry.Seed))],
         [.. Enumerable.Range(0, 10).Select(seed => (seed, 0.1))]);
 }

@@ -92,7 +92,7 @@ public sealed class SavedSearchTests
             Does.Contain(NoSearch));
     }
 
-    private static PageBlock[] Page(Tiny of) => [.. PageBlock.In(File.ReadAllText(of.PathOf("results/s.html")))];
+    private static PageBlock[] Page(Tiny tiny) => [.. PageBlock.In(File.ReadAllText(tiny.PathOf("results/s.html")))];
 
     private static string[] Records(string results) => [.. Directory
         .GetFiles(Path.Combine(results, "records"), "*.json", SearchOption.AllDirectories)

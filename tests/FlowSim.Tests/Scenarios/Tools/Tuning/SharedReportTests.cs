@@ -34,10 +34,10 @@ public sealed class SharedReportTests
         string[][] rows = [.. File.ReadLines(Path.Combine(tiny.Results, "s.csv")).Select(line => line.Split(','))];
         Assert.That(rows.Skip(1).Select(row => row[Array.IndexOf(rows[0], "scenario")])
             .Distinct(), Is.EquivalentTo(all));
-        foreach (string one in (string[])["plain", "first"])
+        foreach (string text in (string[])["plain", "first"])
         {
-            Assert.That(tiny.Run("--scenario", one).Code, Is.Zero);
-            Assert.That(Reported(), Is.EqualTo(all), one);
+            Assert.That(tiny.Run("--scenario", text).Code, Is.Zero);
+            Assert.That(Reported(), Is.EqualTo(all), text);
         }
 
         IEnumerable<string> Reported() =>

@@ -55,13 +55,13 @@ public sealed class CruiseSessionTests
         using Tiny tiny = new(Text);
         tiny.Run();
         JsonElement[] conditions = tiny.Html().GetProperty("overview").All("charts")[0].All("conditions");
-        Assert.That(conditions.Select(one => one.Text("name")),
+        Assert.That(conditions.Select(condition => condition.Text("name")),
             Is.EqualTo((string[])["outage", "base case", "tenth-offline"]));
         foreach (JsonElement set in conditions[0].All("lines"))
         {
             double[] errors = Heights(set);
-            double overshoot = tiny.Result().All("estimates").Single(one =>
-                    (one.Text("metric"), one.Text("condition"), one.Text("set"))
+            double overshoot = tiny.Result().All("estimates").Single(json =>
+                    (json.Text("metric"), json.Text("condition"), json.Text("set"))
                     == ("overshoot", "outage", set.Text("name")))
                 .GetProperty("estimate").GetProperty("value").GetDouble();
             Assert.That(errors.Max(), Is.EqualTo(60).Within(5), "the outage's length");
@@ -71,7 +71,7 @@ public sealed class CruiseSessionTests
 
         JsonElement viewTimes = conditions[1].All("below")[0].All("lines").First(line => line.Text("name") is not "");
         Assert.That(Heights(viewTimes).Average(), Is.EqualTo(0.8).Within(0.02));
-        JsonElement single = tiny.Html().All("pictures").Single(one => one.Text("kind") is "controller");
+        JsonElement single = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller");
         Assert.That(single.Text("scenario"), Is.EqualTo("tiny@outage"));
         JsonElement seed = single.All("seeds")[0];
         int late = Array.FindLastIndex(Known([.. seed.All("sets")[0].All("values")[1].EnumerateArray()]),
@@ -81,7 +81,7 @@ public sealed class CruiseSessionTests
         static double[] Heights(JsonElement line) => [.. line.All("points").Select(point => point[1].GetDouble())];
 
         static double[] Known(JsonElement[] values) =>
-            [.. values.Where(one => one.ValueKind is JsonValueKind.Number).Select(one => one.GetDouble())];
+            [.. values.Where(value => value.ValueKind is JsonValueKind.Number).Select(value => value.GetDouble())];
     }
 
     /// <summary>Without faults, the view time moves both latencies, and none exceeds 10 s.</summary>

@@ -56,7 +56,7 @@ public sealed class LiveInputTests
     {
         using LiveSession session = Open(Files[file]);
         LiveDraft before = Valid(session);
-        LiveControl control = session.State.Scenario!.Controls.Single(one => id == one.Id);
+        LiveControl control = session.State.Scenario!.Controls.Single(liveControl => id == liveControl.Id);
         Assert.That(Positions(control, before), Does.Contain(value));
         session.Set(id, value);
         session.Load(() => ScenarioFile.Of("s.yaml", $"{Files[file]}\n# saved again"), new Selection(null, null, null));
@@ -82,7 +82,7 @@ public sealed class LiveInputTests
                select new ControlValue(control, value),
         ];
         IEnumerable<ControlValue> extremes = moves.GroupBy(move => move.Control)
-            .SelectMany(own => (ControlValue[])[own.First(), own.Last()])
+            .SelectMany(group => (ControlValue[])[group.First(), group.Last()])
             .Where(move => move.Text != move.Control.Read(Valid(session).Now));
         Assert.That(
             from move in Sizes.Of(extremes, full: moves)

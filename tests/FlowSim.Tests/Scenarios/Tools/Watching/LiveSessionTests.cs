@@ -83,7 +83,7 @@ public sealed class LiveSessionTests
             (string id, string value) = original.Scenario.OrderingArms.Count > 0
                 ? ("upgrade-study.change.release", "patch")
                 : scenario.IsStudy ? ("never", "7%") : ("hotstuff-min-timeout", "2345ms");
-            LiveControl control = scenario.Controls.First(one => one.Id == id);
+            LiveControl control = scenario.Controls.First(liveControl => liveControl.Id == id);
             LiveDraft edited = scenario.Draft(new LiveEdits().With(control, value));
             Assert.That(edited.IsChanged(control), scenario.Name);
             Assert.That(() => LiveJson.Serialize(session.State with { Scenario = scenario, Draft = edited }, 0),
@@ -161,11 +161,11 @@ public sealed class LiveSessionTests
         using LiveSession rows = Open(With("sets: [ { name: a } ]|" + Map + "{ name: set, sets: [a] } }"));
         rows.Set("KI", "0.06");
         Assert.That(Gains(rows), Is.EqualTo((double[])[0.6, 0.6, 0.06, 0.06]));
-        using LiveSession one = Open(With(
+        using LiveSession liveSession = Open(With(
             Map + "{ name: paused, share: [0%], fault: { pause: { role: consensus }, during: 5s..6s } } }"));
-        one.Set("KI", "0.06");
-        Assert.That(Gains(one), Is.EqualTo((double[])[0.06, 0.06]));
-        Assert.That(one.Pin, Throws.TypeOf<ScenarioException>());
+        liveSession.Set("KI", "0.06");
+        Assert.That(Gains(liveSession), Is.EqualTo((double[])[0.06, 0.06]));
+        Assert.That(liveSession.Pin, Throws.TypeOf<ScenarioException>());
 
         static IEnumerable<double> Gains(LiveSession session) =>
             Valid(session).Scenario.Sets.Select(set => set.Parameters.CruiseControl.Ki);
