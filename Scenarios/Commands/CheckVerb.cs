@@ -1,6 +1,6 @@
 using System.CommandLine;
-using FlowSim.Scenarios.Checking;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Regression;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;

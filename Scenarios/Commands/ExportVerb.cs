@@ -1,10 +1,10 @@
 using System.CommandLine;
-using FlowSim.Scenarios.Briefing;
 using FlowSim.Scenarios.Exporting;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Runbooks;
 using FlowSim.Scenarios.Running;
-using FlowSim.Scenarios.Upkeep;
+using FlowSim.Scenarios.Storage;
 
 namespace FlowSim.Scenarios.Commands;
 

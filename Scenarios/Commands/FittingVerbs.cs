@@ -1,5 +1,5 @@
 using System.CommandLine;
-using FlowSim.Scenarios.Fitting;
+using FlowSim.Scenarios.Calibration;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
-using FlowSim.Scenarios.Evidence.Benching;
+using FlowSim.Scenarios.Comparing;
+using FlowSim.Scenarios.Evidence.Benchmarks;
 using FlowSim.Scenarios.Evidence.Validation;
 using FlowSim.Scenarios.Running;
 

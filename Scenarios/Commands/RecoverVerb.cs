@@ -1,8 +1,8 @@
 using System.CommandLine;
-using FlowSim.Scenarios.Briefing;
+using FlowSim.Scenarios.EpochRecovery;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Scenarios.Recovering;
+using FlowSim.Scenarios.Runbooks;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Commands;

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Upkeep;
+using FlowSim.Scenarios.Storage;
 
 namespace FlowSim.Scenarios.Commands;
 

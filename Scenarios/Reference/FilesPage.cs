@@ -3,8 +3,9 @@ using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Scenarios.Checking;
-using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Regression;
 
 namespace FlowSim.Scenarios.Reference;
 

@@ -1,6 +1,6 @@
+using FlowSim.Byzantine;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
-using FlowSim.Liars;
 using FlowSim.Network;
 using FlowSim.ProtocolState;
 using FlowSim.Specs;

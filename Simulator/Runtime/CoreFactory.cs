@@ -1,7 +1,7 @@
+using FlowSim.Byzantine;
 using FlowSim.Epochs;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
-using FlowSim.Liars;
 using FlowSim.Pipeline;
 using FlowSim.Roles;
 using FlowSim.Specs;

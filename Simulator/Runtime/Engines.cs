@@ -2,14 +2,14 @@ using FlowSim.Access;
 using FlowSim.Clusters;
 using FlowSim.Contracts;
 using FlowSim.Epochs;
-using FlowSim.Executing;
+using FlowSim.Execution;
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
 using FlowSim.ProtocolState;
 using FlowSim.Sealing;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
-using FlowSim.Verifying;
+using FlowSim.Verification;
 
 namespace FlowSim;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Threading;
+using FlowSim.Byzantine;
 using FlowSim.HotStuff;
-using FlowSim.Liars;
 using FlowSim.Network;
 using FlowSim.Specs;
 using FlowSim.Upgrades;

@@ -1,12 +1,12 @@
 using System.Runtime.CompilerServices;
 using FlowSim.Clusters;
 using FlowSim.Epochs;
-using FlowSim.Executing;
+using FlowSim.Execution;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
 using FlowSim.Pipeline;
 using FlowSim.Upgrades;
-using FlowSim.Verifying;
+using FlowSim.Verification;
 
 namespace FlowSim;
 

@@ -2,12 +2,12 @@ using System.Runtime.CompilerServices;
 using FlowSim.Access;
 using FlowSim.Clusters;
 using FlowSim.Epochs;
-using FlowSim.Executing;
+using FlowSim.Execution;
 using FlowSim.HotStuff;
 using FlowSim.Network;
 using FlowSim.Roles;
 using FlowSim.Sealing;
-using FlowSim.Verifying;
+using FlowSim.Verification;
 
 namespace FlowSim;
 

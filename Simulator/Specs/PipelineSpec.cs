@@ -1,10 +1,10 @@
 using FlowSim.Access;
 using FlowSim.Clusters;
-using FlowSim.Executing;
+using FlowSim.Execution;
 using FlowSim.Faults;
 using FlowSim.Network;
 using FlowSim.Sealing;
-using FlowSim.Verifying;
+using FlowSim.Verification;
 
 namespace FlowSim.Specs;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests;
 

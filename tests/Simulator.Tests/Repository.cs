@@ -1,4 +1,4 @@
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The checkout that the tests run in.</summary>
 internal static class Repository

@@ -4,8 +4,8 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using MathNet.Numerics.Distributions;
-using static FlowSim.Analysis.Report.RichText;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 
 namespace FlowSim.Analysis.Report.Plots;
 

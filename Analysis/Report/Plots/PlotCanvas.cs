@@ -123,7 +123,7 @@ internal sealed class PlotCanvas(Plot plot)
         plot.Add.Marker(x, -y, MarkerShape.OpenCircle, (float)(2 * radius), color).MarkerLineWidth = width;
 
     /// <summary>Draws an estimate with a shape that tells its series without colour.</summary>
-    /// <param name="series">A <see cref="Page.Series.Colour"/>.</param>
+    /// <param name="series">A <see cref="Html.Series.Colour"/>.</param>
     public void Mark(double x, double y, int series, bool isHollow = false, double size = 1)
     {
         (int corners, double turn, double radius, double waist) = Markers[StyleOf(series) % Markers.Length];

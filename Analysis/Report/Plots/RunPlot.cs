@@ -1,5 +1,5 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using ScottPlot;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.Plots.NodeGlyphs;

@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
@@ -30,7 +30,7 @@ internal sealed class Scale
 
     private bool IsSigned { get; }
 
-    public static string TextOf(double value) => Page.LevelAxis.TextOf(value);
+    public static string TextOf(double value) => Html.LevelAxis.TextOf(value);
 
     public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
 

@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;

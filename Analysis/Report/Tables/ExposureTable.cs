@@ -3,8 +3,8 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.ExposureValues;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.ExposureValues;
 
 namespace FlowSim.Analysis.Report;
 

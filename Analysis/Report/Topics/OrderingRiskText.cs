@@ -1,9 +1,9 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
+using static System.FormattableString;
 using static FlowSim.Analysis.Report.DivergenceText;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,10 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using static FlowSim.Analysis.Report.DivergenceText;
-using static FlowSim.Analysis.Report.RichText;
-using static FlowSim.Analysis.Report.RareCauseText;
-using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
+using static FlowSim.Analysis.Report.DivergenceText;
+using static FlowSim.Analysis.Report.RareCauseText;
+using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 

@@ -1,5 +1,5 @@
+using FlowSim.Byzantine;
 using FlowSim.HotStuff;
-using FlowSim.Liars;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;

@@ -1,5 +1,7 @@
 using System.Threading;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 using FlowSim.Scenarios.Tuning;

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
 /// <remarks>These are the runs of what the command selected, and of the conditions that it simulates with that.

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>A planned run whose record has everything that verdicts need. A cached record does not.</summary>
 /// <remarks>Only <see cref="RunCompletion"/> makes one, so that every command judges a run alike.</remarks>

@@ -3,7 +3,7 @@ using FlowSim.Faults;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Tells whether two sets share the disturbances that define their periods.</summary>
 internal static class DisturbanceHash

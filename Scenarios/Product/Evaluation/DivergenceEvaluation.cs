@@ -4,7 +4,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Upgrades;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Computes a scenario's divergence result from its runs.</summary>
 internal static class DivergenceEvaluation

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>What the plan of a whole scenario decides about each of its runs.</summary>
 /// <remarks>It never sees a record, so neither the cache nor a command's selection can change it.</remarks>

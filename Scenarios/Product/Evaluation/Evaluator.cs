@@ -6,7 +6,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
 internal static class Evaluator

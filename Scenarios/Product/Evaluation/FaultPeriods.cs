@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Faults;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds the conditions whose faults end within their runs.</summary>
 internal static class FaultPeriods

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Measures how a new node image's processing or start-up times affect finality and sealing.</summary>
 internal static class ImpactEvaluation

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>
 /// Judges which known limitations of Flow's upgrades a strategy overcomes. It uses runs that place events, such as a

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds the live changes that some nodes did not get or did not keep.</summary>
 internal static class LiveChangeSearch

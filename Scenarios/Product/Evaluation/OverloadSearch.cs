@@ -3,7 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>
 /// Finds overloaded pipelines where no comparison of parameter sets would report them. Overloads do not affect the exit

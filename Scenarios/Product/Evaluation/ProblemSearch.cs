@@ -8,7 +8,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds halts, forks, failed runs, early ends, overloads and missed expectations in a scenario's runs.
 /// </summary>

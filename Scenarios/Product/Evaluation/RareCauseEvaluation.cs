@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>
 /// Computes risks and problems of a study whose seeds are stratified by a rare event (<c>rare-cause</c>). Strata are

@@ -7,7 +7,7 @@ using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Evaluates experimental consensus rules, which flow-go does not implement.</summary>
 internal static class RuleEvaluation

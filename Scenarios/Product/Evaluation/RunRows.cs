@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Collects the rows of <c>all-runs.csv</c>.</summary>
 internal static class RunRows

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>One set's runs in one model variant. Tells whether other runs are the same, and whether they must be.
 /// </summary>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>The commands that write into the folder of a scenario.</summary>
 [Flags]

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <content>The comparisons of the sets.</content>
 internal sealed partial record ScenarioRuns

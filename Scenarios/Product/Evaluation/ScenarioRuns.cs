@@ -7,8 +7,9 @@ using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>The cached runs of one scenario, from this command and earlier ones.</summary>
 /// <param name="Planned">The number of planned runs.</param>

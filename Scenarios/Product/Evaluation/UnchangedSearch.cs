@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds the sets, levels, conditions and model variants that have the runs of their baseline in every seed.
 /// </summary>

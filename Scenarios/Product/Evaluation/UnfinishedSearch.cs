@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Evaluation;
 
 /// <summary>Finds what a scenario's runs ended too early to observe: returning nodes, and late actions. None of these
 /// problems affects the exit code.</summary>

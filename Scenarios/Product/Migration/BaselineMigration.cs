@@ -2,8 +2,9 @@ using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Regression;
 
-namespace FlowSim.Scenarios.Checking;
+namespace FlowSim.Scenarios;
 
 /// <summary>Reads the baselines of every release as today's. They have today's tables, but name no release.</summary>
 internal static class BaselineMigration

@@ -1,7 +1,7 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 
-namespace FlowSim.Scenarios.Format;
+namespace FlowSim.Scenarios;
 
 /// <summary>
 /// The first release's names for metrics and for classes of process start (how a node rejoined). Its records and the

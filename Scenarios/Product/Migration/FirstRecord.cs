@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Records;
+namespace FlowSim.Scenarios;
 
 /// <summary>
 /// Reads first-release records, which have coded metric names, numbered nodes and images, and their own run key.

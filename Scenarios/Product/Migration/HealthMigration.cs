@@ -4,9 +4,10 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
 using FlowSim.Faults;
+using FlowSim.Scenarios.Records;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Records;
+namespace FlowSim.Scenarios;
 
 /// <summary>Derives the health of a run of an earlier format from what that stored.</summary>
 internal static class HealthMigration

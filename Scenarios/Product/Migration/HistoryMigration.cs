@@ -1,4 +1,6 @@
-namespace FlowSim.Scenarios.Checking;
+using FlowSim.Scenarios.Regression;
+
+namespace FlowSim.Scenarios;
 
 /// <summary>Lets the checks of every release join today's pools.</summary>
 internal static class HistoryMigration

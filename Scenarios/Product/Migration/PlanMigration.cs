@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Records;
+namespace FlowSim.Scenarios;
 
 /// <summary>Reads the stored plans of every release as today's.</summary>
 internal static class PlanMigration

@@ -1,6 +1,7 @@
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
-namespace FlowSim.Scenarios.Format;
+namespace FlowSim.Scenarios;
 
 /// <summary>Gives a profile as the release whose runs are being read had it.</summary>
 internal static class ProfileMigration

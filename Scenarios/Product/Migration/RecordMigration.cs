@@ -2,8 +2,9 @@ using System.Text.Json.Nodes;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Records;
 
-namespace FlowSim.Scenarios.Records;
+namespace FlowSim.Scenarios;
 
 /// <summary>Reads the run records of every release as today's, each with a list of what it lacks.</summary>
 /// <remarks>Releases up to 0.12.0 added members without changing the format's number. So only here does a missing

@@ -3,9 +3,10 @@ using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Regression;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Checking;
+namespace FlowSim.Scenarios;
 
 /// <summary>The metrics that a baseline's release measured differently, so that a difference is no regression.
 /// </summary>

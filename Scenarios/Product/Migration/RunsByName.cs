@@ -3,9 +3,10 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Oracles;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Storage;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Upkeep;
+namespace FlowSim.Scenarios;
 
 /// <summary>Finds the planned runs of the first two releases by scenario, set and seed, as their ids are unknown.
 /// </summary>

@@ -1,6 +1,7 @@
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 
-namespace FlowSim.Scenarios.Format;
+namespace FlowSim.Scenarios;
 
 /// <summary>Reads a scenario file of format 1 as one of format 2. Its nodes keep their positions, for errors.</summary>
 internal static class ScenarioMigration

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Regression;
 
-namespace FlowSim.Scenarios.Checking;
+namespace FlowSim.Scenarios;
 
 /// <summary>
 /// Translates the plan text in older regression baselines to the current wording, so that it is not reported as a

@@ -1,6 +1,6 @@
 using FlowSim.Scenarios.Reading;
 
-namespace FlowSim.Scenarios.Planning;
+namespace FlowSim.Scenarios;
 
 /// <summary>The values that stored studies of earlier releases imposed on their profile.</summary>
 internal static class StudyMigration

@@ -1,9 +1,10 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Running;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>Arguments for commands that FlowSim prints, so that a pasted command acts on the same runs.</summary>
 internal static class CommandHint

@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>The text of "Copy flags": what a real network must change to run a parameter set.</summary>
 /// <remarks>A value is listed if it differs from the baseline's or from flow-go's default, so the text is complete for

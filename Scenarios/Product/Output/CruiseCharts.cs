@@ -1,10 +1,11 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Specs;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>Chooses the runs that the charts of a cruise-control comparison show.</summary>
 internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)

@@ -1,7 +1,9 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Running;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>Writes a scenario's report files, prints their location and passes the result to the caller.</summary>
 internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter

@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Evaluation;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>The files of a report folder that the closing lines name.</summary>
 /// <param name="Data">The tables of all runs and of the values in Results.</param>

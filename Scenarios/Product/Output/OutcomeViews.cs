@@ -1,7 +1,8 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>What several exporters derive from an outcome.</summary>
 internal static class OutcomeViews

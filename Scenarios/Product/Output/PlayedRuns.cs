@@ -1,11 +1,12 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Planning;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>Chooses the runs of a scenario that its Replay tab and its picture show.</summary>
 internal sealed class PlayedRuns

@@ -2,8 +2,10 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Running;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Output;
 
 /// <summary>Prints each scenario's result to the terminal.</summary>
 /// <param name="columns">Terminal width; null if output is redirected.</param>

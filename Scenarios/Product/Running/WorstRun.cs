@@ -1,7 +1,8 @@
 using System.Threading;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
 using static System.FormattableString;

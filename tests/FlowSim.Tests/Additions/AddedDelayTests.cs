@@ -24,7 +24,7 @@ public sealed class AddedDelayTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        const string Format = "Scenarios/Product/Format/Keys/NetworkFormat.cs";
+        const string Format = "Scenarios/Product/Format/Keys/Network/NetworkFormat.cs";
         const string Property = " internal SimDuration StackDelay { get; init; }";
         sources.Extend("Simulator/Network/NetworkSpec.cs", "GossipSpec? Gossip { get; init; }", Property);
         sources.Extend("Simulator/Network/Links.cs", "spec.OneWay[i]",

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using System.Threading.Tasks;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Additions;
 
@@ -27,7 +27,7 @@ public sealed class AddedInputTests
     /// <summary>Takes the steps.</summary>
     public static void AddTo(ChangedSources sources)
     {
-        const string Format = "Scenarios/Product/Format/Keys/StudyFormat.cs";
+        const string Format = "Scenarios/Product/Format/Keys/Studies/StudyFormat.cs";
         sources.Add("Scenarios/Product/Format/Keys/SignOff.cs", Repository.Text("tests/additions/Product/SignOff.cs"));
         sources.Extend(Format, ".. ProcedureFormat.Keys", ", SignOff.Key");
         sources.Extend(Format, "OperatorFormat.Section.Read(operators);", " operators = SignOff.Added(at, operators);");

@@ -48,7 +48,7 @@ public sealed class AddedStrategyTests
     public static void AddTo(ChangedSources sources)
     {
         sources.AddSample("Simulator/Upgrades/FromOwnHeight.cs");
-        sources.Extend("Scenarios/Product/Format/Keys/StrategyFormat.cs", "\n        Rolling,",
+        sources.Extend("Scenarios/Product/Format/Keys/Upgrades/StrategyFormat.cs", "\n        Rolling,",
             "new(\"by-own-height\", \"images change at a known height\", new FromOwnHeight(new Height(40))),");
     }
 

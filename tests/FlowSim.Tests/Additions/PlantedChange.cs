@@ -41,7 +41,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
             + "continue;",
             "if (result.Result.PreviousId != last.Result.Id || result.Receipts.Count <= spec.RequiredExecutors) "
             + "continue;"),
-        new("two verifiers check a chunk, not three", "Simulator/Verifying/VerificationSpec.cs",
+        new("two verifiers check a chunk, not three", "Simulator/Verification/VerificationSpec.cs",
             "public int PerChunk { get; init; } = 3;",
             "public int PerChunk { get; init; } = 2;"),
         new("the block at a version boundary is still executed", "Simulator/Upgrades/StopControl.cs",

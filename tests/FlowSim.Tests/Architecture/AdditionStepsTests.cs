@@ -1,6 +1,6 @@
 using FlowSim.Tests.Additions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The tests that compile a changed copy of the product still find the lines that they change.</summary>
 public sealed class AdditionStepsTests

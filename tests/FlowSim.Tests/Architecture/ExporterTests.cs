@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Results flow one way.</summary>
 public sealed class ExporterTests

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Only the migration knows FlowSim's releases.</summary>
 public sealed class MigrationPlaceTests

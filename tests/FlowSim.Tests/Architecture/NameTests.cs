@@ -1,4 +1,4 @@
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>A word has one meaning.</summary>
 public sealed class NameTests

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Every package is locked, and used by whoever asks for it.</summary>
 public sealed class PackageTests

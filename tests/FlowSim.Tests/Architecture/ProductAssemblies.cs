@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>What the product's projects are built to.</summary>
 internal static class ProductAssemblies

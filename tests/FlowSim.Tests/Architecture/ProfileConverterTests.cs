@@ -4,7 +4,7 @@ using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using FlowSim.ProfileConverter;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The compiler ignores a profile that fits nothing, so its converter must reject what it cannot use.
 /// </summary>

@@ -2,9 +2,9 @@ using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
-using static FlowSim.Tests.Tidy.SourceMap;
+using static FlowSim.Tests.Architecture.SourceMap;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>A cached run is valid as long as the sources under <c>RecordSource</c> in Sources.csproj are unchanged.
 /// That holds only if they use no other source.</summary>

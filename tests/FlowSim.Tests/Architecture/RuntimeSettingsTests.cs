@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Each build has the compiler settings that docs/decisions.md explains.</summary>
 public sealed class RuntimeSettingsTests

@@ -4,7 +4,7 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The source files of the product's types, and of its methods as the debug information has them.</summary>
 internal static class SourceMap

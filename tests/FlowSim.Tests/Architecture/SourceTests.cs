@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The house's rules about its own files.</summary>
 public sealed class SourceTests

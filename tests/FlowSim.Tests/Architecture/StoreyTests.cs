@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The drawing in ARCHITECTURE.md is true: a folder uses only storeys below its own.</summary>
 public sealed class StoreyTests

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>A shipped height-coordinated upgrade is flow-go's, or its file says in its first lines what it adds.
 /// </summary>

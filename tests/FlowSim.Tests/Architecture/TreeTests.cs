@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The tree that opens ARCHITECTURE.md is true.</summary>
 public sealed class TreeTests

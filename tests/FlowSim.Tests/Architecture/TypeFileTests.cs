@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>A type that a reader will look for is in a file with its name.</summary>
 public sealed partial class TypeFileTests

@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
-using static FlowSim.Tests.Tidy.SourceMap;
+using static FlowSim.Tests.Architecture.SourceMap;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>A source file's use of a top-level type of the product. What exists only for earlier releases, in the
 /// Compatibility folders, is left out on both sides.</summary>

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 public sealed class WorkflowTests
 {

@@ -1,6 +1,6 @@
 using System.Threading.Tasks;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;

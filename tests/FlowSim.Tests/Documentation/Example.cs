@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Documentation;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Documentation;
 

@@ -27,7 +27,7 @@ internal sealed class EditedWorlds
     {
         random = new Random(seed);
         values = new EdgeValues(schema, random);
-        string text = Tidy.Repository.Text("tests/FlowSim.Tests/Edges/worlds.yaml");
+        string text = Architecture.Repository.Text("tests/FlowSim.Tests/Edges/worlds.yaml");
         JsonObject[] written = [.. SchemaTests.Parse(text)!["scenarios"]!.AsArray().Select(world => world!.AsObject())];
         worlds = [.. written.Concat(CellWorlds.Of(written))
             .Select(world => new JsonObject { ["format"] = 2, ["scenarios"] = new JsonArray(world.DeepClone()) })];

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Whoever adds a case to a closed family is told where it is not handled yet.</summary>
 public sealed class CasesTests

@@ -1,6 +1,6 @@
 using System.Reflection;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>The tags under which a notice feeds its fields to the digest, seen in the digest's own buffer.</summary>
 internal static class DigestTags

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Reflection.Emit;
 
-namespace FlowSim.Tests.Tidy;
+namespace FlowSim.Tests.Architecture;
 
 /// <summary>Which types a type uses, read from its members' signatures and instructions.</summary>
 /// <remarks>Usings would not do: a nested namespace sees the types of the outer one without any.</remarks>

@@ -1,4 +1,4 @@
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 using static System.FormattableString;
 
 namespace FlowSim.Tests.Networking;

@@ -1,5 +1,5 @@
 using CsCheck;
-using FlowSim.Tests.Worlds;
+using FlowSim.Tests.Networks;
 
 namespace FlowSim.Tests.Oracles;
 

@@ -1,4 +1,4 @@
-using FlowSim.Tests.Worlds;
+using FlowSim.Tests.Networks;
 
 namespace FlowSim.Tests.Oracles;
 

@@ -1,6 +1,6 @@
 using System.Threading;
 using CsCheck;
-using FlowSim.Tests.Worlds;
+using FlowSim.Tests.Networks;
 
 namespace FlowSim.Tests.Upgrades;
 

@@ -1,5 +1,5 @@
 using FlowSim.Access;
-using FlowSim.Executing;
+using FlowSim.Execution;
 
 namespace FlowSim.Scenarios.Format;
 

@@ -1,6 +1,6 @@
+using FlowSim.Byzantine;
 using FlowSim.Faults;
 using FlowSim.HotStuff;
-using FlowSim.Liars;
 using FlowSim.Scenarios.Format;
 using FlowSim.Specs;
 

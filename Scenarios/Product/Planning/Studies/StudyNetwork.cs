@@ -1,4 +1,4 @@
-using FlowSim.Executing;
+using FlowSim.Execution;
 using FlowSim.Network;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;

@@ -6,7 +6,7 @@ using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Comparing;
 
 /// <summary>
 /// The analytic part of the <c>sensitivity</c> command. Varies an upgrade study's inputs and, where possible, estimates

@@ -1,12 +1,14 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 using static System.StringComparison;
 
-namespace FlowSim.Scenarios.Running;
+namespace FlowSim.Scenarios.Comparing;
 
 /// <summary>The model variants obtained by varying a scenario's assumptions.</summary>
 internal sealed class ModelVariants

@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Shrinking;
 

@@ -1,10 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Shrinking;
 

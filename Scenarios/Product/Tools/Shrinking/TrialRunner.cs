@@ -4,6 +4,7 @@ using System.Threading;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Report;
 using FlowSim.Oracles;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;

@@ -2,6 +2,8 @@ using System.Threading;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.HotStuff;
+using FlowSim.Scenarios.Comparing;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;

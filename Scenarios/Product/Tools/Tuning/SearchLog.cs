@@ -1,8 +1,8 @@
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Records;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Tuning;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Watching;
 

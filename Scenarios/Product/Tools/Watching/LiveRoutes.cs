@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using System.Threading;
 using System.Threading.Tasks;
-using FlowSim.Analysis.Report.Page;
+using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;

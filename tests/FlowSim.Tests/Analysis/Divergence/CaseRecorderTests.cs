@@ -161,7 +161,7 @@ public sealed class CaseRecorderTests
     }
 
     private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(nodeCase => nodeCase.Kind != CaseKind.FirstStart
-        && nodeCase.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
+        && nodeCase.Node == Networks.FiveRoles.Spec.Nodes[node].Name)];
 
     /// <summary>Each kind, with its first wrong height; in brackets if the node had diverged before.</summary>
     private string Cases(int node) => string.Join(' ', Of(node).Select(nodeCase => nodeCase.WasDiverged ? $"({nodeCase.Kind})"

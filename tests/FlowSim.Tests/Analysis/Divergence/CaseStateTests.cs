@@ -107,5 +107,5 @@ public sealed class CaseStateTests
     }
 
     private DivergenceCase[] Of(int node) => [.. run.Log.Cases.Where(nodeCase =>
-        nodeCase.Node == Worlds.FiveRoles.Spec.Nodes[node].Name)];
+        nodeCase.Node == Networks.FiveRoles.Spec.Nodes[node].Name)];
 }

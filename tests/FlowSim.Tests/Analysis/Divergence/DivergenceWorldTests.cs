@@ -1,5 +1,5 @@
+using FlowSim.Tests.Networks;
 using FlowSim.Tests.Upgrades;
-using FlowSim.Tests.Worlds;
 
 namespace FlowSim.Tests.Divergence;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Exporting;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Divergence;
 

@@ -6,7 +6,7 @@ internal static class MadeUpRuns
     public static readonly DivergenceWindow Window = new(At(100), At(400));
 
     public static readonly IReadOnlyList<NodeSpec> Nodes =
-        [.. Worlds.FiveRoles.Spec.Nodes, .. Worlds.FiveRoles.Spec.Nodes.Where(node => node.Role == Role.Execution)];
+        [.. Networks.FiveRoles.Spec.Nodes, .. Networks.FiveRoles.Spec.Nodes.Where(node => node.Role == Role.Execution)];
 
     public static SimTime At(long seconds) => SimTime.FromSeconds(seconds);
 

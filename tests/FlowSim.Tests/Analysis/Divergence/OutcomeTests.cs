@@ -12,7 +12,7 @@ public sealed class OutcomeTests
     [Test]
     public void Every_outcome_receives_what_its_code_reads() => Assert.That(
         from kind in OutcomeCatalogue.All
-        from type in Tidy.References.Of(kind.Make().GetType())
+        from type in Architecture.References.Of(kind.Make().GetType())
         where type.IsSubclassOf(typeof(Notice)) || type == typeof(ExecutedBlock) || type == typeof(ChunkVerdict)
         where !kind.Receives(type)
         select $"{kind.Name}: {type.Name}", Is.Empty);

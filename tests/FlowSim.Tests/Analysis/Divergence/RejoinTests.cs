@@ -58,7 +58,7 @@ internal sealed class RejoinTests
     /// <summary>Where the network stands decides what is passed.</summary>
     private static RejoinClass Of(in StartFacts start, int final)
     {
-        Specification specification = Specification.Of(Worlds.FiveRoles.Spec with
+        Specification specification = Specification.Of(Networks.FiveRoles.Spec with
         {
             Upgrade = new UpgradeSpec
             {

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Fitting;
+using FlowSim.Tests.Calibration;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Divergence;

@@ -1,6 +1,6 @@
+using FlowSim.Tests.Networks;
 using FlowSim.Tests.Pipeline;
 using FlowSim.Tests.ProtocolState;
-using FlowSim.Tests.Worlds;
 
 namespace FlowSim.Tests.Divergence;
 

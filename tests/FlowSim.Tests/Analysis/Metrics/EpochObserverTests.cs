@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Causes;
+using FlowSim.Tests.Networks;
 using FlowSim.Tests.ProtocolState;
-using FlowSim.Tests.Worlds;
 
 namespace FlowSim.Tests.Analysis;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Analysis;
 
@@ -38,7 +38,7 @@ public sealed class SweepPlotTests
     [Test]
     public void Plots_have_the_colours_of_the_report() => Assert.That(
         Enumerable.Range(0, 8).Select(set => SetStyle.Of(set).Color.ToHex()),
-        Is.EqualTo(Regex.Matches(Repository.Text("Analysis/Report/Page/Web/theme.css"), @"--set-\d: (#\w+)").Take(8)
+        Is.EqualTo(Regex.Matches(Repository.Text("Analysis/Report/Html/Web/theme.css"), @"--set-\d: (#\w+)").Take(8)
             .Select(match => match.Groups[1].Value.ToUpperInvariant())));
 
     [Test]

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Threading;
 using System.Threading.Tasks;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Scenarios;
 

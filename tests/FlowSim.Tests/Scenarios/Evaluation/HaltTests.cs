@@ -87,7 +87,7 @@ public sealed class HaltTests
     [Test]
     public void A_quorum_that_never_stays_is_none()
     {
-        using Tiny tiny = new(Tidy.Repository.Text("Scenarios/Library/upgrades-by-version.yaml"));
+        using Tiny tiny = new(Architecture.Repository.Text("Scenarios/Library/upgrades-by-version.yaml"));
         var answered = Answered.Of(tiny, "--scenario", "laggards-two-fifths", "--seed", "1");
         FindingEvidence halt = answered.Result.Findings.Single(one => one.Code is "halt").Evidence;
         Assert.That((halt.Runs, halt.OfRuns), Is.EqualTo((1, 1)));

@@ -57,7 +57,7 @@ public sealed class LibraryTests
     [Test]
     public void The_page_of_incidents_names_scenarios_that_are_tested()
     {
-        string page = Tidy.Repository.Text("docs/evidence.md");
+        string page = Architecture.Repository.Text("docs/evidence.md");
         IEnumerable<string> named = All
             .Select(one => (File: Path.GetFileName((string)one.Arguments[0]!), Name: (string)one.Arguments[1]!))
             .Where(one => page.Contains($"flowsim run Scenarios/Library/{one.File}", StringComparison.Ordinal)

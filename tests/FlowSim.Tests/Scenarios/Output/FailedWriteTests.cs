@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Threading.Tasks;
-using FlowSim.Tests.Fitting;
+using FlowSim.Tests.Calibration;
 
 namespace FlowSim.Tests.Scenarios;
 

@@ -50,7 +50,7 @@ public sealed class TagTests
     [Test]
     public void Every_command_that_takes_a_scenario_takes_a_tag()
     {
-        string[] commands = [.. Tidy.Repository.Text("docs/reference/commands.md").Split("\n## ")
+        string[] commands = [.. Architecture.Repository.Text("docs/reference/commands.md").Split("\n## ")
             .Where(text => text.Contains("`--scenario …`"))];
         Assert.That(commands, Has.Length.GreaterThan(10).And.All.Contains("`--tag …`"));
     }

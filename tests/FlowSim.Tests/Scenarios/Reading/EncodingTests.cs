@@ -1,5 +1,5 @@
 using System.Text;
-using FlowSim.Tests.Fitting;
+using FlowSim.Tests.Calibration;
 
 namespace FlowSim.Tests.Scenarios;
 

@@ -56,7 +56,7 @@ public sealed class ReuseTests
     [Test]
     public void One_more_seed_for_the_repositorys_first_studies_is_one_more_run_per_set()
     {
-        string text = Tidy.Repository.Text("scenarios.yaml");
+        string text = Architecture.Repository.Text("scenarios.yaml");
         string edited = text.Replace("seeds: 1..10", "seeds: 1..11", StringComparison.Ordinal);
         HashSet<string> onRecord = new(Studied(text), StringComparer.Ordinal);
         Assert.That(onRecord, Has.Count.EqualTo(40));

@@ -1,7 +1,7 @@
 using CsCheck;
+using FlowSim.Tests.Networks;
 using FlowSim.Tests.Oracles;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Worlds;
 
 namespace FlowSim.Tests.Rules;
 

@@ -46,7 +46,7 @@ public sealed class ImageCostTests
             YamlMapping written = new YamlMapping(default, []).With("validate", new YamlScalar(default, text, false));
             try
             {
-                ImageCosts.Section.Read(written).Over(Worlds.FiveRoles.Spec.Processing);
+                ImageCosts.Section.Read(written).Over(Networks.FiveRoles.Spec.Processing);
             }
             catch (ScenarioException)
             {

@@ -1,6 +1,6 @@
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Exporting;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 

@@ -109,7 +109,7 @@ public sealed class ShortAnswerTests
     [Test, Long]
     public void A_node_that_diverges_on_the_old_version_is_in_a_block()
     {
-        using Tiny tiny = new(Tidy.Repository.Text("scenarios.yaml"));
+        using Tiny tiny = new(Architecture.Repository.Text("scenarios.yaml"));
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("the old image executed"));

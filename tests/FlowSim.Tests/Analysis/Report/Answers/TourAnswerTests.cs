@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Scenarios;
 using FlowSim.Tests.Scenarios.Studies;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Answers;
 

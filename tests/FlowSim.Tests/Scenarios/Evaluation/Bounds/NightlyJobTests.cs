@@ -1,4 +1,4 @@
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Bounds;

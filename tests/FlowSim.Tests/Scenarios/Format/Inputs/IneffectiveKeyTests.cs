@@ -1,4 +1,4 @@
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 using static FlowSim.Tests.Scenarios.Inputs.KeyConditionTests;
 
 namespace FlowSim.Tests.Scenarios.Inputs;

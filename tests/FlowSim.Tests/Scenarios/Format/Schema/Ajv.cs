@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using System.Threading;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Scenarios;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 using static FlowSim.Tests.Scenarios.Studies.ProfileStudies;
 
 namespace FlowSim.Tests.Scenarios.Studies;

@@ -1,4 +1,4 @@
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Upgrades;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 

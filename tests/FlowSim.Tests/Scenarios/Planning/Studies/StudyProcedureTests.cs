@@ -1,5 +1,5 @@
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Divergence;
-using FlowSim.Tests.Tidy;
 using static FlowSim.Tests.Scenarios.Studies.SomeStudy;
 
 namespace FlowSim.Tests.Scenarios.Studies;

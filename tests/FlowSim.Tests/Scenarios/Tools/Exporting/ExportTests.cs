@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json;
 using DuckDB.NET.Data;
+using FlowSim.Tests.Architecture;
 using FlowSim.Tests.Documentation;
 using FlowSim.Tests.Scenarios;
-using FlowSim.Tests.Tidy;
 
 namespace FlowSim.Tests.Exporting;
 

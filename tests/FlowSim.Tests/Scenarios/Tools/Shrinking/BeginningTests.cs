@@ -1,4 +1,4 @@
-using FlowSim.Tests.Tidy;
+using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Shrinking;
 

@@ -1,0 +1,135 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The charts of an upgrade study that compares arms, and the cards beside its sliders.</summary>
+internal sealed class ArmOverview(ScenarioResult result)
+{
+    private static readonly string[] Prices = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+
+    private readonly string metric = result switch
+    {
+        { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
+        { RankingMetrics: [] } => Prices[0],
+        _ => ReportedMetrics.MainMetric(result),
+    };
+
+    /// <summary>The metrics that get a chart each, the main one first.</summary>
+    private IEnumerable<string> Charted => result.Subject is AnswerSubject.Liveness
+        ? SweepTable.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
+        : SweepTable.Metrics(result);
+
+    private StudyArm[] Arms => [.. result.Sets.Select(set => ArmLabels.ArmOf(result, set))];
+
+    /// <summary>Whether the main metric is the share of diverged nodes.</summary>
+    private bool IsAboutDivergence => metric == WindowMetrics.Diverged.Name;
+
+    public static bool Applies(ScenarioResult result) =>
+        result is { Arms.Count: > 0 } and not { Decision: null, Curve: null };
+
+    public Overview Build(FigureCharts figures)
+    {
+        if (BugTable.Applies(result))
+            return Overview.From(figures.Values, new BugOverview(result).Chart, Differences());
+        if (figures.Rates!.IsZeroByConstruction && IsAboutDivergence) return OfPrice(figures);
+        if (figures.Sweep.Length > 0) return Overview.From(figures.Sweep);
+        return Overview.From(figures.Values ?? figures.Rates.Headline, Differences());
+    }
+
+    /// <summary>Each arm's stall of finalization.</summary>
+    public Overview OfLiveness(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences());
+
+    /// <summary>The overview of the upgrade's price.</summary>
+    public Overview OfPrice(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Price());
+
+    /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
+    public Overview At(IReadOnlyList<string> sets)
+    {
+        StudyArm[] arms = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
+        return Overview.From([.. Charted.Select(Chart)])
+            .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
+
+        Intervals Chart(string shown)
+        {
+            MetricMarks values = new(result, null, shown);
+            string condition = result.Conditions[0];
+            Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
+            IEnumerable<ChartRow> rows =
+                arms.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
+            return new Intervals(values.Label, $"{MetricFormatter.Capitalized(values.Label)}: {values.Summary}",
+                [.. arms.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
+                [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
+        }
+    }
+
+    /// <summary>A set's key numbers. They have the baseline of Results and the details.</summary>
+    public IEnumerable<KeyNumber> Cards(string set)
+    {
+        StudyArm[] arms = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
+        // The arms of a study's only set do not carry its name.
+        if (arms.Length == 0) arms = Arms;
+        if (arms is [{ Factors: [] } only])
+        {
+            Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
+            string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Actions.Name;
+            return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct()
+                .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
+        }
+
+        IEnumerable<(StudyArm Arm, Contrast? Change)> changes = arms.Select(arm => (arm, Change(arm)))
+            .OrderByDescending(entry => Math.Abs(entry.Item2?.Difference?.Value ?? 0));
+        return arms is [{ Factors: [_, ..] }, ..]
+            ? [
+                .. changes.Take(1).Select(entry => Number(entry.Arm, metric, entry.Change, "Largest change")),
+                .. arms.OrderByDescending(Mean).Take(1).Select(arm => Number(arm, metric, Change(arm), "Highest")),
+            ]
+            : changes.Select(entry => Number(entry.Arm, metric, entry.Change));
+
+        Contrast? Change(StudyArm arm) => result.Find(metric, arm.Set)?.VersusBaseline;
+    }
+
+    private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+
+    private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
+
+    /// <summary>An arm's key number in one metric.</summary>
+    /// <param name="change">The paired difference from another arm; null for none.</param>
+    /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
+    private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
+    {
+        string? zero = shown == WindowMetrics.Diverged.Name
+            && PrintedRates.ArmOf(result, arm.Set, null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null
+                ? DivergenceRows.ByConstruction
+                : null;
+        shown = ExposureValues.ForDisplay(result, shown);
+        if (change is not null) change = ExposureValues.ForDisplay(result, change);
+        string called = result.Labelled(shown).DisplayName;
+        string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
+        string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
+            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
+                + ContrastText.Word(change);
+        return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
+            which is null
+                ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
+                : null,
+            result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-",
+            string.Join(" · ",
+                ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", zero, versus])
+                .OfType<string>()), startsWithName: true)
+        {
+            Set = arm.Set,
+            Contrast = change,
+            Change = change?.Verdict is VerdictKind.Identical ? "=" : ArmTable.Gap(change),
+            Tone = ContrastText.ToneOf(change),
+        };
+    }
+
+    private Intervals? Differences() => DifferenceChart.Build(result, "Differences", result.Decides.Union(Prices));
+
+    private Intervals? Price() => DifferenceChart.Build(result, "Price",
+        result.Subject is AnswerSubject.Price ? [.. Prices, .. LatencySubject.BlockFinality] : Prices);
+}

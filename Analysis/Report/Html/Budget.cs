@@ -1,0 +1,24 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The time to seal by stage: a chart for each condition.</summary>
+internal sealed record Budget(IReadOnlyList<StageChart> Charts) : Chart
+{
+    /// <summary>Adds the budget: beside the first chart if the question is latency, and otherwise in a tab.</summary>
+    /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>
+    public static Overview AddedTo(Overview overview, ScenarioResult result, string? subject)
+    {
+        if (StageChart.All(result, subject) is not [_, ..] charts) return overview;
+        Budget budget = new(charts);
+
+        // The chart of a limit that decides the answer keeps its place.
+        bool isShown = StageBudget.IsRequested(result) && result.Limits.All(limit => limit.State is LimitState.Met);
+        if (!isShown) return overview with { More = [.. overview.More, budget] };
+        return overview with
+        {
+            Charts = [.. overview.Charts.Take(1), budget],
+            More = [.. overview.Charts.Skip(1), .. overview.More],
+        };
+    }
+}

@@ -1,0 +1,90 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A set's views, binned into columns of equal duration.</summary>
+/// <param name="Bands">Per quantity, each column's 5th, 50th and 95th percentile in thousandths, flattened; null where
+/// no view began. View times have their mean in the middle.</param>
+/// <param name="Lost">Per column, the share of failed views in thousandths.</param>
+/// <param name="Views">Per column, the longest view; null where none began.</param>
+/// <param name="Seeds">The longest view's seed.</param>
+/// <param name="Lasted">The longest view's duration in milliseconds.</param>
+/// <param name="Stories">Per column, an index into <paramref name="Texts"/>; -1 if the longest view neither failed nor
+/// was slow.</param>
+/// <param name="Texts">Why views failed or were slow.</param>
+internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> Lost, IReadOnlyList<ulong?> Views,
+    IReadOnlyList<ulong> Seeds, IReadOnlyList<int> Lasted, IReadOnlyList<int> Stories, IReadOnlyList<string> Texts)
+{
+    private const double Thousand = 1000;
+
+    private static readonly double[] Shares = [0.05, 0.5, 0.95];
+
+    /// <summary>Bins views into columns.</summary>
+    /// <param name="views">The views, sorted by start time.</param>
+    /// <param name="quantities">The quantities to summarize.</param>
+    /// <param name="seconds">The total time span.</param>
+    /// <param name="count">The number of columns.</param>
+    public static Columns Of(
+        SeenView[] views, IReadOnlyList<Func<ViewRow, double>> quantities, double seconds, int count)
+    {
+        int?[][] bands = [.. quantities.Select(_ => new int?[count * Shares.Length])];
+        ulong?[] longest = new ulong?[count];
+        ulong[] seeds = new ulong[count];
+        int[] lasted = new int[count];
+        int[] lost = new int[count];
+        int[] stories = new int[count];
+        List<string> texts = [];
+        int from = 0;
+        for (int column = 0; column < count; column++)
+        {
+            stories[column] = -1;
+            int until = from;
+            while (until < views.Length && views[until].Row.EnteredSeconds * count < seconds * (column + 1)) until++;
+            if (until == from) continue;
+            ReadOnlySpan<SeenView> here = views.AsSpan(from..until);
+            from = until;
+            for (int i = 0; i < bands.Length; i++) Fill(bands[i], column, here, quantities[i]);
+            SeenView slowest = here[0];
+            foreach (SeenView view in here)
+            {
+                if (view.Length > slowest.Length) slowest = view;
+                if (view.IsLost) lost[column]++;
+            }
+
+            lost[column] = (int)Math.Ceiling(Thousand * lost[column] / here.Length);
+
+            (longest[column], seeds[column]) = (slowest.Row.View, slowest.Seed);
+            lasted[column] = (int)Math.Round(slowest.Length * Thousand);
+            if (slowest.Story.Length == 0) continue;
+            stories[column] = texts.Count;
+            texts.Add(slowest.Story);
+        }
+
+        return new Columns(bands, lost, longest, seeds, lasted, stories, texts);
+    }
+
+    /// <summary>The quantile of sorted values, without interpolation.</summary>
+    public static double Share(ReadOnlySpan<double> ascending, double share) =>
+        ascending[(int)Math.Round(share * (ascending.Length - 1))];
+
+    private static void Fill(int?[] band, int column, ReadOnlySpan<SeenView> views, Func<ViewRow, double> quantity)
+    {
+        double[] values = new double[views.Length];
+        int known = 0;
+        foreach (SeenView view in views)
+        {
+            double value = quantity(view.Row);
+            // Skip values that would overflow an int (weeks off schedule).
+            if (Math.Abs(value) * Thousand < int.MaxValue) values[known++] = value;
+        }
+
+        if (known == 0) return;
+        Array.Sort(values, 0, known);
+        for (int i = 0; i < Shares.Length; i++)
+        {
+            double value = i == 1 && quantity == TimeSeriesChart.ViewTime ? values.Take(known).Average()
+                : Share(values.AsSpan(0, known), Shares[i]);
+            band[column * Shares.Length + i] = (int)Math.Round(value * Thousand);
+        }
+    }
+}

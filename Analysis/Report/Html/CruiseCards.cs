@@ -1,0 +1,127 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>One set's key numbers in a cruise-control comparison. Their order never depends on the results.</summary>
+internal sealed class CruiseCards(ScenarioResult result, string set)
+{
+    public IReadOnlyList<KeyNumber> All =>
+    [
+        .. result.KeyMetrics.Intersect(CruiseMetrics.All).Select(metric =>
+            Is(metric, ScheduleDrift.Drift) ? Schedule()
+            : Is(metric, Recovery.Time) ? Recovering()
+            : Is(metric, Recovery.Overshoot) ? null
+            : Latency(metric)).OfType<KeyNumber>(),
+    ];
+
+    /// <summary>The schedule under the worst condition.</summary>
+    private KeyNumber? Schedule()
+    {
+        MetricEstimate? worst = result.Estimates
+            .Where(estimate => (estimate.Metric, estimate.Set) == (ScheduleDrift.Drift.Name, set))
+            .Where(estimate => RunsOf(estimate).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
+        if (worst is null) return null;
+        string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
+        bool isAlways =
+            result.Conditions.All(condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
+        string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
+        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
+    }
+
+    private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Severity(MetricEstimate schedule)
+    {
+        Measurement[] runs = RunsOf(schedule);
+        Tone tone = ToneOf(KeyMetricText.Schedule(result, set, schedule.Condition).Text);
+        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Compute(runs) ?? 0), tone is Tone.Bad,
+            tone is Tone.Plain);
+    }
+
+    private static Tone ToneOf(string schedule) => schedule switch
+    {
+        KeyMetricText.OnTime => Tone.Good,
+        KeyMetricText.TooShort => Tone.Plain,
+        _ => Tone.Bad,
+    };
+
+    /// <summary>The latency in the base case, and in the note under each condition.</summary>
+    private KeyNumber? Latency(string metric) =>
+        Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
+        : Compared(first, [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {Judged(estimate)}"), Limit(metric)]);
+
+    /// <summary>The slowest recovery, and the largest overshoot.</summary>
+    private KeyNumber? Recovering()
+    {
+        if (Largest(Recovery.Time) is not { } time) return null;
+        // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
+        string? schedule = null;
+        if (!ReportedMetrics.ForQuestion(result).Contains(time.Metric)
+            && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
+            (schedule, time) = ($"on schedule after {Text(time)}", whole);
+        Measurement[] runs = RunsOf(time);
+        int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
+        string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
+            + (lead.Condition == time.Condition ? "" : $" {Where(lead)}");
+        return Compared(time, Versus(time), schedule, overshoot, Where(time),
+            open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
+            Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
+
+        MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
+    }
+
+    private KeyNumber Compared(MetricEstimate estimate, params string?[] notes)
+    {
+        KeyNumber card = Card(estimate, Text(estimate), notes);
+        return estimate.VersusBaseline is not { } contrast ? card : card with
+        {
+            Contrast = contrast,
+            Change = contrast.Verdict is VerdictKind.Identical ? "="
+                : new MetricFormatter(contrast).Cell(contrast.Difference, isSigned: true).Text,
+            Tone = ContrastText.ToneOf(contrast),
+        };
+    }
+
+    private KeyNumber Card(MetricEstimate estimate, string value, params string?[] notes) => new(
+        KeyMetricText.Heading(PeriodMetrics.Plain(estimate.Metric)) + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
+        result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
+        string.Join('\n', notes.OfType<string>()))
+    { Set = set };
+
+    private bool IsAfterDisturbance(MetricEstimate estimate) =>
+        PeriodMetrics.Find(estimate.Metric) is not null && RunsOf(estimate).Any(run => run.IsDisturbed);
+
+    private static string? Versus(MetricEstimate estimate) => estimate.VersusBaseline is not { } contrast ? null
+        : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
+
+    private static string Judged(MetricEstimate estimate) =>
+        Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
+
+    private static string Text(MetricEstimate metricEstimate) => DigitsOf(metricEstimate).Cell(metricEstimate.Estimate).Text;
+
+    private static MetricFormatter DigitsOf(MetricEstimate metricEstimate) => new(metricEstimate.Metric, [metricEstimate.Estimate?.Value]);
+
+    private string? Where(MetricEstimate estimate) =>
+        result.Conditions.Count == 1 ? null
+        : estimate.Condition is VariantComparison.BaseCase ? "in the base case"
+        : $"under {estimate.Condition}";
+
+    private string? Limit(string metric) =>
+        result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric)).Max(limit => (LimitState?)limit.State) switch
+        {
+            LimitState.Broken => "breaks limit",
+            LimitState.Unconfirmed => "may break limit",
+            LimitState.Met => "some runs break limit",
+            _ => null,
+        };
+
+    private MetricEstimate[] Measured(string metric) =>
+        [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set) && metricEstimate.Estimate is not null)];
+
+    private Measurement[] RunsOf(MetricEstimate estimate) => KeyMetricText.RunsOf(result, set, estimate.Condition);
+
+    private static bool Is(string name, MetricDefinition metric) => name == metric.Name;
+}

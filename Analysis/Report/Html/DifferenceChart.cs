@@ -1,0 +1,78 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The chart of paired differences from the baseline, with a facet for each metric and condition.</summary>
+internal static class DifferenceChart
+{
+    /// <summary>Null unless sets are paired.</summary>
+    /// <param name="name">The tab label.</param>
+    public static Intervals? Build(ScenarioResult result, string name, IEnumerable<string> metrics)
+    {
+        if (result.Sets.Count < 2 || result.Committees is not null || result.Curve is not null) return null;
+        Facet[] facets = [.. metrics.SelectMany(metric => FacetsOf(result, metric))];
+        Series[] series = [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
+        string title = $"{(series is [_, var only] ? only.Name : "Each set")} minus {series[0].Name}, paired by seed";
+        return facets is [] ? null : new Intervals(name, title, series, facets);
+    }
+
+    private static IEnumerable<Facet> FacetsOf(ScenarioResult result, string metric)
+    {
+        Contrast[] all = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
+            .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
+            .Select(contrast => ExposureValues.ForDisplay(result, contrast))];
+        if (all.Select(contrast => contrast.Difference).MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
+            yield break;
+        MetricFormatter names = new(result.Labelled(all[0].Metric), []);
+        MetricMarks values = new(result, null, metric);
+        string axis = names.DifferenceAxis + PeriodText.Over(result, metric)
+            + (sample.Statistic is Statistic.Median ? ": median" : ": mean")
+            + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
+        foreach (string condition in values.Conditions)
+        {
+            var lookup = all.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
+            double? margin = lookup.SelectMany(set => set).Min(contrast => contrast.Margin) * names.Scale;
+            yield return new Facet(values.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
+            {
+                IsDifference = true,
+                Band = margin is > 0 ? new Zone("equivalence margin", -margin, margin) : null,
+            };
+
+            // The baseline has a row only if its own runs need a remark.
+            ChartRow[] RowsOf(string set, int series)
+            {
+                ChartRow row = values.RowOf(series, set, condition);
+                if (series == 0)
+                    return row is { Badge: "", Problems: "" } ? [] : [row with { Text = "baseline", Marks = [] }];
+                bool isPaired = row.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
+                if (isPaired && lookup[set].FirstOrDefault() is { Difference: not null } change)
+                    return [RowOf(result, row, change, names)];
+                return [row.Marks is [] ? row : row with { Text = "not compared", Marks = [] }];
+            }
+        }
+    }
+
+    /// <param name="row">The row of the set's own value.</param>
+    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter names)
+    {
+        FormattedValue value =
+            names.IsWindowMetric ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
+        string verdict = ContrastText.Verdict(change);
+        string story =
+            $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
+            + $"{names.Label}: {value.Wide.Text}; {verdict}.";
+        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, names.Scale, story) with
+        {
+            Set = change.Set,
+            Scenario = row.Marks[0].Scenario,
+        };
+        Tone tone = ContrastText.ToneOf(change);
+        bool isFlawed = !result.MayBeBest(change.Set) || row.Problems is not "";
+        return new ChartRow(row.Label, value.Cell.Text, value.IsUnknown ? [] : [mark])
+        {
+            Badge = verdict,
+            Tone = tone is Tone.Good && isFlawed ? Tone.Plain : tone,
+        }.With(row.Problems);
+    }
+}

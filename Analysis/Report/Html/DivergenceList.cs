@@ -1,0 +1,145 @@
+using System.Text.Json.Serialization;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.ProtocolState;
+using static FlowSim.Analysis.Report.Html.RunReplay;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Selects the divergences behind a rate.</summary>
+/// <param name="Arm">The index of the arm.</param>
+/// <param name="Role">Null for all roles.</param>
+/// <param name="Kind">The kind of node event, limited to events that count in the rate; null for all.</param>
+/// <param name="Group">Old or new software image and node state; null for all.</param>
+internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? Group = null);
+
+/// <summary>
+/// Each arm's divergences in the observation window, for drilling down from a rate to a run, node and block. Times are
+/// simulated, as on the timeline.
+/// </summary>
+/// <param name="From">The start of the window in seconds.</param>
+/// <param name="Until">The end of the window in seconds.</param>
+/// <param name="Arms">The arms, in the order of the result.</param>
+internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
+{
+    /// <summary>The most divergences listed per arm, role and kind; divergence-cases.csv lists all.</summary>
+    private const int MaxOfKind = 200;
+
+    /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
+    public bool WithholdsStalls { get; private init; }
+
+    public static DivergenceList Of(DivergenceResult result) => new(
+        result.Window.From.TotalSeconds / result.Window.Factor, result.Window.Until.TotalSeconds / result.Window.Factor,
+        [
+            .. from arm in result.Arms
+               let kinds = arm.Cases.Where(windowed => windowed.DivergedInWindow)
+                   .GroupBy(windowed => (windowed.Case.Role, windowed.Case.Kind)).ToArray()
+               select new ListedArm(arm.Name, arm.Scenario, arm.Set, kinds.Any(kind => kind.Count() > MaxOfKind),
+               [
+                   .. kinds.SelectMany(kind => kind.Take(MaxOfKind))
+                       .OrderBy(windowed => (windowed.Run.Seed, windowed.Case.Divergence!.At))
+                       .Select(ListedCase.Of),
+               ]),
+        ])
+    {
+        WithholdsStalls = result.Compression?.Withheld.Contains(TimedEstimate.Stalls) ?? false,
+    };
+}
+
+/// <summary>An arm's divergences. If <c>IsCut</c>, only those of the first seeds are listed.</summary>
+internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
+
+/// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>
+internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Divergence)
+{
+    /// <summary>When it diverged in real seconds; null without time compression.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? RealAt { get; private init; }
+
+    public static ListedCase Of(WindowedCase windowed) =>
+        new(windowed.Run.Seed, windowed.IsCounted, DrawnDivergence.Of((windowed.Simulated ?? windowed).Case))
+        {
+            RealAt = windowed.Simulated is null ? null : Short(windowed.Case.Divergence!.At),
+        };
+}
+
+/// <summary>
+/// A node's first block with an incorrect result. Times are in seconds, and null for what did not happen.
+/// </summary>
+internal sealed record DrawnDivergence(string Node, string Role, string Kind, double Began, double At, ulong Height,
+    double? Detected, string? By, double? Repaired)
+{
+    /// <summary>Whether the node started with an old or new image and state.</summary>
+    public string? Group { get; private init; }
+
+    public static DrawnDivergence Of(DivergenceCase nodeCase)
+    {
+        NodeDivergence divergence = nodeCase.Divergence!;
+        return new DrawnDivergence(nodeCase.Node, Strings.NameOf(nodeCase.Role), DivergenceTable.Label(nodeCase.Kind),
+            Short(nodeCase.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
+            divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
+            Short(divergence.RepairedAt))
+        { Group = nodeCase.Group?.Label };
+    }
+}
+
+/// <summary>A labelled period on the node timeline, in seconds.</summary>
+internal sealed record DrawnPeriod(string Label, string Story, double From, double Until)
+{
+    /// <summary>Whether the period marks a failure.</summary>
+    public bool IsBad { get; init; }
+
+    /// <summary>The label for a narrow period; empty for none.</summary>
+    public string Narrow { get; init; } = "";
+}
+
+/// <summary>What the node timeline shows of a run besides its processes.</summary>
+/// <param name="Switchovers">When new epochs began.</param>
+/// <param name="Rollouts">The waves of each rollout. Simultaneous rollouts of different roles are merged.</param>
+/// <param name="Divergences">All divergences, in the window or not.</param>
+internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyList<double> Switchovers,
+    IReadOnlyList<IReadOnlyList<DrawnPeriod>> Rollouts, IReadOnlyList<DrawnDivergence> Divergences)
+{
+    public static RunEvents Of(PlayedRun run)
+    {
+        (IReadOnlyList<EpochPeriod> epochs, DivergenceLog? log) = (run.Epochs(), run.Run.Divergence);
+        return new RunEvents(
+            [.. epochs.Select((period, i) => PhaseOf(period, i + 1 < epochs.Count ? epochs[i + 1].From : run.End))],
+            [.. run.Switchovers.Select(at => Short(at)!.Value)],
+            log is null ? [] : [.. RolloutsOf(log, run.End)],
+            [.. (log?.Cases ?? []).Where(nodeCase => nodeCase.Divergence is not null).Select(DrawnDivergence.Of)]);
+    }
+
+    private static DrawnPeriod PhaseOf(EpochPeriod period, SimTime until) =>
+        new(period.Label, period.Text, Short(period.From)!.Value, Short(until)!.Value)
+        {
+            IsBad = period.Phase is EpochPhase.Fallback,
+        };
+
+    /// <summary>
+    /// Each rollout's waves, with simultaneous rollouts merged. A role with few nodes skips waves, so its rollout may
+    /// start at a later wave.
+    /// </summary>
+    private static IEnumerable<IReadOnlyList<DrawnPeriod>> RolloutsOf(DivergenceLog log, SimTime end)
+    {
+        List<DrawnPeriod[]> drawn = [];
+        foreach (DrawnPeriod[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
+            .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
+        {
+            if (!drawn.Any(other => waves[^1].Until <= other[^1].Until + Slack(other[^1])
+                && waves.All(wave => other.Any(period => Math.Abs(period.From - wave.From) <= Slack(period)))))
+                drawn.Add(waves);
+        }
+
+        return drawn.OrderBy(waves => waves[0].From);
+
+        static double Slack(DrawnPeriod wave) => (wave.Until - wave.From) / 10;
+    }
+
+    private static DrawnPeriod WaveOf(WavePeriod wave, SimTime end)
+    {
+        string number = (wave.Wave + 1).ToString(CultureInfo.InvariantCulture), name = $"wave {number}";
+        return new DrawnPeriod(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value)
+        { Narrow = number };
+    }
+}

@@ -1,0 +1,274 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The charts of divergence rates.</summary>
+internal sealed class DivergenceOverview(ScenarioResult whole)
+{
+    /// <summary>More arms are not split by cause.</summary>
+    private const int MaxColumns = 4;
+
+    /// <summary>The name of the chart by cause.</summary>
+    private const string Causes = "Divergence";
+
+    private readonly DivergenceResult result = whole.Divergence!;
+
+    /// <summary>Whether no node could diverge, in any arm.</summary>
+    public bool IsZeroByConstruction => !Measured.Any();
+
+    private bool HasRates => DivergenceTable.HasRates(result);
+
+    private IEnumerable<DivergenceArm> Measured =>
+        result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
+
+    /// <summary>The chart of divergence rates by arm and cause.</summary>
+    public Intervals Chart => field ??= result.Arms.Count > MaxColumns ? BySet() : ByCause();
+
+    /// <summary>The chart of the figure that the Answer gives. A single arm's is split by cause.</summary>
+    public Intervals Headline => field ??= result.Arms.Count > MaxColumns || (result.Arms is [_] && NamedRates is [])
+        ? Chart
+        : BySet();
+
+    /// <summary>The rates per case that decide, unless the diverged nodes come first.</summary>
+    private RatePerCase[] NamedRates => whole.Decides is [var first, ..] && CountsNodes(MetricCatalogue.Named(first))
+        ? []
+        : [.. whole.Decides.Select(RateMetrics.Find).OfType<RatePerCase>()];
+
+    private static bool CountsNodes(MetricDefinition metric) =>
+        metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
+
+    /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
+    private bool IsInNodes => ReportedMetrics.CountsExposure(whole);
+
+    private string Level => HasRates ? " (95% CI)" : "";
+
+    /// <summary>
+    /// The chart of performance changes after the rollout; null unless the release has its own processing times.
+    /// </summary>
+    public Intervals? Impact => field ??= Changes();
+
+    /// <summary>Whether a chart is that of divergence by set, and the chart of values has all its metrics.</summary>
+    public bool Repeats(Chart chart, Intervals values)
+    {
+        if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
+        MetricDefinition[] drawn = [.. values.Facets.Select(facet => MetricCatalogue.Named(facet.Metric!))];
+        return NamedRates is []
+            ? result.MainRole is Role.Execution && drawn.Any(CountsNodes)
+            : NamedRates.All(rate => drawn.Contains(rate.Metric));
+    }
+
+    /// <summary>Adds what the chart by set tells to a row of values: counts, stuck nodes, and the link to the cases.
+    /// </summary>
+    public ChartRow WithCases(ChartRow row, string metric, string condition)
+    {
+        if (row.Marks is not [{ Set: { } set } mark] || PrintedRates.ArmOf(whole, set, condition) is not { } arm)
+            return row;
+        RatePerCase? rate = RateMetrics.Find(metric);
+        if (rate is null && !CountsNodes(MetricCatalogue.Named(metric))) return row;
+        int index = result.Arms.TakeWhile(other => !ReferenceEquals(other, arm)).Count();
+        ChartRow counted = rate is null ? Nodes(arm, index) : Cases(arm, index, rate);
+        if (counted.Marks is not [var cases]) return row;
+        return row with
+        {
+            Text = rate is null ? row.Text : counted.Text,
+            Problems = ChartRow.Joined(row.Problems, counted.Problems),
+            Tone = counted.Problems is "" ? row.Tone : Tone.Plain,
+            Marks = [mark with { Opens = cases.Opens }],
+        };
+    }
+
+    private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{Level}, by cause",
+        result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "",
+            Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
+            (IsInNodes ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
+                + PeriodText.Over(result, result.Arms))));
+
+    /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
+    private Intervals BySet()
+    {
+        var conditions = result.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
+        IEnumerable<Facet> facets = NamedRates is []
+            ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
+            : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
+                new MetricMarks(whole, null, rate.Metric.Name).Axis,
+                [.. RowsOf(arms, (arm, i) => Cases(arm, i, rate))])
+            { Spans = [HasRates ? 1 : 100] });
+        return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{Level}", facets);
+
+        string TitleOf(string condition) => conditions.Length > 1 ? BugTable.Heading(whole, condition) : "";
+    }
+
+    private string NodesAxis => IsInNodes ? new ExposureTable(whole).DivergedHeading
+        : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
+
+    /// <summary>Without an interval, the axis spans all nodes, so that one of a hundred fills no bar.</summary>
+    private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
+    {
+        double all = IsInNodes ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
+        return new Facet(title, axis, [.. rows]) { Spans = [HasRates ? 1 : all] };
+    }
+
+    private string ConditionOf(DivergenceArm arm) =>
+        arm.Scenario == whole.Scenario ? whole.Conditions[0] : arm.Condition ?? whole.Conditions[0];
+
+    private bool IsTested(DivergenceArm arm) => !whole.IsCancelled(arm.Set, ConditionOf(arm));
+
+    private static ChartRow Untested(string label) => new(label, "", []) { Badge = ContrastText.NotTested };
+
+    private IEnumerable<ChartRow> RowsOf(
+        IEnumerable<(int Index, DivergenceArm Item)> arms, Func<DivergenceArm, int, ChartRow> row)
+    {
+        foreach ((int index, DivergenceArm arm) in arms)
+        {
+            string label = whole.Conditions.Count > 1 ? Series.LabelOf(whole, arm.Set) : ArmLabels.Qualified(arm);
+            yield return IsTested(arm) ? row(arm, index).With(ProblemsOf(arm)) with { Label = label } : Untested(label);
+        }
+    }
+
+    /// <summary>An arm's symptoms, or only its halts if its runs are not known.</summary>
+    private string ProblemsOf(DivergenceArm arm)
+    {
+        if (whole.SamplesOf(arm.Set).Any()) return SymptomLabel.In(whole, arm.Set, ConditionOf(arm));
+        return arm.Halts is [] ? "" : Invariant($"halts {arm.Halts.Count}/{arm.Runs}");
+    }
+
+    private Intervals OfRates(string name, string title, IEnumerable<Facet> facets) =>
+        new(name, title, [.. result.Arms.Select(arm => Series.OfSet(whole, arm.Set, arm.Name))], [.. facets])
+        { IsRates = true };
+
+    /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
+    private ChartRow Nodes(DivergenceArm arm, int index)
+    {
+        RoleDivergence? ownDivergence = arm.Find(result.MainRole);
+        ChartRow row = WithStuck(Row(index, arm.Name, ownDivergence?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: ownDivergence?.ByConstruction), ownDivergence?.Stuck?.Events ?? 0);
+        if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureValues.CommonNodes(result) is null)
+            row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
+        if (ownDivergence?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
+        return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
+    }
+
+    private ChartRow Cases(DivergenceArm arm, int index, RatePerCase rate) => Row(index, arm.Name,
+        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Find(rate)?.ByConstruction);
+
+    private Intervals? Changes()
+    {
+        Facet[] facets =
+        [
+            .. ImpactText.ArmsOf(whole).SelectMany(arm => arm.Impact!.Measures, (arm, impact) => (Row: ImpactRow(arm, impact),
+                    Axis: $"change in {ImpactText.Label(impact)} ({impact.Change.Unit})"))
+                .GroupBy(entry => entry.Axis, entry => entry.Row)
+                .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
+        ];
+        return facets.Length == 0 ? null : new Intervals("Impact",
+            "After the rollout minus before: median of runs, 90% CI", [Series.OfOther(whole, "change", 0)], facets);
+
+        static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact impact)
+        {
+            int decimals = ImpactText.Decimals(impact.Name);
+            string change = $"paired {impact.Change.ToValueText(decimals, isDifference: true)} {impact.Change.Unit}";
+            string values = $"{impact.Before.ToValueText(decimals)} to {impact.After.ToValueText(decimals)}";
+            bool isExact = impact.Change.Censoring is CensoringKind.None;
+            return new ChartRow(ArmLabels.Qualified(arm), change,
+            [
+                new Mark(0, impact.Change.Value, $"{arm.Name}: {ImpactText.Label(impact)} from {values} ({change}).")
+                {
+                    Low = isExact ? IntervalEstimate.Finite(impact.Change.Low) : null,
+                    High = isExact ? IntervalEstimate.Finite(impact.Change.High) : null,
+                    IsCensored = !isExact,
+                    Set = arm.Set,
+                    Scenario = arm.Scenario,
+                },
+            ])
+            { Badge = $"from {impact.Before.ToValueText(decimals)}" };
+        }
+    }
+
+    /// <summary>The main role's diverged nodes by the kind of case that came first, and then each role's total. Unlike
+    /// a rate per case, such a share does not fall if the window has more harmless cases.</summary>
+    private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
+    {
+        foreach ((Role role, CaseRow[] rows) in DivergenceRows.List(result, result.Arms, isWhole: false))
+        {
+            bool isMain = role == result.MainRole;
+            foreach (CaseRow row in rows.Where(row => isMain && row.Groups.Length == 0)) yield return Row(index, row);
+            RoleDivergence nodes = arm.Find(role)!;
+            yield return WithStuck(
+                Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
+                nodes.Stuck?.Events ?? 0).With(isMain ? ProblemsOf(arm) : "") with
+            { IsTotal = isMain };
+        }
+    }
+
+    private ChartRow Row(int index, CaseRow row)
+    {
+        KindRate? rate = row.In(result.Arms[index]);
+        if (rate is { RepeatsUpgrades: true })
+            return WithStuck(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
+        Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(result.Arms[index]) : null;
+        return WithStuck(Row(index, row.Label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
+            row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
+    }
+
+    /// <summary>Replaces a row's badge with the number of stuck cases or nodes, if any.</summary>
+    private static ChartRow WithStuck(ChartRow row, int stuck)
+    {
+        string count = Invariant($"{stuck} stuck");
+        return stuck == 0 ? row : row with
+        {
+            Badge = "",
+            Problems = count,
+            Marks = [.. row.Marks.Select(mark => mark with { Story = $"{mark.Story} Besides, {count}." })],
+        };
+    }
+
+    /// <param name="role">That of the counted nodes; null for a rate per case.</param>
+    private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
+        CaseRow? cases = null, StructuralZero? zero = null)
+    {
+        if (frequency?.ForDisplay is null) return new ChartRow(label, "", []) { Badge = "no cases" };
+        DivergenceArm arm = result.Arms[index];
+        bool isCensored = frequency.Censored > 0 && zero is null;
+        bool isCount = IsInNodes && role is not null;
+        FormattedValue value = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
+        double scale = isCount ? 1 : 100;
+        Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
+            + (zero is { } why ? $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}"
+                : Interval(frequency) is { } interval ? $" ({interval})" : "")
+            + (isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : "."))
+        {
+            Low = HasRates && zero is null ? scale * value.Low : null,
+            High = HasRates && zero is null ? scale * value.High : null,
+            IsCensored = isCensored,
+            Set = arm.Set,
+            Scenario = arm.Scenario,
+            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
+                cases?.KindLabel, cases?.GroupLabel),
+        };
+        if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);
+        if (isCount) return new ChartRow(label, value.Cell.Text, [mark]);
+        string counts = DivergenceTable.Counts(frequency);
+        return new ChartRow(label, HasRates ? $"{value.Cell.Text} = {counts}" : value.Marked(counts).Text, [mark]);
+    }
+
+    private static FormattedValue PerUpgrade(DivergenceArm arm, Frequency nodes) =>
+        arm.Exposure is { } exposure && ReferenceEquals(nodes, arm.Find(Role.Execution)?.Nodes)
+            ? FormattedValue.Of(exposure.Diverged, Notation.MeanCount)
+            : FormattedValue.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
+
+    /// <summary>The role that the report's conclusion names for an arm.</summary>
+    private RoleDivergence RoleOf(DivergenceArm arm) =>
+        arm.RunsWithDivergence.Events == 0 && arm.Find(result.MainRole) is { } main ? main
+            : DivergenceValues.Leading(result, arm);
+
+    private string? Interval(Frequency frequency) =>
+        HasRates ? FormattedValue.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
+
+    private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
+}

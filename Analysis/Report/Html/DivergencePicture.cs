@@ -1,0 +1,142 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A square for each set and seed, above the heights that one diverged node executed.</summary>
+/// <param name="Groups">The sets under each condition.</param>
+/// <param name="Panes">The node in a set in which it did not diverge, if there is one, and then in the other. Empty if
+/// no execution node diverged, or the records lack the heights.</param>
+internal sealed record DivergencePicture(
+    string Title, IReadOnlyList<SeedGroup> Groups, IReadOnlyList<TimeChart> Panes) : Chart
+{
+    /// <summary>With more seeds, a bar of the outcomes replaces the squares.</summary>
+    public const int MaxSquares = 40;
+
+    /// <summary>The legend: the outcomes that occur.</summary>
+    public IReadOnlyList<RunOutcome> Keys => [.. Groups.SelectMany(group => group.Rows).SelectMany(row => row.Parts)
+        .Select(part => part.Outcome).Distinct().OrderBy(outcome => outcome.Rank)];
+
+    /// <summary>The picture of a study of orderings, in which each square is an ordering.</summary>
+    public static DivergencePicture Draw(string scenario, LimitationsResult orderings) =>
+        new("Divergence by mechanism and ordering",
+            [new SeedGroup("", [.. orderings.Mechanisms.Select(mechanism => SeedRow.Count(scenario, mechanism))])], []);
+
+    /// <summary>Null without a counted run.</summary>
+    public static DivergencePicture? Draw(ScenarioResult result, RecordedRuns runs)
+    {
+        DivergenceArm[] arms = [.. result.Divergence!.Arms.Where(arm => arm.Runs > 0)];
+        if (arms is []) return null;
+        ulong[] seeds = [.. arms.SelectMany(arm => arm.Counted).Select(run => run.Key.Seed).Distinct().Order()];
+        ulong[] squares = seeds.Length > MaxSquares ? [] : seeds;
+        var byCondition = arms.ToLookup(arm => arm.Condition ?? result.Conditions[0]);
+        SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
+            byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",
+            [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, squares))]))];
+        return new DivergencePicture(squares is [] ? "Runs of each set, by outcome" : "Divergence by set and seed",
+            groups, NodeHeights.Compare(result, runs));
+    }
+}
+
+/// <param name="Title">The condition; empty without conditions.</param>
+internal sealed record SeedGroup(string Title, IReadOnlyList<SeedRow> Rows);
+
+/// <summary>The runs of one set under one condition.</summary>
+/// <param name="Scenario">The scenario's name in commands, with the condition.</param>
+/// <param name="Text">The counts.</param>
+/// <param name="Squares">One for each seed of the study, or null where the set lacks it. Empty for a bar.</param>
+/// <param name="Parts">The runs by outcome, the gravest first.</param>
+internal sealed record SeedRow(string Label, string Scenario, string Set, string Text,
+    IReadOnlyList<SeedSquare?> Squares, IReadOnlyList<OutcomeCount> Parts)
+{
+    public static SeedRow Count(string label, DivergenceArm arm, ulong[] seeds)
+    {
+        // A set that cannot diverge has no unknown runs, even if they were cut short.
+        bool mayHide = CountedRate.DivergedRuns.In(arm)!.Censored > 0;
+        SeedSquare[] runs = [.. arm.Counted.Select(run =>
+            new SeedSquare(Invariant($"seed {run.Key.Seed}"), arm.Set, run.Key.Seed, OutcomeOf(run)))];
+        return new SeedRow(label, arm.Scenario, arm.Set, Counts(arm, mayHide),
+            [.. seeds.Select(seed => Array.Find(runs, run => run.Seed == seed))], PartsOf(runs));
+
+        RunOutcome OutcomeOf(CountedRun run) => new(run.HasDiverged, run.IsHalted, run.HasIncorrectSeal,
+            IsUnknown: mayHide && run.Divergence.Censored > 0 && !HasDivergedOutside(run))
+        { HasDivergedOutside = HasDivergedOutside(run) };
+    }
+
+    /// <summary>A mechanism's worst run in each ordering.</summary>
+    public static SeedRow Count(string scenario, MechanismResult mechanism)
+    {
+        SeedSquare?[] squares = [.. Ordering.All.Select(ordering =>
+            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } known ? SquareOf(known) : null)];
+        int stuck = mechanism.With(OrderingOutcome.Stuck).Length;
+        string counts = Invariant($"{mechanism.With(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
+            + (stuck == 0 ? "diverged" : Invariant($"diverged, {stuck} stuck"));
+        string label = mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
+        return new SeedRow(label, scenario, mechanism.Name, counts, squares, PartsOf(squares.OfType<SeedSquare>()));
+    }
+
+    private static bool HasDivergedOutside(CountedRun run) =>
+        !run.HasDiverged && run.Cases.Any(windowed => windowed.Case.Divergence is not null);
+
+    private static SeedSquare SquareOf(OrderingResult result)
+    {
+        bool isStuck = result.Outcome is OrderingOutcome.Stuck;
+        RunOutcome outcome = new(result.Outcome is OrderingOutcome.Diverges, isStuck, false, false);
+        return new SeedSquare(LimitationsTables.Label(result.Ordering), result.Run.Set, result.Run.Seed,
+            isStuck ? outcome with { Text = "stuck" } : outcome);
+    }
+
+    private static OutcomeCount[] PartsOf(IEnumerable<SeedSquare> runs) => [.. runs.CountBy(run => run.Outcome)
+        .OrderByDescending(same => same.Key.Rank).Select(same => new OutcomeCount(same.Key, same.Value))];
+
+    private static string Counts(DivergenceArm arm, bool isLowerBound)
+    {
+        List<string> counts =
+            [Invariant($"{(isLowerBound ? "≥" : "")}{arm.RunsWithDivergence.Events} of {arm.Runs} diverged")];
+        if (arm.Counted.Count(HasDivergedOutside) is > 0 and var outside)
+            counts.Add(Invariant($"{outside} more outside the window"));
+        if (arm.RunsHalted.Events > 0) counts.Add(Invariant($"{arm.RunsHalted.Events} halted"));
+        if (arm.RunsWithWrongSeal.Events > 0)
+            counts.Add(Invariant($"{arm.RunsWithWrongSeal.Events} sealed incorrectly"));
+        return string.Join(", ", counts);
+    }
+}
+
+/// <param name="Name">Its seed or its ordering, in words.</param>
+internal sealed record SeedSquare(string Name, string Set, ulong Seed, RunOutcome Outcome);
+
+internal sealed record OutcomeCount(RunOutcome Outcome, int Runs);
+
+/// <summary>What happened in the observation window of a run.</summary>
+/// <param name="IsUnknown">Whether no node diverged, but a halt or the window's end came first.</param>
+internal sealed record RunOutcome(bool HasDiverged, bool IsHalted, bool HasIncorrectSeal, bool IsUnknown)
+{
+    /// <summary>Whether nodes diverged only where the rates do not count them.</summary>
+    public bool HasDivergedOutside { get; init; }
+
+    public string Text
+    {
+        get
+        {
+            List<string> facts = [DivergenceText];
+            if (IsHalted) facts.Add("halted");
+            if (HasIncorrectSeal) facts.Add("incorrect seal");
+            return field ?? string.Join(", ", facts);
+        }
+
+        init;
+    }
+
+    /// <summary>Sorts the harmless outcome first.</summary>
+    internal (bool, bool, bool, bool, bool) Rank =>
+        (HasDiverged, HasIncorrectSeal, IsHalted, HasDivergedOutside, IsUnknown);
+
+    private string DivergenceText => this switch
+    {
+        { HasDiverged: true } => "diverged",
+        { HasDivergedOutside: true } => "diverged outside the window",
+        { IsUnknown: true } => "divergence unknown",
+        _ => "no divergence",
+    };
+}

@@ -1,0 +1,75 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Selects the charts of estimates that both the HTML report and the exported figures draw.</summary>
+/// <param name="comparison">The compared runs; null without parameter sets.</param>
+internal sealed class FigureCharts(ScenarioResult result, StudyComparison? comparison)
+{
+    public SetOverview Sets { get; } = new(result, comparison);
+
+    /// <summary>Null without an upgrade.</summary>
+    public DivergenceOverview? Rates { get; } = result.Divergence is null ? null : new DivergenceOverview(result);
+
+    /// <summary>The values of Results; null if there are none, or the chart of divergence has them.</summary>
+    public Intervals? Values => field ??= ValuesOfResults();
+
+    public TradeOff[] TradeOffs => field ??=
+        HasSets && result is { Subject: not AnswerSubject.Price, Curve: null }
+            ? new ValueCharts(result, comparison).TradeOffs()
+            : [];
+
+    /// <summary>The trade-offs that the report shows: none unless the decision is one.</summary>
+    public TradeOff[] DecidingTradeOffs => result.Decision?.Outcome is DecisionOutcome.TradeOff ? TradeOffs : [];
+
+    /// <summary>A chart for each metric of a sweep; none without one.</summary>
+    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, comparison, Swept()) : [];
+
+    public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
+
+    public IEnumerable<Chart?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
+
+    /// <summary>The chart that the report shows for another: the values replace a chart that only repeats them.
+    /// </summary>
+    public Chart PageOf(Chart chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
+
+    private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
+
+    /// <summary>The metrics of an upgrade study's Answer.</summary>
+    private IEnumerable<string> OfStudy => result.Subject switch
+    {
+        AnswerSubject.Price => ReportedMetrics.OfPrice(result),
+        AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
+            .Except([WindowMetrics.Diverged.Name]),
+        _ => result.Decides,
+    };
+
+    private Intervals? ValuesOfResults()
+    {
+        if (!HasSets) return null;
+        if (result.Arms is []) return Sets.Values;
+        bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary) || !OfStudy.Any();
+        return isUsual ? null : new ValueCharts(result, comparison).Values(OfStudy);
+    }
+
+    private IEnumerable<string> Swept()
+    {
+        IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())
+            .Select(setLimit => setLimit.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
+        if (result is { Curve: not null, Arms: [] })
+            return SweepCurve.ByPeriod(result, SweepCurve.MetricsOf(result)).Concat(limited);
+        if (result.Arms is [])
+        {
+            return result.Decides.Concat(limited)
+                .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name))
+                .Concat(result.Lowest is { } lowest ? [lowest.Cell.Metric] : []);
+        }
+
+        // The sweep's tables have halts only if there are any.
+        IEnumerable<string> tabled = result.Decides is [] ? [] : SweepTable.Metrics(result);
+        IEnumerable<string> requested = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
+        return requested.Take(1).Concat(tabled).Concat(requested.Concat(limited).Except([WindowMetrics.Halted.Name]));
+    }
+}

@@ -1,0 +1,59 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.HaltRiskText;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The charts of the halt risk by share of changed chunks.</summary>
+internal static class HaltRiskOverview
+{
+    /// <summary>Puts the risk curves beside the overview's first chart, and the downtime in a tab.</summary>
+    public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
+    {
+        Curves[] curves = Charts(result);
+        if (curves.Length == 0) return overview;
+        if (Only(result) is null)
+        {
+            return overview with
+            {
+                Charts = [.. overview.Charts.Take(1), curves[0]],
+                More = [.. curves.Skip(1), .. overview.Charts.Skip(1), .. overview.More],
+            };
+        }
+
+        return new Overview([], curves) { More = [.. overview.Charts, .. overview.More] };
+    }
+
+    /// <summary>The risk and any downtime; none without estimates from critical chunks.</summary>
+    public static Curves[] Charts(ScenarioResult result)
+    {
+        ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
+        return [.. HaltRiskSweep.List(labelled).GroupBy(point => point.Metric).Select(all => Chart(labelled, [.. all]))];
+    }
+
+    private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
+    {
+        bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
+        (string called, MetricFormatter format) =
+            (isRisk ? "halt risk" : "downtime", new MetricFormatter(points[0].Metric.Name, []));
+        Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
+        string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
+        return new Curves($"{MetricFormatter.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
+            HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
+            [
+                .. points.GroupBy(point => point.Arm.Condition).Select(group =>
+                    new Facet(result.Conditions.Count > 1 ? MetricFormatter.Heading(group.Key) : "", format.Axis,
+                        [.. group.GroupBy(point => point.Share)
+                            .Select(level =>
+                                new ChartRow(Notation.Risk.Text(level.Key).Text, "", [.. level.Select(MarkOf)]))])),
+            ])
+        {
+            Levels = [.. points.Select(at =>
+                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share))],
+        };
+
+        Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
+            $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
+            + $"{FormattedValue.Of(at.Mean, notation)} ({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
+    }
+}

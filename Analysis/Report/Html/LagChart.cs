@@ -1,0 +1,55 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Charts each set's sealing lag over time, under load steps.</summary>
+internal static class LagChart
+{
+    /// <summary>Null without load steps.</summary>
+    public static TimeCharts? Build(ScenarioResult result)
+    {
+        TimeChart[] charts =
+        [
+            .. from there in result.Samples.Where(sample => sample.Runs.Any(HasLags))
+                   .Where(sample => !result.IsCancelled(sample.Scope.Set!, sample.Scope.Condition ?? ""))
+                   .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun)
+               from chart in TimeCharts.InGroups(result, there.Key, there, run => run.Key.Set, Chart)
+               select chart,
+        ];
+        return charts is [] ? null : new("Sealing lag", "Sealing lag over time (run with the median peak)", charts);
+
+        TimeChart Chart(Measurement[] runs)
+        {
+            TimeBand[] steps = [.. Outage.Union(runs.SelectMany(run => run.Health!.Load!.Steps))
+                .Select(step => new TimeBand(step.From.TotalSeconds, step.Until!.Value.TotalSeconds, "load step"))];
+            double end = runs.Select(run => run.Health!.Load!).Max(load => load.Seconds * load.Lags.Count);
+            return new("", "sealing lag (blocks)", 0, steps.Select(step => step.Until).Append(end).Max(),
+                [.. runs.Select(run => LineOf(result, run))])
+            { Spans = [0, 1], Bands = steps, Notes = ["The lag omits transactions that wait for a collection."] };
+        }
+    }
+
+    private static bool HasLags(Measurement run) => run.Health?.Load?.Lags.Count > 0;
+
+    /// <remarks>A mean over runs would smooth away the oscillation that a throttle causes.</remarks>
+    private static Measurement MedianRun(ScopedRuns sample)
+    {
+        Measurement[] byPeak = [.. sample.Runs.Where(HasLags).OrderBy(run => run.Health!.Load!.Lags.Max())];
+        return byPeak[byPeak.Length / 2];
+    }
+
+    /// <summary>The largest lag in each interval, labelled with any expired transactions.</summary>
+    private static TimeLine LineOf(ScenarioResult result, Measurement run)
+    {
+        LoadTimeline load = run.Health!.Load!;
+        var series = Series.OfSet(result, run.Key.Set, Series.LabelOf(result, run.Key.Set));
+        string[] losses = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
+            ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Censoring)} expired"]
+            : [];
+        return new(series.Name, Pen.OfSet(series),
+            [.. load.Lags.Select((lag, i) => (double[])[(i + 0.5) * load.Seconds, lag])])
+        { Label = [series.Name, .. losses] };
+    }
+}

@@ -1,0 +1,83 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Reads one quantity over time from runs, for the <see cref="ChangeChart"/>.</summary>
+/// <param name="Read">A run's points, and the seconds that each covers; null if it has none.</param>
+internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Seconds, TimelinePoint[] Points)?> Read)
+{
+    /// <summary>A point has too few waits for a quantile. So the mean stands for a median, and the longest wait for a
+    /// high quantile.</summary>
+    public static LatencyTimeline Of(string latency)
+    {
+        PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
+        bool isTail = metric.Level > 0.5;
+        string name = metric.Latency.DisplayName.Split(' ', 2)[1];
+        return new($"{(isTail ? "peak" : "mean")} {name} (s)", run =>
+            WaitCurve.Of(run.Periods!.Curves, metric.Kind) is { } curve
+                ? (curve.Seconds, [.. curve.Points.Select((point, i) =>
+                    Point(isTail ? point.Longest : point.Mean, curve.Unfinished?.ElementAtOrDefault(i)))])
+                : null);
+
+        static TimelinePoint Point(double seconds, double? unfinished) =>
+            double.IsNaN(seconds) ? new(null, unfinished > 0 ? unfinished : null) : new(seconds, unfinished);
+    }
+
+    /// <summary>The means around a change, for runs whose waits are not stored, as in shard files.</summary>
+    public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
+        run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
+            ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
+            : null);
+
+    /// <summary>The mean over runs, at the coarsest of their resolutions; null if no run has a point.</summary>
+    public (int Seconds, TimelinePoint[] Points)? MeanOf(IEnumerable<Measurement> runs)
+    {
+        (Measurement Run, int Seconds, TimelinePoint[] Points)[] curves =
+        [
+            .. from run in runs
+               let curve = Read(run)
+               where curve is not null
+               select (run, curve.Value.Seconds, curve.Value.Points),
+        ];
+        if (curves.All(curve => curve.Points.All(point => point == default))) return null;
+        int width = curves.Max(curve => curve.Seconds);
+        (Measurement Run, TimelinePoint[] Points)[] widened = Array.ConvertAll(
+            curves, curve => (curve.Run, curve.Points.Chunk(width / curve.Seconds).Select(Mean).ToArray()));
+        return (width, [.. Enumerable.Range(0, widened.Max(curve => curve.Points.Length))
+            .Select(at => Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, at, width))]))]);
+    }
+
+    /// <summary>Tells a run that has dropped out from one that merely had nothing to time.</summary>
+    private static TimelinePoint PointOfRun(Measurement run, TimelinePoint[] points, int at, int width)
+    {
+        TimelinePoint point = points.ElementAtOrDefault(at);
+        if (points.Skip(at).Any(later => later.Value is not null)) return point;
+
+        // A halted chain has no blocks to time, and its run may be given up early.
+        bool isStuck = points is [.., { Unfinished: > 0 }];
+        bool isHalted = (run.Halted?.Since ?? (isStuck ? run.UnsealedSince : null))?.TotalSeconds <= at * width;
+        if (isHalted && isStuck) point = point with { Unfinished = 1 };
+        bool hasEnded = run.Periods?.End.TotalSeconds <= at * width;
+        return point with { DroppedRuns = isHalted || isStuck || hasEnded ? 1 : 0 };
+    }
+
+    private static TimelinePoint Mean(TimelinePoint[] points) => new(points.Average(point => point.Value),
+        points.Average(point => point.Unfinished), points.Sum(point => point.DroppedRuns));
+
+    private static string AxisOf(ChangeMeasure measure) => measure switch
+    {
+        ChangeMeasure.TransactionFinality => "time to finality (s)",
+        ChangeMeasure.TransactionSeal => "time to seal (s)",
+        ChangeMeasure.BlockFinality => "finalization time (s)",
+        ChangeMeasure.SealingLag => "sealing lag (blocks)",
+        ChangeMeasure.BlockInterval => "block interval (s)",
+        _ => "schedule error (s), late is positive",
+    };
+}
+
+/// <summary>The waits that began in one interval.</summary>
+/// <param name="Value">That of the finished ones; null without any.</param>
+/// <param name="Unfinished">The share of the others; null without waits, or if it was not stored.</param>
+/// <param name="DroppedRuns">The runs that have halted or ended, or finish no wait from here on.</param>
+internal readonly record struct TimelinePoint(double? Value, double? Unfinished, int DroppedRuns = 0);

@@ -1,0 +1,77 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The horizontal axis of a sweep's panels: the levels of its first factor.</summary>
+internal sealed class LevelAxis
+{
+    /// <summary>Roughly how many tick label characters fit across a row of panels.</summary>
+    private const double LettersAcross = 85;
+
+    /// <summary>Beyond this ratio of levels, a linear axis would crowd the small ones.</summary>
+    private const double WidestRatio = 30;
+
+    private static readonly (string Name, double Size)[] Times =
+        [("d", 86_400), ("h", 3_600), ("min", 60), ("s", 1), ("ms", 0.001)];
+
+    public LevelAxis(IEnumerable<FactorLevel> levels, int columns)
+    {
+        Stops = [.. levels.DistinctBy(level => level.Text).OrderBy(level => level.Value ?? double.PositiveInfinity)];
+        double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
+        (string Name, double Size)? unit = UnitOf(values);
+        Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? TextOf(value) : stop.Text)];
+        (Places, Spacing) = Spread(values, columns);
+        string[] remarks = [.. ((string[])[unit?.Name ?? "", Spacing]).Where(remark => remark.Length > 0)];
+        Title = Stops[0].Label + (remarks.Length > 0 ? $" ({string.Join(", ", remarks)})" : "");
+    }
+
+    /// <summary>Numbers in ascending order, then names as written.</summary>
+    public FactorLevel[] Stops { get; }
+
+    /// <summary>The stops' labels, in the title's unit.</summary>
+    public string[] Ticks { get; }
+
+    /// <summary>The stops' positions, from 0 to their count minus one.</summary>
+    public double[] Places { get; }
+
+    public string Title { get; }
+
+    /// <summary>How the axis departs from a linear one; empty if it does not.</summary>
+    public string Spacing { get; }
+
+    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
+
+    public int IndexOf(string level) => Array.FindIndex(Stops, stop => stop.Text == level);
+
+    /// <summary>Percent, or the largest unit of time in which all levels are whole; null for plain numbers.</summary>
+    private (string Name, double Size)? UnitOf(double[] values)
+    {
+        string[] texts = [.. Stops.Where(stop => stop.Value is not null).Select(stop => stop.Text)];
+        if (texts.Any(text => text.EndsWith('%'))) return ("%", 0.01);
+        if (!texts.Any(text => Regex.IsMatch(text, @"\d *([nuµm]?s|m|min|h|d)$"))) return null;
+        (string Name, double Size) unit = Times.FirstOrDefault(
+            time => values.All(value => Math.Abs(Math.IEEERemainder(value / time.Size, 1)) < 1e-9), Times[^1]);
+        // Levels from seconds to days are clearer as written.
+        return values[^1] / unit.Size < 10_000 ? unit : null;
+    }
+
+    /// <summary>Levels are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
+    private (double[] Places, string Scale) Spread(double[] values, int columns)
+    {
+        double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
+        if (values.Length < 3 || values[0] == values[^1]) return (even, "");
+        double min = Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
+        double[] linear = Placed(values);
+        if (AreApart(linear)) return (linear, "");
+        bool isNarrow = values[^1] <= WidestRatio * values.FirstOrDefault(value => value > 0);
+        if (values[0] <= 0) return isNarrow ? (linear, "") : (even, "not to scale");
+        double[] log = Placed([.. values.Select(Math.Log10)]);
+        return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
+
+        double[] Placed(double[] all) =>
+            [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])), .. even.Skip(all.Length)];
+
+        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= min);
+    }
+}

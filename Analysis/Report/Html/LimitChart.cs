@@ -1,0 +1,95 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>
+/// Charts the values that a scenario's limits test: absolute values for a <c>within</c> limit, differences between sets
+/// for a <c>than</c> limit. A set can break such a limit although its plain median lies within it.
+/// </summary>
+internal static class LimitChart
+{
+    private const int MaxLimits = 2;
+
+    /// <summary>Charts the limits that rule out a set, or else the first limits; null without limits.</summary>
+    public static Intervals? Build(ScenarioResult result, StudyComparison? comparison, IReadOnlyList<string> sets)
+    {
+        if (comparison?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
+        SetLimit[] broken =
+            [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
+        return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
+            [.. comparison.Variants.Select(condition => Series.OfCondition(result, condition.Name))],
+            [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MaxLimits).Select(FacetOf)]);
+
+        Facet FacetOf(SetLimit limit)
+        {
+            (string Set, LimitedValue[] Values)[] rows =
+                [.. sets.Select(set => (set, ValuesOf(result, comparison, limit, set)))];
+            MetricFormatter format = new(limit.Quantity,
+                rows.SelectMany(row => row.Values).Select(value => (double?)value.Estimate.Value));
+            return new Facet("", Named(limit, format.Axis),
+            [
+                .. from row in rows
+                   let badge = SetBadge.Of(result, row.Set)
+                   select new ChartRow(row.Set, row.Values is [var only] ? format.Cell(only.Estimate).Text : "",
+                       [.. row.Values.Select(value => MarkOf(row.Set, value))])
+                   { Badge = badge.Rank, Tone = badge.Tone, Problems = badge.Problems },
+            ])
+            {
+                Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * format.Scale,
+                    limit.Limit.Max * format.Scale),
+            };
+
+            Mark MarkOf(string set, LimitedValue value) => Mark.Of(value.Variant, value.Estimate, format.Scale,
+                $"{set}{MetricFormatter.Under(value.Condition, result)}, {Named(limit, format.Label)}: "
+                + $"{SetOverview.WithInterval(format, value.Estimate, isSigned: false)}.") with
+            {
+                Set = set,
+                Scenario = value.Variant == 0 ? null : $"{result.Scenario}@{value.Condition}",
+            };
+        }
+    }
+
+    /// <summary>A set's worst value of a metric across conditions; null if the metric has no limit.</summary>
+    public static KeyNumber? Number(ScenarioResult result, StudyComparison? comparison, string metric, string set)
+    {
+        if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)
+            && setLimit.Limit.Metric.Name == metric) is not { } limit) return null;
+        Breach? breach = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
+            .SelectMany(standing => standing.Breaches).Where(candidate => candidate.Limit == limit).MaxBy(candidate => candidate.IsSignificant);
+        LimitedValue? worst = ValuesOf(result, comparison, limit, set).MaxBy(value => (
+            value.Condition == breach?.Condition,
+            limit.Limit.Excess(value.Estimate.Value)));
+        if (worst is null) return null;
+        RareBreach? rare = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
+            .SelectMany(standing => standing.Rare).FirstOrDefault(rareBreach => rareBreach.Limit == limit);
+        MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
+        return new KeyNumber(
+            Named(limit, format.Label), result.Sets.Count > 1 ? set : null,
+            format.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
+                + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
+        {
+            Change = breach is not null ? breach.IsSignificant ? "breaks limit" : "may break limit"
+                : rare is null ? "within limit"
+                : FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"),
+            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true } ? Tone.Bad : Tone.Plain,
+        };
+    }
+
+    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison comparison, SetLimit limit, string set) =>
+    [
+        .. from condition in comparison.Variants.Index()
+           where !result.IsCancelled(set, condition.Item.Condition)
+           where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
+           let estimate = IntervalEstimate.OfLimited(
+               limit.EstimateOf(set, new VariantRuns(condition.Item.Condition, condition.Item.Judged.Runs)),
+                   limit.Limit.Metric)
+           where estimate is not null
+           select new LimitedValue(condition.Index, condition.Item.Condition, estimate),
+    ];
+
+    private static string Named(SetLimit limit, string metric) => (limit.Limit.IsDistance ? "absolute " : "")
+        + (limit.Than is null ? metric : $"difference from {limit.Than} in {metric}");
+
+    private sealed record LimitedValue(int Variant, string Condition, IntervalEstimate Estimate);
+}

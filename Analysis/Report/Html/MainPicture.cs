@@ -1,0 +1,79 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Chooses the one picture that accompanies an Answer in the report, in <c>watch</c> and in the figures.
+/// </summary>
+internal static class MainPicture
+{
+    /// <summary>The name of its figure.</summary>
+    public const string Name = "answer";
+
+    /// <summary>The picture of what decides. If the runs lack its data, the next one takes its place; null if nothing
+    /// was measured.</summary>
+    /// <param name="overview">The study's leading charts.</param>
+    public static Chart? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
+    {
+        if (result.IsStory && RunPicture.Draw(runs.Worst()) is { } run) return run;
+        if (overview.OfSweep is { } curve) return curve;
+        if (!result.AsksVerdict && OfFirstOutcome(result, runs) is { } outcome) return outcome;
+        if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
+        if (RankingLeaders.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
+        if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
+            return SchedulePicture.Errors(both);
+        Chart? leading = overview.Charts.FirstOrDefault(chart =>
+            chart is not (Settings or Curves { IsZeroByConstruction: true }));
+        return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
+    }
+
+    /// <summary>Whether a chart of some metrics may lead: one of them decides, or the file names none that does.
+    /// </summary>
+    public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
+        !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
+
+    /// <summary>The squares if the gravest outcome is one that they show, and otherwise the wait over time. Null if
+    /// the sets' metrics tell them apart, or the runs have no such wait.</summary>
+    private static Chart? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
+    {
+        ScenarioResult labelled = new ArmLabels(result).Labelled();
+        Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
+        if (outcomes.Reported is [{ Rule.Rank: <= OutcomeRank.Divergence }, ..] && result.Divergence is not null)
+            return DivergencePicture.Draw(result, runs);
+
+        // A halt has no wait to draw, and the other charts mark it.
+        if (outcomes.Reported is [{ Rule.Rank: OutcomeRank.Halt }, ..]) return null;
+        bool isHarmless = !new HarmFacts(outcomes).List().Any();
+        if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
+        if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tail) return null;
+        return ChangeChart.Build(result, tail.Name);
+    }
+
+    /// <summary>One set has nothing to compare its latency with, so its stages say more than its value.</summary>
+    private static Budget? StagesOfOneSet(ScenarioResult result) =>
+        result.Sets is [_] && StageBudget.IsRequested(result) && StageChart.All(result) is [_, ..] stages
+            ? new Budget(stages)
+            : null;
+
+    /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
+    /// symptoms should be, shows nothing and yields to the next.</summary>
+    private static Chart? Deciding(Chart? chart)
+    {
+        if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;
+        Facet shown = values.Facets.FirstOrDefault(
+            facet => facet.Marks.SelectMany(mark => mark.Runs.Append(mark.Value)).Any(value => value != 0), first);
+        return values with
+        {
+            Title = shown.TitleAlone ?? values.Title,
+            Facets = [.. values.Facets.Where(facet => facet.Metric == shown.Metric)],
+        };
+    }
+}
+
+/// <summary>Reads runs with their timelines, which a result does not keep.</summary>
+/// <param name="Worst">Gives the run on which the replay opens; null without runs.</param>
+/// <param name="Play">Gives null for a run that is not at hand.</param>
+internal sealed record RecordedRuns(Func<PlayedRun?> Worst, Func<RunKey, PlayedRun?> Play)
+{
+    public static RecordedRuns None { get; } = new(() => null, _ => null);
+}

@@ -1,0 +1,210 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>One metric's estimates for any chart: as Results gives them, with the problems of their runs.</summary>
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class MetricMarks(ScenarioResult result, StudyComparison? comparison, string asked)
+{
+    /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
+    private const int MaxDots = 200;
+
+    private readonly string metric = ExposureValues.ForDisplay(result, asked);
+
+    private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
+        : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == asked));
+
+    private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
+
+    public string Label => (IsAbsolute ? Names.Absolute : "") + Names.DisplayName;
+
+    /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
+    public string Summary => StatisticName + (All.Max(estimate => estimate.Level) is { } level && result.Seeds > 1
+        ? Invariant($", {100 * level:0}% CI")
+        : "");
+
+    public string Axis => Quantity + CompressionText.ClockOf(result, metric) + PeriodText.Over(result, metric);
+
+    public bool IsMeasured => All.Length > 0;
+
+    /// <summary>Whether every set's value is zero by construction.</summary>
+    public bool IsAlwaysZero => IsMeasured && All.All(IsZeroByConstruction);
+
+    /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
+    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(Occurs);
+
+    public bool IsWeighted => MetricFormatter.IsWeighted(result, metric);
+
+    private MetricFormatter Names => field ??= new(result.Labelled(metric), []);
+
+    private bool IsAbsolute => Names.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
+
+    private string StatisticName => All.FirstOrDefault()?.Statistic switch
+    {
+        Statistic.Share => "share over all runs",
+        Statistic.Mean => "mean",
+        _ => "median",
+    };
+
+    private IntervalEstimate[] All => field ??=
+        [.. Conditions.SelectMany(_ => result.Sets, (condition, set) => EstimateOf(set, condition)).OfType<IntervalEstimate>()];
+
+    /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
+    private string? StallUnit => metric != WindowMetrics.FinalizationStall.Name ? null
+        : Notation.ForDuration(All.Select(estimate => estimate.Value).DefaultIfEmpty().Max()).Unit.Trim();
+
+    private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
+
+    private int? Nodes =>
+        metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
+
+    private string Quantity
+    {
+        get
+        {
+            if (StallUnit is { } unit) return $"{Label} ({unit})";
+            return Nodes is { } nodes ? Invariant($"{Label} (of {nodes})")
+                : (IsAbsolute ? Names.Absolute : "") + Names.Axis;
+        }
+    }
+
+    /// <summary>Widens the axis to an equivalence margin on either side, so that negligible differences look small.
+    /// </summary>
+    private double[] Spans
+    {
+        get
+        {
+            if (Names.IsWindowMetric || All is []) return [0];
+            (double min, double max) = (All.Min(estimate => estimate.Value), All.Max(estimate => estimate.Value));
+            double margin = comparison?.Metrics.FirstOrDefault(compared => compared.Metric.Name == metric)?.Margin ?? 0;
+            double middle = (min + max) / 2, from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
+            return [Scale * from, Scale * (middle + margin)];
+        }
+    }
+
+    /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
+    public static string SummaryOf(IEnumerable<MetricMarks> metrics)
+    {
+        var kinds = metrics.GroupBy(marks => marks.Summary, marks => marks.Label).ToArray();
+        return kinds is [var only] ? only.Key
+            : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
+    }
+
+    /// <summary>Gives some rows the title, axis and limit that hold under a condition.</summary>
+    public Facet FacetOf(string condition, IEnumerable<ChartRow> rows)
+    {
+        string title = IsWeighted ? "all conditions, by their chances" : BugTable.Heading(result, condition);
+        return new Facet(result.Conditions is [VariantComparison.BaseCase] ? "" : title, Axis, [.. rows])
+        {
+            Band = Allowed(condition) ?? Expected(condition),
+            Spans = Spans,
+            Metric = metric,
+        };
+    }
+
+    /// <summary>A set's value under a condition, with its problems there.</summary>
+    public ChartRow RowOf(int series, string set, string condition)
+    {
+        string label = Series.LabelOf(result, set);
+        if (result.IsCancelled(set, condition)) return new ChartRow(label, "", []) { Badge = ContrastText.NotTested };
+        string problems = SymptomLabel.Behind(result, metric, set, condition);
+        ChartRow row = new ChartRow(label, "not measured", []).With(problems);
+        if (EstimateOf(set, condition) is not { } estimate) return row;
+
+        FormattedValue value = FigureOf(estimate).WithInterval(result.Seeds > 1);
+        if (value.Never is not null) return row with { Text = value.Cell.Text };
+        string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : value.Cell.Text;
+        string story =
+            $"{SweepLabels.Find(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Label}: "
+            + text + (value.Interval() is { } interval ? $" ({interval.Text})." : ".");
+        Mark mark = Mark.Of(series, estimate with { Low = value.Low, High = value.High }, Scale, story) with
+        {
+            Set = set,
+            Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
+            Symptoms = problems,
+        };
+        bool lacksRuns = !Names.IsWindowMetric && estimate.Runs != result.Seeds;
+        return row with { Text = text + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
+    }
+
+    /// <summary>The values of the single runs behind an estimate; none for a rate, or if there are too many.</summary>
+    public double[] RunsOf(string set, string condition)
+    {
+        if (Names.IsWindowMetric) return [];
+        double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
+            .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
+        return values.Length is < 2 or > MaxDots ? []
+            : [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];
+    }
+
+    /// <summary>The axis of a panel of one condition. If that is undisturbed, it names no period.</summary>
+    public string AxisUnder(string condition) => PeriodMetrics.Find(metric) is { } part && !IsDisturbed(condition)
+        ? new MetricFormatter(part.Latency.Name, []).Axis
+        : Axis;
+
+    /// <summary>An undisturbed condition has no recovery, and only one latency, which "after" stands for.</summary>
+    private bool Occurs(string condition)
+    {
+        if (disturbed is [] || IsDisturbed(condition)) return true;
+        if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
+            return !result.Decides.Any(text => text == PeriodMetrics.In(part.Latency.Name, Period.After).Name);
+        bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.Has(metric);
+        return !isOfRecovery || result.Decides.Count < 2
+            || result.Sets.Any(set => EstimateOf(set, condition) is { Value: not 0 });
+    }
+
+    private bool IsDisturbed(string condition) => Array.Exists(disturbed, sample => sample.Condition == condition);
+
+    private bool IsZeroByConstruction(IntervalEstimate estimate) =>
+        estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
+
+    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsWindowMetric ? MetricFormatter.FigureOf(metric, estimate)
+        : new MetricFormatter(metric, [estimate.Value], step).Format(estimate);
+
+    private IntervalEstimate? EstimateOf(string set, string condition)
+    {
+        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate) return null;
+        return LimitedCount(set, condition) ?? (IsAbsolute ? metricEstimate.Compared : metricEstimate.Estimate);
+    }
+
+    /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
+    private IntervalEstimate? LimitedCount(string set, string condition) => (
+        from limit in LimitsIn(condition)
+        where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsWindowMetric: false } }
+        from under in comparison!.Variants
+        where under.Name == condition
+        select IntervalEstimate.OfLimited(
+            limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
+
+    private IEnumerable<SetLimit> LimitsIn(string condition) => (comparison?.Shortlist?.Limits ?? []).Where(setLimit =>
+        setLimit.Than is null && (setLimit.Set is null || result.Sets.Count == 1) && setLimit.HoldsIn(condition)
+        && (setLimit.Limit.Metric.Name == metric || IsOnShare(setLimit.Limit)));
+
+    /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
+    private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
+
+    private Zone? Allowed(string condition) => ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
+
+    private Zone? Expected(string condition) => ZoneOf("expected",
+        from expectation in result.Expectations
+        where expectation.Metric == metric && condition == result.Conditions[0]
+        where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
+        select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
+
+    /// <summary>The range that meets all limits. A limit on a signed value is no range of its absolute value.</summary>
+    private Zone? ZoneOf(string label, IEnumerable<Limit> limits)
+    {
+        Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsDistance)];
+        if (drawn is []) return null;
+        double? low = IsAbsolute ? null : drawn.Max(limit => limit.Min * ScaleOf(limit));
+        double? high = drawn.Min(limit => limit.Max * ScaleOf(limit));
+        return low > high ? null : new Zone(label, low, high);
+
+        double ScaleOf(Limit limit) => IsOnShare(limit) ? Nodes!.Value : Scale;
+    }
+}

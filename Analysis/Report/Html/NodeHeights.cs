@@ -1,0 +1,233 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Charts the heights that one execution node executed in one run, by image.</summary>
+/// <param name="processes">The node's processes that executed a block, in order.</param>
+internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Process[] processes)
+{
+    /// <summary>The least room around the events, in seconds.</summary>
+    private const double Margin = 20;
+
+    /// <summary>The charts of a diverged node beside the same seed of a set in which it did not diverge.</summary>
+    /// <remarks>It is the first divergence of the commonest cause that has such a run, so that none is picked for its
+    /// looks.</remarks>
+    public static TimeChart[] Compare(ScenarioResult result, RecordedRuns runs)
+    {
+        DivergenceResult rates = result.Divergence!;
+        WindowedCase[] cases = [.. CommonestCause.BySet(rates).SelectMany(cause => cause.Cases)
+            .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(windowed => windowed.DivergedInWindow))
+            .Where(windowed => windowed.Case.Role is Role.Execution)];
+        WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null) ?? cases.FirstOrDefault();
+        if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } harmed) return [];
+
+        NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
+        NodeHeights? unaffected = UnaffectedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
+
+        // A node that never got to the block was not spared by its set.
+        if (unaffected?.ReachedAfter(0, divergence.Height) is null) unaffected = null;
+        (double from, double until) = harmed.Window(divergence, unaffected);
+        TimeChart[] charts = [.. unaffected is null ? [] : (TimeChart[])[unaffected.Chart(result, from, until, null)],
+            harmed.Chart(result, from, until, divergence)];
+        double[] heights =
+            [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, at) => at[1])];
+        return [.. charts.Select(chart => chart with { Spans = [heights.Min(), heights.Max()] })];
+    }
+
+    /// <summary>The first run of the same seed and condition in which a node never diverged and the chain went on,
+    /// preferably one in which no node diverged; null for none.</summary>
+    private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase harmed) =>
+        rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
+            .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
+            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == harmed.Case.Node && windowed.Case.Divergence is not null))
+            .MinBy(run => run.HasDiverged)?.Key;
+
+    /// <summary>Null if the record lacks the node's heights.</summary>
+    private static NodeHeights? Read(PlayedRun? played, string node)
+    {
+        if (played?.Course is not { } timeline) return null;
+        Process[] processes = [.. timeline.Executions.Where(heights => played.Nodes[heights.Node].Name == node)
+            .Zip(played.Run.Starts.Where(start => start.Node == node))
+            .Where(entry => entry.First.Points.Count > 0)
+            .Select(entry => new Process(entry.Second, LineOf(entry.First, entry.Second, played.Run)))];
+        return processes is [] ? null : new NodeHeights(played, node, processes);
+    }
+
+    private static TimeLine LineOf(ExecutedHeights heights, ProcessStart start, Measurement run)
+    {
+        // An outdated image is listed after the first one too.
+        IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
+        bool isNew = changes is [] ? heights.Image > 0 : changes.Any(change => change.Image == start.Image);
+        return new($"image {start.Image}", isNew ? Pen.NewImage : Pen.OldImage,
+            [.. heights.Points.Select(point => (double[])[point.At / 1e3, point.Height])]);
+    }
+
+    /// <summary>Splits a process's line into the parts with correct and with incorrect results.</summary>
+    private static IEnumerable<TimeLine?> Parts(Process process)
+    {
+        double from = double.NegativeInfinity;
+        foreach (WrongBlocks wrong in process.Start.Wrong)
+        {
+            // A process that inherits a diverged state has no correct part before it.
+            if (wrong.FromSeconds > process.First[0]) yield return process.Line.Between(from, wrong.FromSeconds);
+            TimeLine incorrect = process.Line with { Name = $"{process.Line.Name}, diverged", Pen = Pen.Diverged };
+            // The heights have their times rounded up to milliseconds.
+            from = wrong.UntilSeconds + 0.001;
+            yield return incorrect.Between(wrong.FromSeconds, from);
+        }
+
+        yield return process.Line.Between(from + 0.001, double.PositiveInfinity);
+    }
+
+    private static double[] Middle(TimeLine line)
+    {
+        double at = (line.Points[0][0] + line.Points[^1][0]) / 2;
+        return [at, line.ValueAt(at)];
+    }
+
+    /// <summary>From the node's last stop before its divergence, until the spared node has passed that block and the
+    /// change of the rules. If that is much later, it is left out, as the divergence would be too small to see.
+    /// </summary>
+    private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? unaffected)
+    {
+        double at = divergence.At.TotalSeconds;
+        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[0] ?? at;
+        ulong height = Math.Max(divergence.Height, unaffected?.ChangeNear(divergence.Height)?.Height ?? 0);
+        double last = Math.Max(at, unaffected?.ReachedAfter(first, height) ?? at);
+        if (last - at > 2 * Math.Max(Margin, at - first)) last = at;
+        double margin = Math.Max(Margin, (last - first) / 4);
+        // The labels of the divergence need the room after it.
+        return (Math.Max(0, first - margin), Math.Min(played.End.TotalSeconds, last + 2 * margin));
+    }
+
+    /// <summary>The first recorded time after another at which the node executed a height or a later one.</summary>
+    private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
+        .FirstOrDefault(point => point[0] >= seconds && point[1] >= height)?[0];
+
+    private RuleChange? ChangeNear(double height) => played.Run.Upgrade!.Changes
+        .Where(change => change.Height is not null).MinBy(change => Math.Abs(change.Height!.Value - height));
+
+    /// <param name="divergence">Null for the run that spared the node.</param>
+    private TimeChart Chart(ScenarioResult result, double from, double until, NodeDivergence? divergence)
+    {
+        TimeLine chain = RunPicture.Heights("finalized chain", Pen.Chain, played.Course!.Finalized, from,
+            Math.Min(until, played.End.TotalSeconds));
+        TimeLine[] executed =
+            [.. processes.SelectMany(Parts).Select(part => part?.Between(from, until)).OfType<TimeLine>()];
+        TimeLine[] idle = [.. Pauses().Select(pause => pause.Between(from, until)).OfType<TimeLine>()];
+        RunKey key = played.Run.Key;
+        bool hasBothRules = result.Arms.Any(arm => arm.Set == key.Set && arm.Strategy is "protocol-version");
+        List<Callout> callouts = [.. ImageLabels(executed, chain, hasBothRules), .. Setbacks(from, until).Take(1)];
+        if (divergence is not null)
+        {
+            callouts.Insert(0, new Callout(divergence.At.TotalSeconds, divergence.Height,
+                [Invariant($"diverges at block {divergence.Height}")], Pen.Diverged, IsMarked: true));
+        }
+
+        string where = key.Origin.Variant is { } condition ? $" under {condition}" : "";
+        string outcome = divergence is null ? "does not diverge" : "diverges";
+        string title = Invariant($"{Series.LabelOf(result, key.Set)}{where}, seed {key.Seed}: {node} {outcome}");
+        return new TimeChart(title, "executed height (blocks)", from, until, [chain, .. idle, .. executed])
+        {
+            TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
+            Zone = OldRules(Middle(chain)[1], highest: chain.Points[^1][1]),
+            Callouts = callouts,
+        };
+    }
+
+    /// <summary>The blocks that belong to the old rules; null if the run plans no others.</summary>
+    private ValueZone? OldRules(double near, double highest)
+    {
+        if (played.Run.Upgrade!.Changes is []) return null;
+        ulong? height = ChangeNear(near)?.Height;
+        if (height > highest)
+            return new ValueZone(null, height) { Inside = Invariant($"old rules, up to block {height - 1}") };
+        return new ValueZone(null, height)
+        {
+            Inside = "old rules",
+            Above = height is null ? "" : Invariant($"new rules from block {height}"),
+        };
+    }
+
+    /// <summary>Flat lines while the node executed nothing between two processes. The longest outage is labelled.
+    /// </summary>
+    private IEnumerable<TimeLine> Pauses()
+    {
+        (Process Before, Process After)[] pairs = [.. processes.Zip(processes.Skip(1))];
+        double longest = pairs.Select(Offline).DefaultIfEmpty().Max();
+        foreach ((Process before, Process after) in pairs)
+        {
+            double gap = after.First[0] - before.Last[0];
+            yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[0], before.Last[1]]])
+            {
+                Label = Offline((before, after)) == longest && longest >= Margin ? [PauseText(longest, gap)] : [],
+            };
+        }
+
+        double Offline((Process Before, Process After) pair) => played.Run.Starts
+            .First(start => start.Node == node && start.StartedAtSeconds >= pair.Before.Start.EndedAtSeconds)
+            .StartedAtSeconds - pair.Before.Start.EndedAtSeconds;
+    }
+
+    /// <param name="gap">The seconds without an execution, which include any wait before and after the outage.</param>
+    private string PauseText(double offline, double gap)
+    {
+        (string state, double seconds) = offline >= 0.8 * gap ? ("offline", offline) : ("executes nothing", gap);
+
+        // Compression shortens an outage, so its length would mislead.
+        return played.Clock is null ? $"{state} for {Notation.ForAge(seconds).Text(seconds)}" : state;
+    }
+
+    /// <summary>Labels the starts from an earlier state, as after a restore, at which the line drops.</summary>
+    private IEnumerable<Callout> Setbacks(double from, double until) => processes.Zip(processes.Skip(1))
+        .Where(pair => pair.First.Last[1] - pair.Second.First[1] >= StartRecorder.Near)
+        .Select(pair => pair.Second).Where(later => later.First[0] >= from && later.First[0] <= until)
+        .Select(later => new Callout(later.First[0], later.First[1], SetbackText(later), Pen.Idle));
+
+    private string[] SetbackText(Process process)
+    {
+        string setback = Invariant($"goes back to block {process.First[1]}");
+        return IsRestored(process) ? ["restores a backup,", setback] : [setback];
+    }
+
+    private bool IsRestored(Process process) => played.Run.Divergence!.Cases.Any(nodeCase => nodeCase.Node == node
+        && nodeCase.Kind is CaseKind.Restore && nodeCase.BeganAt.TotalSeconds == process.Start.StartedAtSeconds);
+
+    /// <summary>One label for each image, on the part that begins furthest behind the chain.</summary>
+    /// <param name="hasBothRules">Whether a new image also executes old blocks correctly.</param>
+    private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain, bool hasBothRules)
+    {
+        bool hasCaughtUp = false;
+        foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Name.Split(',')[0]))
+        {
+            TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
+            bool catchesUp = Lag(line) >= StartRecorder.Near;
+            double[] at = catchesUp ? CatchingUp(line) : Middle(line);
+            string verb = hasCaughtUp ? "then switches to" : catchesUp ? "catches up on" : "runs";
+            string[] remark = hasBothRules && line.Pen == Pen.NewImage ? ["which has both rules"] : [];
+            yield return new Callout(at[0], at[1], [$"{verb} {image.Key}", .. remark], line.Pen);
+            hasCaughtUp |= catchesUp;
+        }
+
+        double Lag(TimeLine line) => chain.ValueAt(line.Points[0][0]) - line.Points[0][1];
+
+        double[] CatchingUp(TimeLine line)
+        {
+            double end = line.Points.FirstOrDefault(point => chain.ValueAt(point[0]) - point[1] < StartRecorder.Near,
+                line.Points[^1])[0];
+            return Middle(line.Between(double.NegativeInfinity, end)!);
+        }
+    }
+
+    /// <summary>A process with the line of its executions.</summary>
+    internal sealed record Process(ProcessStart Start, TimeLine Line)
+    {
+        public double[] First => Line.Points[0];
+
+        public double[] Last => Line.Points[^1];
+    }
+}

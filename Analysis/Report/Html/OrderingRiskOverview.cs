@@ -1,0 +1,65 @@
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+using static FlowSim.Analysis.Report.OrderingRiskText;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>
+/// The charts of a study stratified by the orders of upgrade events that make nodes diverge.
+/// </summary>
+internal sealed class OrderingRiskOverview(RareCauseResult result)
+{
+    private readonly OrderingRiskText text = new(result);
+
+    public Overview Build() => text.Strategies is not [var first, ..] ? Overview.From() : Overview.From(
+        Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
+        Chart(first, RiskOutcome.IncorrectSeal));
+
+    private static string NameOf(RiskOutcome outcome) => outcome == RiskOutcome.Halt ? "a halt" : "an incorrect seal";
+
+    /// <summary>
+    /// Charts an outcome's risk by stratum. Small estimates get their own axis, as bounds may be far larger.
+    /// </summary>
+    private Intervals Chart(string strategy, RiskOutcome outcome)
+    {
+        StratumRisk total = text.Total(strategy, outcome);
+        StratumRisk[] parts = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
+        StratumRisk[] small = [.. parts.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
+        StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
+        string name = outcome == RiskOutcome.Halt ? "Halts" : "Incorrect seals";
+        return new Intervals(name,
+            $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [Series.OfBaseCase("risk")],
+            [.. facets.Where(risks => risks.Length > 0).Select(risks => FacetOf("", risks,
+                risk => risk.LostNodes is { } lost ? $"{lost} ({Notation.Weight.Text(risk.Weight)})" : null))]);
+    }
+
+    private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
+    [
+        .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
+            FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(strategy => text.Total(strategy, outcome))],
+                risk => risk.Strategy)),
+    ]);
+
+    private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string?> label) =>
+        new(title, "% of upgrades", [.. risks.Select(risk => Row(risk, label(risk)))]) { IsDifference = true };
+
+    /// <param name="part">The row's label; null for the total.</param>
+    private ChartRow Row(StratumRisk risk, string? part)
+    {
+        string label = part ?? "total";
+        string size = risk.LostNodes is null ? text.SizeOf(risk).Text
+            : risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
+        string runs = Invariant($"{risk.Events}/{risk.Runs}");
+        int arm = risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0 ? -1 : result.Leading.Result.Arms
+            .ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
+        return new ChartRow(label, size,
+        [
+            Mark.Of(0, risk.Risk, 100, $"{label}: 95% CI {Ends(risk)}.") with
+            {
+                Set = risk.Set,
+                Opens = arm < 0 ? null : new CaseFilter(arm, null, null),
+            },
+        ])
+        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = part is null };
+    }
+}

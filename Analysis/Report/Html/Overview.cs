@@ -1,0 +1,237 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The number on a card of a check, or beside a slider.</summary>
+/// <param name="Value">The number with its unit.</param>
+/// <param name="Note">The confidence interval or the reference value.</param>
+internal sealed record KeyNumber(string Label, string Value, string Note)
+{
+    /// <summary>A number whose label has two parts, such as a metric and a set.</summary>
+    internal KeyNumber(string first, string? second, string value, string note, bool startsWithName = false)
+        : this((startsWithName ? first : MetricFormatter.Capitalized(first)) + (second is null ? "" : $": {second}"),
+            value, note) =>
+        Parts = second is null ? [first] : [first, second];
+
+    /// <summary>The label's parts, uncapitalized for use in a sentence; null for none.</summary>
+    internal IReadOnlyList<string>? Parts { get; init; }
+
+    /// <summary>The set that the number describes; null for none or several.</summary>
+    internal string? Set { get; init; }
+
+    /// <summary>The comparison behind <see cref="Change"/>; null for none.</summary>
+    internal Contrast? Contrast { get; init; }
+
+    /// <summary>The difference or verdict beside the value; empty for none.</summary>
+    public string Change { get; init; } = "";
+
+    /// <summary>The colour of the change, or of the value if there is no change.</summary>
+    public Tone Tone { get; init; }
+}
+
+/// <summary>A set's rank in the decision, with the symptoms that a rival lacks.</summary>
+/// <param name="Rank">Empty if a problem rules the set out.</param>
+internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Problems)
+{
+    public string Text => ChartRow.Joined(Rank, Problems);
+
+    public static IEnumerable<SetBadge> All(ScenarioResult result) =>
+        (result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Committees?.Select(committee => committee.Set) ?? [])
+            .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
+
+    public static SetBadge Of(ScenarioResult result, string set)
+    {
+        (string rank, Tone tone) = RankOf(result, set);
+        string symptoms = SymptomLabel.Format(result.AvoidableSymptomsOf(set));
+        return tone is Tone.Bad
+            ? new SetBadge(set, "", Tone.Plain, ChartRow.Joined(rank, symptoms))
+            : new SetBadge(set, rank, symptoms is "" ? tone : Tone.Plain, symptoms);
+    }
+
+    /// <summary>Puts a set's rank before the problems in its row.</summary>
+    public static ChartRow Ranked(ScenarioResult result, string set, ChartRow row)
+    {
+        (string rank, Tone tone) = RankOf(result, set);
+        SetPlace? place = result.Decision?.PlaceOf(set).Place;
+        if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
+        if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
+        if (rank is "" or "unbeaten" or "not yet ruled out" or ContrastText.NotTested) return row;
+        if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
+        if (tone is Tone.Bad) return row with { Problems = ChartRow.Joined(rank, row.Problems) };
+        return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
+    }
+
+    /// <remarks>Symptoms replace a rank that they decided, or that is still open.</remarks>
+    private static (string, Tone) RankOf(ScenarioResult result, string set)
+    {
+        if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
+            return (CommitteeText.Standing(size), CommitteeText.ToneOf(size));
+        return result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) switch
+        {
+            null => ("", Tone.Plain),
+            var placedSet when result.AvoidableSymptomsOf(set).Any()
+                && (placedSet.Place >= SetPlace.Halts || result.Decision.NotRuledOut.Count > 0) => ("", Tone.Bad),
+            _ when ResultTables.ToneOf(result, set) is Tone.Good =>
+                ($"★ {ResultTables.PlaceText(result, set)}", Tone.Good),
+            _ => (ResultTables.PlaceText(result, set), ResultTables.ToneOf(result, set)),
+        };
+    }
+}
+
+/// <summary>The charts that accompany an answer, selected from the result without further analysis.</summary>
+/// <param name="Numbers">The cards of a check, or those beside a slider; otherwise empty.</param>
+/// <param name="Charts">Those that support the conclusion.</param>
+internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<Chart> Charts)
+{
+    public const int MaxNumbers = 3;
+
+    private const int MaxCharts = 2;
+
+    /// <summary>Further charts, each shown in a tab.</summary>
+    public IReadOnlyList<Chart> More { get; init; } = [];
+
+    /// <summary>The main picture of a sweep; null without one.</summary>
+    internal Chart? OfSweep { get; init; }
+
+    /// <summary>The symptoms of the sets on the cards, a line for each set that has any.</summary>
+    public IReadOnlyList<string> Symptoms { get; init; } = [];
+
+    /// <summary>The overview of any kind of result.</summary>
+    /// <param name="comparison">The compared runs; null without parameter sets.</param>
+    /// <param name="pictures">The charts that the report already has.</param>
+    public static Overview Of(ScenarioResult result, StudyComparison? comparison, IReadOnlyList<Chart> pictures)
+    {
+        if (result.Runs == 0) return From();
+        FigureCharts figures = new(result, comparison);
+        DivergenceOverview? rates = figures.Rates;
+        Heatmap? scores = Scores(result);
+        Overview ownOverview = result.Subject switch
+        {
+            AnswerSubject.RareCause => RiskOverview.Build(result.RareCause!),
+            AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
+            AnswerSubject.Map => From(pictures.OfType<Map>().FirstOrDefault()?.With(result)),
+            AnswerSubject.Tune => Search(result, result.Tune!, figures),
+            AnswerSubject.Sensitivity => VariantOverview.Build(result, result.Sensitivity!),
+            AnswerSubject.Robustness => VariantOverview.Build(result, result.Robustness!),
+            AnswerSubject.Scores => From(scores),
+            AnswerSubject.Impact => From(rates!.Impact),
+            AnswerSubject.Price => new ArmOverview(result).OfPrice(figures),
+            AnswerSubject.Liveness when result.Arms.Count > 0 => new ArmOverview(result).OfLiveness(figures),
+            AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, figures),
+            _ => Compared(result, figures, pictures),
+        };
+        // Each of these has a tab, unless the overview shows it already.
+        Chart?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
+        ownOverview = ChangeChart.AddedTo(ownOverview.WithRisk(result), result).WithLag(result);
+        Chart[] charts = [.. ownOverview.Charts.Select(figures.PageOf).Distinct()];
+        IEnumerable<Chart> more = ownOverview.More.Concat(others.OfType<Chart>()).Select(figures.PageOf);
+        ownOverview = (ownOverview with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
+        Curves[] curves = [.. ownOverview.Charts.Concat(ownOverview.More).OfType<Curves>()];
+        return ownOverview with { OfSweep = SweepPicture.Choose(result, comparison, curves) };
+    }
+
+    /// <summary>An overview of some charts; null ones are skipped.</summary>
+    public static Overview From(params IReadOnlyList<Chart?> charts) =>
+        new([], [.. charts.OfType<Chart>().Take(MaxCharts)]) { More = [.. charts.OfType<Chart>().Skip(MaxCharts)] };
+
+    /// <summary>Adds the cards of the set that <c>watch</c> edits. Stratified seeds and orderings get none.</summary>
+    public Overview About(string set, ScenarioResult result, StudyComparison comparison)
+    {
+        if (result is not { Runs: > 0, RareCause: null, Limitations: null, Map: null }) return this;
+        return WithCards(result, result.Arms.Count > 0
+            ? new ArmOverview(result).Cards(set)
+            : new SetOverview(result, comparison).Cards(set));
+    }
+
+    /// <summary>Adds cards, with the symptoms of their sets. A set that has some is never green.</summary>
+    public Overview WithCards(ScenarioResult result, IEnumerable<KeyNumber> cards)
+    {
+        (KeyNumber Card, string Symptoms)[] all =
+            [.. cards.Select(card => (card, SymptomLabel.Format(result.SymptomsOf(card.Set!).Where(Counts))))];
+        return this with
+        {
+            Numbers = [.. all.Select(entry =>
+                entry is ({ Tone: Tone.Good }, not "") ? entry.Card with { Tone = Tone.Plain } : entry.Card)],
+            Symptoms = [.. all.Where(entry => entry.Symptoms.Length > 0)
+                .Select(entry => $"{NameOf(entry.Card.Set!)}: {entry.Symptoms}").Distinct()],
+        };
+
+        string NameOf(string set) => result.Arms.Count > 0 ? ArmLabels.ArmOf(result, set).Label : set;
+
+        // What a condition does to every set counts against none.
+        bool Counts(ScopedSymptom symptom) => symptom.Scope.Condition is null || !result.AllSetsHave(symptom);
+    }
+
+    /// <summary>Adds the sealing lag under load steps: first unless another metric decides, and otherwise in a tab.
+    /// </summary>
+    private Overview WithLag(ScenarioResult result)
+    {
+        if (LagChart.Build(result) is not { } lag) return this;
+        return result.Subject is AnswerSubject.Metrics && MainPicture.MayShow(result, LoadObserver.AlwaysReported.Contains)
+            ? this with { Charts = [lag, .. Charts.Take(1)], More = [.. Charts.Skip(1), .. More] }
+            : this with { More = [.. More, lag] };
+    }
+
+    /// <summary>Adds the chart of the risk per exposed start: beside the first chart if the answer is about divergence
+    /// under one condition, and otherwise in a tab.</summary>
+    private Overview WithRisk(ScenarioResult result)
+    {
+        if (result.RareCause is not null || RiskChart.Of(result) is not { } risk) return this;
+        bool isShown = result.Subject.IsUpgrade() && ExposureText.IsRequested(result)
+            && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0, HasCells: false };
+        return isShown && Charts.Count > 0
+            ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
+            : this with { More = [.. More, risk] };
+    }
+
+    /// <summary>The risks of an upgrade. Zeros by construction make no chart, so what was measured replaces them.
+    /// </summary>
+    private static Overview Risks(ScenarioResult result, DivergenceOverview rates, FigureCharts figures)
+    {
+        if (ArmOverview.Applies(result)) return new ArmOverview(result).Build(figures);
+        if (!rates.IsZeroByConstruction) return From(result.Arms is [] ? null : figures.Values, rates.Headline);
+        if (result.Arms.Count > 0) return new ArmOverview(result).OfPrice(figures);
+        return result.Estimates.Count > 0 ? figures.Sets.Whole(lanes: null, figures.Sweep) : From();
+    }
+
+    /// <summary>The overview of parameter sets. It opens on any trade-off, and on the schedule if that decides.
+    /// </summary>
+    private static Overview Compared(ScenarioResult result, FigureCharts figures, IReadOnlyList<Chart> pictures)
+    {
+        Overview usual = figures.Sets.Whole(pictures.OfType<TimeSeriesChart>().FirstOrDefault(), figures.Sweep);
+        if (result.Curve is not null) return usual;
+        IEnumerable<Chart> schedules = pictures.OfType<Overlay>()
+            .Where(_ => MainPicture.MayShow(result, CruiseMetrics.MovesOnlySchedule))
+            .Select(overlay => new SchedulePicture(result, overlay).Charts());
+        Chart[] first = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
+        return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };
+    }
+
+    private static Overview Search(ScenarioResult result, TuneResult tune, FigureCharts figures)
+    {
+        TuneText text = new(result, tune);
+        Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
+        if (settings is not null && RankingLeaders.RecommendedByTune(result) is { } taken)
+        {
+            int column = taken == tune.Today ? 1 : 2;
+            settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
+        }
+
+        return From([settings, .. figures.DecidingTradeOffs, figures.Values, figures.Sets.Differences]);
+    }
+
+    private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
+        "Criteria", "Seeds that meet each criterion", "strategy", "criterion",
+        [.. result.Scoreboard.Select(score => score.Strategy).Distinct()],
+        [.. result.Scoreboard.Select(score => score.Criterion).Distinct()],
+        [
+            .. from score in result.Scoreboard
+               let met = Invariant($"{score.Met}/{score.Seeds}")
+               let isOpen = score.Seeds == 0 || score.Verdict is "no such start"
+               select new HeatCell(isOpen ? null : (double)score.Met / score.Seeds, met, score.Verdict,
+                   $"{score.Criterion} under {score.Strategy}: {score.Verdict} ({met} seeds)."),
+        ]);
+}

@@ -1,0 +1,115 @@
+using System.Net;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A regression check's result, shown above the scenarios in the HTML report.</summary>
+/// <param name="IsBad">Whether the result needs attention.</param>
+internal sealed record PageNews(string Answer, bool IsBad)
+{
+    /// <summary>What changed, most important first.</summary>
+    public IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>The metrics that changed most, before and after.</summary>
+    public IReadOnlyList<BeforeAfterChart> Pictures { get; init; } = [];
+
+    /// <summary>The scenario that changed most, which the page lists first; null for none.</summary>
+    public string? Opens { get; init; }
+
+    public IReadOnlyList<KeyNumber> Numbers { get; init; } = [];
+
+    /// <summary>For each scenario and set, how many of its runs differ from the baseline.</summary>
+    public IReadOnlyList<(string Name, int Changed, int Runs)> Sets { get; init; } = [];
+
+    /// <summary>The primary metrics across checks; null for the first check.</summary>
+    public History? History { get; init; }
+
+    /// <summary>The results with fresh seeds, pooled across checks; null if none were ever run.</summary>
+    public SeedPools? NewSeeds { get; init; }
+
+    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
+        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Plain(Opens ?? "")}\">"
+            + $"{string.Concat(Changes.Select(line => $"<li>{Plain(line)}</li>"))}</ul>")
+        + "\n  <script type=\"text/plain\" id=\"check\">"
+        + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
+
+    /// <summary>
+    /// The check's key numbers and charts. If no run differs from the baseline, the history chart replaces the
+    /// difference charts.
+    /// </summary>
+    internal Overview Overview =>
+        new(Numbers, Charts.Length > 0 && Sets.All(set => set.Changed == 0) ? Charts : Differences) { More = Charts };
+
+    private Chart[] Charts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
+
+    private Chart[] Differences =>
+    [
+        .. Pictures.Count == 0 ? (Chart[])[] :
+        [
+            new Intervals("Changes", "Metrics that changed most: each run, and the "
+                + string.Join(" or ", Pictures.Select(chart => chart.Centre).Distinct()),
+                [new Series("before", -2), Series.OfBaseCase("now")], [.. Pictures.Select(chart => chart.Facet)]),
+        ],
+        .. Sets.Count == 0 ? (Chart[])[] : [ChangedRuns],
+    ];
+
+    private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", 2)],
+    [
+        new Facet("", "share of runs (%)",
+        [
+            .. Sets.OrderByDescending(set => set.Changed > 0).Select(set => new ChartRow(set.Name,
+                FormattableString.Invariant($"{set.Changed} of {set.Runs}"),
+                [new Mark(0, 100.0 * set.Changed / set.Runs, set.Name)])),
+        ]),
+    ])
+    { IsRates = true };
+
+    /// <summary>A metric's previous and current value, in one line.</summary>
+    public static string Moved(MetricDefinition metric, Estimate before, Estimate current) =>
+        $"{NameOf(metric)}: {MetricFormatter.Alone(before, metric)} before, "
+        + $"{MetricFormatter.Alone(current, metric)} now";
+
+    /// <summary>A metric's change, such as <c>5.21 to 6.71 s</c>.</summary>
+    public static string Change(MetricDefinition metric, Estimate before, Estimate now)
+    {
+        MetricFormatter format = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
+        return $"{format.Marked(before.Value, before.Censoring, hasUnit: false)} to "
+            + $"{format.Marked(now.Value, now.Censoring)}";
+    }
+
+    public static string NameOf(MetricDefinition metric) => new MetricFormatter(metric.Name, []).LabelInText;
+
+    private static string Plain(string text) => WebUtility.HtmlEncode(text);
+}
+
+/// <summary>A before-and-after chart of one metric: a dot per run, and the median or mean.</summary>
+/// <param name="Before">Each run's previous value.</param>
+/// <param name="Current">Each run's current value.</param>
+internal sealed record BeforeAfterChart(
+    string Caption, MetricDefinition Metric, IReadOnlyList<double> Before, IReadOnlyList<double> Current)
+{
+    /// <summary>Whether the medians are only bounds, because runs halted or ended first.</summary>
+    public (CensoringKind Before, CensoringKind Now) Censoring { get; init; }
+
+    internal Facet Facet => new(Caption, Amounts.Axis,
+        [Row("before", 0, Before, Censoring.Before), Row("now", 1, Current, Censoring.Now)]);
+
+    internal string Centre => MetricHistory.CentreOf(Metric);
+
+    private MetricFormatter Amounts => new(Metric.Name, [.. Before, .. Current]);
+
+    private ChartRow Row(string label, int series, IReadOnlyList<double> runs, CensoringKind censoring)
+    {
+        double centre = Centre is "mean" ? runs.Average() : Median.Compute([.. runs], Metric.Unit)!.Value;
+        string text = Amounts.Marked(centre, censoring).Text;
+        return new ChartRow(label, text,
+        [
+            new Mark(series, centre * Amounts.Scale, $"{Caption}, {label}: {Centre} {text}")
+            {
+                Runs = [.. runs.Select(run => run * Amounts.Scale)],
+                IsCensored = censoring is not CensoringKind.None,
+            },
+        ]);
+    }
+}

@@ -1,0 +1,52 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The picture of a single upgrade: its nodes, which the replay's data has, above the chain's progress.
+/// </summary>
+internal sealed record RunPicture(TimeChart Progress) : Chart
+{
+    private const int Samples = 200;
+
+    internal PlayedRun Played { get; private init; } = null!;
+
+    /// <summary>Null for a run without its timeline.</summary>
+    public static RunPicture? Draw(PlayedRun? played)
+    {
+        if (played is not { Course: { } timeline }) return null;
+        double end = played.End.TotalSeconds;
+        List<TimeLine> lines = [Heights("finalized", Pen.NewImage, timeline.Finalized, 0, end)];
+        if (played.HasPipeline) lines.Add(Heights("sealed", Pen.Sealed, timeline.Sealed, 0, end));
+        TimeChart progress = new("", "block height", 0, end, lines)
+        {
+            TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
+            Strips = StripsOf(played),
+        };
+        return new RunPicture(progress) { Played = played };
+    }
+
+    /// <summary>A labelled line of heights between two times, at evenly spaced samples.</summary>
+    public static TimeLine Heights(string name, Pen pen, StepSeries series, double from, double until)
+    {
+        IEnumerable<double> times = Enumerable.Range(0, Samples + 1)
+            .Select(i => Math.Round(double.Lerp(from, until, (double)i / Samples), 2));
+        return new TimeLine(name, pen,
+            [.. times.Select(at => (double[])[at, series.At(StepSeries.Time((long)Math.Round(1e3 * at)))])])
+        { Label = [name] };
+    }
+
+    /// <summary>A row for each rollout's waves, and for each stage that stalled.</summary>
+    public static TimeStrip[] StripsOf(PlayedRun played)
+    {
+        IEnumerable<TimeStrip> waves = RunEvents.Of(played).Rollouts.Select(rollout =>
+            new TimeStrip("waves", [.. rollout.Select(wave => new TimeBand(wave.From, wave.Until, wave.Narrow))]));
+        // No height shows collection, so its stalls come from the story.
+        StageTimeline[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
+        IEnumerable<TimeStrip> stalls = stages.Where(layer => layer.Standstills.Count > 0).Select(layer =>
+            new TimeStrip($"{layer.Name} stalls", [.. Outage.Union(layer.Standstills).Select(BandOf)])
+            { IsOfStalls = true });
+        return [.. waves, .. stalls];
+
+        TimeBand BandOf(Outage stall) => new(stall.From.TotalSeconds, (stall.Until ?? played.End).TotalSeconds, "");
+    }
+}

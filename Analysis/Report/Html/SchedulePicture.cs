@@ -1,0 +1,140 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The schedule error of the sets over time, with each set's recovery, above their view time.
+/// </summary>
+internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
+{
+    public const string Tab = "Schedule";
+
+    private readonly OvershootReason? reason = OvershootReason.Find(result);
+
+    /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
+    public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
+    [
+        .. from condition in overlay.Conditions.OrderByDescending(overlaidCondition => overlaidCondition.In(result) == reason?.Condition)
+           from chart in TimeCharts.InGroups(result, condition.In(result), condition.Sets, set => set.Set,
+               sets => Chart(condition, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+           select chart,
+    ]);
+
+    /// <summary>The upper panes of its <see cref="Charts"/>.</summary>
+    public static TimeCharts Errors(TimeCharts both) =>
+        new(Tab, "Schedule error over time", [.. both.Conditions.Select(chart => chart with { Below = [] })]);
+
+    /// <summary>The lower panes.</summary>
+    public static TimeCharts ViewTimes(TimeCharts both) => new(Tab, "Mean view time",
+        [.. both.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
+
+    private static string RecoveryText(IntervalEstimate time)
+    {
+        string seconds = new MetricFormatter(Recovery.Time.Name, [time.Value]).Cell(time).Text;
+        return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
+    }
+
+    private TimeChart Chart(OverlaidCondition overlaidCondition, OverlaidSet[] sets)
+    {
+        string condition = overlaidCondition.In(result);
+        DrawnSet[] drawn = [.. sets.Select(set => Draw(set, overlaidCondition, condition)).Where(set => set.Line.Points is not [])];
+        Callout?[] callouts = [.. drawn.Select(set => set.Recovered), .. drawn.Select(set => set.Overshot)];
+        TimeChart errors = new("", "schedule error (s), late is positive", overlaidCondition.From, overlaidCondition.Until,
+            [.. drawn.Select(set => set.Line)])
+        {
+            Unit = " s",
+            Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
+            Zone = new ValueZone(-Recovery.BandSeconds, Recovery.BandSeconds),
+            Bands = [.. overlaidCondition.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
+            Callouts = [.. callouts.OfType<Callout>()],
+            Notes = [Note(sets, drawn.Any(set => set.Recovered is not null))
+                + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
+        };
+        return errors with { Below = [ViewTimePane(overlaidCondition, sets) with { Bands = errors.Bands }] };
+    }
+
+    private TimeChart ViewTimePane(OverlaidCondition condition, OverlaidSet[] sets)
+    {
+        double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
+        TimeLine[] lines = [.. sets.Select(set => LineOf(set, condition.PointsOf(set.ViewTimes)))
+            .Where(line => line.Points is not [])];
+        // A stall's views would flatten the others.
+        double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
+        double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[1]);
+        IEnumerable<TimeLine> levels = targets.Select((target, i) =>
+            new TimeLine("", Pen.Idle, [[condition.From, target], [condition.Until, target]])
+            { Label = i == 0 ? ["target"] : [] });
+        return new TimeChart("", "mean view time (s)", condition.From, condition.Until,
+            [.. lines.Select(line => line with { Label = [line.Name] }), .. levels])
+        {
+            Unit = " s",
+            Spans = [0],
+            Ceiling = ceiling,
+            Callouts = peak?[1] > ceiling
+                ? [new(peak[0], ceiling, [Invariant($"cut off: up to {peak[1]:0.#} s")], Pen.Chain)]
+                : [],
+            Notes = [Note(sets, hasRecoveries: false)],
+        };
+
+        static double LowerQuartile(TimeLine line) =>
+            line.Points.Select(point => point[1]).Order().ElementAt(line.Points.Count / 4);
+    }
+
+    private TimeLine LineOf(OverlaidSet set, IEnumerable<double[]> points)
+    {
+        string name = SweepLabels.InFull(result, set.Set) + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
+        return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
+    }
+
+    private DrawnSet Draw(OverlaidSet set, OverlaidCondition overlaidCondition, string condition)
+    {
+        TimeLine line = LineOf(set, overlaidCondition.PointsOf(set.Errors));
+        if (line.Points is []) return new DrawnSet(line, null, null);
+
+        IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
+            : result.Find(Recovery.Time.Name, set.Set, condition)?.Estimate
+                ?? SetRecovery.Measure(result, set.Set, condition)?.Time;
+        string[] rows = [line.Name, time is null ? "" : RecoveryText(time),
+            SymptomLabel.InLegend(result, set.Set, condition)];
+        rows = Array.FindAll(rows, row => row is not "");
+        Callout? overshot = Overshot(line, set, condition);
+
+        // A recovery whose start varies has no place on the time axis.
+        if (set.RecoveryStart + time?.Value is not { } at)
+            return new DrawnSet(line with { Label = rows }, null, overshot);
+
+        // One that did not end is labelled at its bound, without a mark.
+        at = Math.Clamp(at, overlaidCondition.From, overlaidCondition.Until);
+        Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
+        return new DrawnSet(line, recovered, overshot);
+    }
+
+    /// <summary>Points at the overshoot of a set that the Answer's reason names; null for other sets.</summary>
+    private Callout? Overshot(TimeLine line, OverlaidSet set, string condition)
+    {
+        if (reason?.Condition != condition) return null;
+        if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named) return null;
+        if (named.Overshoot.Value <= Recovery.BandSeconds) return null;
+
+        // Earlier faults have overshoots of their own.
+        if (set.RecoveryStart is not { } start || line.Between(start, double.PositiveInfinity) is not { } recovery)
+            return null;
+
+        // A fault leaves the epoch late. A start may leave it early, and then the overshoot is on the late side.
+        double side = start > 0 ? 1 : Math.Sign(recovery.Points[0][1]);
+        double[] peak = recovery.Points.MinBy(point => side * point[1])!;
+        // Other sets peak nearby, so the label names its own.
+        return new Callout(peak[0], peak[1], [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"], line.Pen);
+    }
+
+    private string Note(OverlaidSet[] sets, bool hasRecoveries)
+    {
+        int runs = sets.Min(set => set.Runs);
+        string lines = runs == 1 ? "Lines show one run" : Invariant($"Lines are means of {runs} runs");
+        return hasRecoveries && result.Seeds > 1 ? $"{lines}, and labels give medians." : $"{lines}.";
+    }
+
+    private sealed record DrawnSet(TimeLine Line, Callout? Recovered, Callout? Overshot);
+}

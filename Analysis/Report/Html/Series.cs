@@ -1,0 +1,46 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A set, strategy or condition in a chart. It has the same marker in all charts of its scenario.</summary>
+/// <param name="Colour">Selects colour, shape and dash pattern. Sets count up from 0, the baseline's grey. All else
+/// counts down from -1, the base case, and has shapes that no set has.</param>
+internal sealed record Series(string Name, int Colour)
+{
+    /// <summary>A set. Where a sweep varies several sets or strategies, each keeps its number at all levels.</summary>
+    public static Series OfSet(ScenarioResult result, string set, string name) => new(name, HasLines(result)
+        ? SetOverview.IndexIn(result.Sets.Select(other => LineOf(result, other)).Distinct(), LineOf(result, set))
+        : SetOverview.IndexIn(result.Sets, set));
+
+    /// <summary>The line of a sweep that a set is on.</summary>
+    /// <param name="index">Its place among the lines; null for the only one.</param>
+    public static Series OfLine(ScenarioResult result, string set, string name, int? index)
+    {
+        if (HasLines(result)) return OfSet(result, set, name);
+        return index is { } line ? OfOther(result, name, line) : OfBaseCase(name);
+    }
+
+    /// <summary>Estimates under the scenario's own assumptions, whose rows say what they are.</summary>
+    public static Series OfBaseCase(string name) => new(name, -1);
+
+    public static Series OfCondition(ScenarioResult result, string condition) =>
+        new(MetricFormatter.Heading(condition), -1 - SetOverview.IndexIn(result.Conditions, condition));
+
+    /// <summary>Something that is neither a set nor a condition, such as a curve through several sets.</summary>
+    public static Series OfOther(ScenarioResult result, string name, int index) =>
+        new(name, -1 - result.Conditions.Count - index);
+
+    /// <summary>A set's name in a chart, marked if it needs a change to flow-go.</summary>
+    public static string LabelOf(ScenarioResult result, string set) =>
+        (result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)
+        + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+
+    private static bool HasLines(ScenarioResult result) => result.Arms.Any(arm => arm.Factors.Count > 0)
+        ? result.Arms.Any(arm => arm.Series != result.Arms[0].Series)
+        : result.Levels.Where(pair => pair.Level.Kind is FactorKind.Series).DistinctBy(pair => pair.Level.Text)
+            .Skip(1).Any();
+
+    private static string LineOf(ScenarioResult result, string set) =>
+        result.Arms.FirstOrDefault(arm => arm.Set == set)?.Series
+        ?? result.LevelsOf(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text ?? set;
+}

@@ -1,0 +1,259 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The key numbers and charts of one or more parameter sets.</summary>
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class SetOverview(ScenarioResult result, StudyComparison? comparison)
+{
+    /// <summary>Further metrics are added to a chart up to this many rows.</summary>
+    private const int MaxRows = 6;
+
+    private const int MaxCurves = 4;
+
+    /// <summary>Up to this many sets all get a latency curve. Of more, only the leading ones do.</summary>
+    private const int MaxSetsWithCurves = 8;
+
+    /// <summary>
+    /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
+    /// </summary>
+    public string Subject => result.Committees?.MaxBy(committee => (committee.MeetsLimits, committee.Size))?.Set
+        ?? (result.Sets.Count <= 2 ? result.Sets[^1] : Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First());
+
+    private Contrast? Improvement =>
+        result.Decision is { } decision ? RankingLeaders.Improvement(result, decision) : null;
+
+    private string Baseline => result.Sets[0];
+
+    private string BaseCase => result.Conditions[0];
+
+    /// <summary>The comparisons that the report's conclusion rests on, the largest effect first.</summary>
+    private Contrast[] Basis => result.Decision is not { } decision ? [] :
+    [
+        .. ((Contrast?[])[Improvement]).OfType<Contrast>()
+            .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
+            .Where(contrast => !DecisionText.WinsByExclusion(decision) || contrast.Condition == BaseCase)
+            .Select(contrast => result.Sets.Count == 2 && contrast.Set == Baseline ? contrast.Reversed : contrast),
+    ];
+
+    /// <summary>
+    /// The metrics in display order: the metric of the report's conclusion, those that the scenario names, then
+    /// finality latency, timeouts and the rest. A fixed order keeps the key numbers stable when results change.
+    /// </summary>
+    private string[] Metrics => field ??=
+    [
+        .. ((string?[])
+        [
+            .. LoadText.IsRequested(result) ? LoadObserver.AlwaysReported : [],
+            result.Sets.Count > 1 ? Basis.Select(contrast => result.RankedAs(contrast.Metric)).FirstOrDefault()
+                : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
+                : SingleSetText.MainOf(result)?.Metric,
+            .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
+            .. result.Expectations.Select(expectation => expectation.Metric),
+            .. result.KeyMetrics.Intersect(LoadObserver.AlwaysReported),
+            result.Decision is null ? result.DifferingMetrics().FirstOrDefault() : null,
+            result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
+            ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(estimate => estimate.Metric),
+        ]).OfType<string>().Distinct()
+            .Where(metric => result.Estimates.Any(metricEstimate => metricEstimate.Metric == metric && metricEstimate.Estimate is not null)),
+    ];
+
+    private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
+
+    private IReadOnlyList<SetLimit> Limits => comparison?.Shortlist?.Limits ?? [];
+
+    /// <summary>The overview of all sets.</summary>
+    /// <param name="lanes">
+    /// The chart of per-view values over time, shown first if the base case halts; null for none.
+    /// </param>
+    /// <param name="sweep">Its first chart leads if the sets are too many for a row or a curve each.</param>
+    public Overview Whole(TimeSeriesChart? lanes, Curves[] sweep)
+    {
+        bool isAboutFinality = Metrics is [var first, ..]
+            && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
+        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Build(result, comparison, result.Sets));
+        bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
+        Chart?[] charts = result switch
+        {
+            _ when hasHalt =>
+                [lanes, Values, Differences, limited, latency],
+            { Sets.Count: 1 } => [Values, limited, Stages(), latency],
+            _ when result.Committees is not null || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
+                [Values, limited, Differences, latency],
+            { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
+                [latency, Differences, Values, limited],
+            _ => [Values, Differences, limited, latency],
+        };
+        if (result.Curve is not null && sweep.Length > 0)
+            return Overview.From(sweep[0]) with { More = [.. charts.OfType<Chart>()] };
+        return !hasHalt && result.Sets.Count > MaxCurves && sweep is [var trend, ..]
+            && trend.Levels.All(level => level.Value is not null)
+            ? Overview.From(trend) with { More = [.. charts.OfType<Chart>()] }
+            : Overview.From(charts);
+    }
+
+    /// <summary>The cards beside a slider.</summary>
+    public IEnumerable<KeyNumber> Cards(string set) =>
+        result.IsAboutCruiseControl ? new CruiseCards(result, set).All : Numbers(set).Take(Overview.MaxNumbers);
+
+    /// <summary>One key number per metric in the base case, compared with the baseline.</summary>
+    private IEnumerable<KeyNumber> Numbers(string set)
+    {
+        foreach (string metric in Metrics)
+        {
+            if (!result.RankingMetrics.Contains(metric)
+                && LimitChart.Number(result, comparison, metric, set) is { } limited)
+            {
+                yield return limited with { Set = set };
+                continue;
+            }
+
+            if (result.Find(metric, set) is not { Estimate: not null } metricEstimate) continue;
+            Contrast? contrast = metricEstimate.VersusBaseline;
+            MetricFormatter format =
+                contrast is null ? new MetricFormatter(metric, [metricEstimate.Estimate.Value]) : new MetricFormatter(contrast);
+            string label = (contrast is null ? format.Label : format.ComparedLabel)
+                + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
+            string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Find(result, set)?.Whole);
+            yield return contrast is null
+                ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text, Uncertainty(metricEstimate, format)) { Set = set }
+                : new KeyNumber(label, name, format.Cell(metricEstimate.Compared).Text, Versus(contrast, format))
+                {
+                    Set = set,
+                    Contrast = contrast,
+                    Change = contrast.Verdict is VerdictKind.Identical || contrast.Difference is null ? "="
+                        : format.Cell(contrast.Difference, isSigned: true).Text,
+                    Tone = ContrastText.ToneOf(contrast),
+                };
+        }
+    }
+
+    /// <summary>
+    /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
+    /// it differs from the difference of the two values.
+    /// </summary>
+    private static string Versus(Contrast contrast, MetricFormatter format) =>
+        $"vs {contrast.Reference} ({format.Cell(contrast.Compared.Reference)}): {ContrastText.Verdict(contrast)}"
+        + (contrast.Difference is { Censoring: CensoringKind.None, Statistic: Statistic.Median } paired
+            && contrast.Compared is ({ } set, { } reference)
+            && format.Number(paired.Value) != format.Number(set.Value - reference.Value)
+                ? "; the change is the median per seed"
+                : "");
+
+    /// <summary>The chart of the leading metrics' estimates.</summary>
+    public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, comparison).Values(Charted);
+
+    /// <summary>The chart of their paired differences from the baseline.</summary>
+    public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", Charted);
+
+    /// <summary>The latency distributions of the leading sets.</summary>
+    public Distribution? Latency => field ??= LatencyOf(null);
+
+    /// <summary>
+    /// The chart of finality latency distributions. Several sets get a curve each, under the condition that the
+    /// report's conclusion refers to. A single set gets a curve per condition.
+    /// </summary>
+    /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
+    public Distribution? LatencyOf(string? only)
+    {
+        string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
+        LatencyCurve[] curves = result.Sets.Count == 1
+            ? [.. result.Conditions.Select(text => CurveOf(Series.OfCondition(result, text), Baseline, text))]
+            : [.. (only is null ? Drawn() : [Baseline, only]).Distinct()
+                .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
+        return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
+            "Finality latency"
+            + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
+            + (result.Sets.Count > 1 ? MetricFormatter.Under(condition, result) : "")
+            + (only is null && curves.Length < result.Sets.Count ? Invariant($" of {curves.Length} of the sets") : "")
+            + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
+
+        IEnumerable<string> Drawn()
+        {
+            if (result.Sets.Count <= MaxSetsWithCurves) return result.Sets;
+            string[] order = [Baseline, Subject, .. Ranked];
+            string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order))];
+            return needed.Union(order).Take(Math.Max(MaxCurves, needed.Length));
+        }
+    }
+
+    private LatencyCurve CurveOf(Series series, string set, string condition)
+    {
+        bool isTested = !result.IsCancelled(set, condition);
+        ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.InLegend(result, set, condition));
+        row = SetBadge.Ranked(result, set, row);
+        string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : ContrastText.NotTested;
+        return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
+            isTested ? RunsOf(set, condition) : null);
+    }
+
+    private static LatencyCurve CurveOf(Series series, SetSample? set)
+    {
+        // Skip runs without a finality latency, as the estimates do.
+        IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
+            .Select(run => run.LatencyQuantiles)];
+        return new LatencyCurve(series, runs.Length == 0 ? []
+            : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
+
+        // A censored quantile lies between the run's last known quantile and infinity. Report the median over runs only
+        // if both extremes give the same value.
+        double MedianAt(int at)
+        {
+            double min = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
+            double max = Middle(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
+            return min == max ? min / 1e3 : double.NaN;
+        }
+
+        static double Middle(IEnumerable<double> values)
+        {
+            double[] sorted = [.. values.Order()];
+            return (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
+        }
+    }
+
+    /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
+    private StageLatencyChart? Stages() => comparison is not null && Metrics is [var first, ..]
+        && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(comparison.Study) : null;
+
+    /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
+    private IEnumerable<string> Charted
+    {
+        get
+        {
+            int rows = result.Sets.Count * result.Conditions.Count;
+            int fitting = Math.Clamp(MaxRows / rows - 1, 1, Overview.MaxNumbers);
+            return result.Decides.Union(Metrics.Take(fitting));
+        }
+    }
+
+    internal static string LevelOf(ScenarioResult result) =>
+        result.Seeds < Median.Min ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
+
+    private string Marked(string set, string? label = null) =>
+        (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+
+    private SetSample? RunsOf(string set, string condition) => comparison?.Variants
+        .FirstOrDefault(under => under.Name == condition)?.Judged is { } variant
+        && variant.IndexOf(set) is >= 0 and var at
+        ? variant.Groups[at]
+        : null;
+
+    private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format) =>
+        metricEstimate.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")
+        : metricEstimate.Estimate!.Never is not null ? BoundText.Endless
+        : metricEstimate.Estimate.Censoring is not CensoringKind.None ? "censored: runs halted or ended first"
+        : $"median of {Strings.Count(metricEstimate.Estimate.Runs, "run")}"
+            + (format.Interval(metricEstimate.Estimate)?.Text is { } interval ? $" · {interval}" : "")
+            + (metricEstimate.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");
+
+    internal static string WithInterval(MetricFormatter format, IntervalEstimate estimate, bool isSigned) =>
+        format.Cell(estimate, isSigned).Text
+            + (format.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
+
+    internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(text => text != name).Count();
+}

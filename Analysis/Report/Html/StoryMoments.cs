@@ -1,0 +1,130 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using static FlowSim.Analysis.Measures.TimelineEventKind;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A simulated time, and the chapter that tells it, if any.</summary>
+/// <param name="Node">The node whose history tells it instead; null for none.</param>
+internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
+
+/// <summary>Finds in a run the events that the cells of "What happened" open.</summary>
+internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
+{
+    private readonly Measurement run = played.Run;
+
+    private IEnumerable<DivergenceCase> Cases => run.Divergence?.Cases ?? [];
+
+    /// <summary>The run's events by their <see cref="KeyCell.Event"/>.</summary>
+    public Dictionary<string, StoryMoment> List() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
+        .Where(found => found.Moment is not null).DistinctBy(found => found.Event)
+        .ToDictionary(found => found.Event, found => found.Moment!);
+
+    private IEnumerable<(string Event, StoryMoment? Moment)> ListStalls() =>
+        StageStalls.List(run).OrderByDescending(stall => stall.Length.Seconds.Value)
+            .Select(stall => (StageStalls.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
+
+    /// <summary>Transactions have no chapters. Their event is what disrupted the run in its worst two minutes.
+    /// </summary>
+    private IEnumerable<(string Event, StoryMoment? Moment)> ListLosses()
+    {
+        StoryMoment? worst = Find(run.Health?.WorstLoss);
+        StoryMoment? refusal = FindLongest(disruption => disruption.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway));
+        return
+        [
+            (MeasureRows.SlowEvent, worst), (MeasureRows.LostEvent, worst),
+            (MeasureRows.RefusedEvent, refusal ?? worst),
+            (MeasureRows.OverdueEvent, FindLongest(disruption => disruption.During.Until is null) ?? worst),
+            (LossFindings.Code, run.Health?.Fates is { Lost: 0 } ? refusal ?? worst : worst),
+            (DropFindings.Code, FindOverload() ?? worst), ("failed-scripts", Find(run.Health?.WorstScripts)),
+        ];
+    }
+
+    private IEnumerable<(string Event, StoryMoment? Moment)> ListFindings() =>
+    [
+        ("fork", Find(run.ForkedSince)),
+        (Harm.Halt.Code, Find(RunStalls.HaltOf(run))),
+        (Harm.IncorrectSeal.Code, FindFirst(IncorrectSeal) ?? Find(run.Divergence?.WrongSealAt)),
+        (RunFindings.UnapprovedSeals, FindFirst(EmergencySeal, UnapprovedSeal)),
+        ("divergence", Find(Cases.Min(found => found.Divergence?.At)) ?? FindFirst(Diverged, ChunkFault)),
+        ("outside-window", Find(Cases.Max(found => found.Divergence?.At))),
+        ("wrong-rules", Find(Cases.Min(found => found.Exposure?.From))),
+        ("unplanned-change", FindSeal(run.Divergence?.Heights?.UnplannedChange)),
+        ("epoch-fallback", FindLongest(disruption => disruption.Stage is StalledStage.Epochs)
+            ?? Find(run.Divergence?.FallbackAt)),
+        ("overload", FindOverload()),
+        .. (run.Health?.Overloads ?? []).Select(overload => ($"overload:{overload.Stage}", Find(overload.During.From))),
+        ("crash-loop", FindCrash()),
+        ("stuck-nodes", Find(Cases.Where(found => found.IsStuck).Min(found => found.Idle?.From))
+            ?? FindDropout(run.Health?.Stuck ?? [])),
+        ("nodes-behind", FindDropout((run.Health?.Behind ?? []).Select(node => node.Name))),
+        (BeaconKeyFindings.Code, FindFirst(Keyless)),
+        (Harm.CalledOff.Code, FindFirst(CalledOff)),
+        ("spork", FindFirst(Sporked)),
+        ("plan-deviation", FindFirst(Skipped, WaveReviewed)),
+        ("partial-change", FindFirst(entry => entry.Kind is ConfigSet
+            && RecordedTimeline.ConfigOf(entry).Outcome is not ConfigOutcome.Applied)),
+        ("procedure-overrun", FindFirst(entry => entry.Kind is ProcedureReached
+            && (ProcedureStage)entry.Value is ProcedureStage.Overran)),
+        ("message-too-large", Find(run.Oversized?.Since)),
+        ("split-mesh", Find(run.SplitMesh?.Since)),
+
+        // These have no onset: they are what the run ends with.
+        .. ((string[])[Harm.OffSchedule.Code, "not-activated", "early-end"])
+            .Select(code => (code, Find(timeline.EndedAt))),
+    ];
+
+    private StoryMoment? Find(SimTime? time) => time is not { } at ? null
+        : Show(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble)) ?? new(at);
+
+    /// <summary>A stall that only follows from another stage's has no chapter of its own.</summary>
+    private StoryMoment? Find(RunStall? stall)
+    {
+        if (stall?.Simulated.From is not { } from) return null;
+        StoryMoment? cause = FindLongest(told => ReferenceEquals(told.Obstacle, stall.Disruption?.Obstacle));
+        if (stall.OwnDisruption is not null && cause is not null) return cause;
+        StoryMoment start = Find(from)!;
+        return start.StoryEvent is null && cause?.At >= from ? cause : start;
+    }
+
+    private StoryMoment? Find(LossWindow? worst) => worst is not { } window ? null
+        : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
+            ?? FindOverload() ?? Find(window.During?.From);
+
+    /// <summary>Of a disruption's chapters, the one that tells its cause.</summary>
+    private StoryMoment? FindLongest(Predicate<Disruption> matches) => Show((
+        from storyEvent in story.Events
+        let disruption = storyEvent.Episode as Disruption
+        where disruption is not null && matches(disruption)
+        orderby disruption.Held descending, storyEvent.ReportedAt != disruption.SeenAt
+        select storyEvent).FirstOrDefault());
+
+    private StoryMoment? FindOverload() =>
+        run.Health?.Overloads is [var largest, ..] ? Find(largest.During.From) : null;
+
+    private StoryMoment? FindSeal(ulong? block) =>
+        Find(timeline.Sealed.Steps.Where(step => step.Value >= (long?)block)
+            .Select(step => (SimTime?)StepSeries.Time(step.At)).FirstOrDefault());
+
+    private StoryMoment? FindCrash() => FindAtNode(timeline.Events.Where(entry =>
+        entry.Kind is Diverged or ChunkCrashed or ExecutionFork or BeaconKeyMissing or NotInSnapshot
+            or UnsupportedVersion or OutsideVersionRange or RefusedToStart
+        && run.Health?.Crashes.Any(crashes => crashes.Count > 1 && crashes.Node == NameNode(entry)) is true));
+
+    /// <summary>When the first of some nodes stopped or fell behind for the last time.</summary>
+    private StoryMoment? FindDropout(IEnumerable<string> nodes) => FindAtNode(timeline.Events
+        .Where(entry => entry.Kind is Stopped or FellBehind && nodes.Contains(NameNode(entry)))
+        .GroupBy(entry => entry.Node, (_, entries) => entries.Last()).OrderBy(entry => entry.At));
+
+    private StoryMoment? FindAtNode(IEnumerable<TimelineEvent> entries) =>
+        entries.Select(entry => Find(entry.At)! with { Node = NameNode(entry) }).FirstOrDefault();
+
+    private StoryMoment? FindFirst(params TimelineEventKind[] kinds) => FindFirst(entry => kinds.Contains(entry.Kind));
+
+    private StoryMoment? FindFirst(Func<TimelineEvent, bool> matches) =>
+        Find(timeline.Events.Where(matches).Min(entry => (SimTime?)entry.At));
+
+    private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
+
+    private static StoryMoment? Show(StoryEvent? storyEvent) => storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);
+}

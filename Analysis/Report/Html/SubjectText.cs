@@ -1,0 +1,53 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.ContrastText;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The sentences around the key numbers of a set that the reader chose, such as the candidate of
+/// <c>watch</c>. They come from the comparisons on its cards, so both say the same.</summary>
+internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawbacks)
+{
+    /// <summary>The sentences; null if the report's conclusion is already about the set on the cards.</summary>
+    /// <param name="leader">The set that the conclusion speaks well of; null for none.</param>
+    public static SubjectText? Of(ScenarioResult result, StudyComparison comparison, Overview overview, string? leader)
+    {
+        Contrast[] shown = [.. overview.Numbers.Select(number => number.Contrast).OfType<Contrast>()
+            .OrderByDescending(contrast => result.RankingMetrics.Contains(contrast.Metric))];
+        if (result.Sets.Count <= 2 || shown is not [var first, ..]
+            || first.Set == leader) return null;
+        ArmLabels labels = new(result);
+        ScenarioResult labelled = labels.Labelled();
+        Contrast[] contrasts = [.. shown.Where(contrast => (contrast.Set, contrast.Reference) == (first.Set, first.Reference))
+            .Select(labels.Relabel)];
+        string name = contrasts[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
+            + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
+        Drawback[] drawbacks = [.. Drawback.FindAll(comparison.Variants, first.Set, first.Reference)
+            .Where(drawback => DrawbackText.IsReported(drawback)
+                && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
+            .Select(drawback => drawback with { Contrast = labels.Relabel(drawback.Contrast) })];
+        RichText? against = new DrawbackSummary(labelled).Lists(drawbacks);
+        return new SubjectText(HeadlineOf(labelled, name, contrasts), against is null ? [] : AnswerLines.Split(against.Text));
+    }
+
+    /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>
+    private static string HeadlineOf(ScenarioResult result, string name, Contrast[] shown)
+    {
+        Contrast[] changes = [.. shown.Where(contrast => contrast.IsGain || contrast.IsCost).DistinctBy(contrast => contrast.IsGain)];
+        if (changes.Length > 0)
+        {
+            string typically = Array.Exists(changes, contrast => contrast.IsOfMostRuns) ? " typically" : "";
+            return $"Vs {changes[0].Reference}, {name}{typically} "
+                + string.Join(", but ", changes.Select(contrast => Effect(contrast).Text + MetricFormatter.Under(contrast, result)))
+                + ".";
+        }
+
+        Contrast first = shown[0];
+        string metric = result.Labelled(first.Metric).DisplayName + MetricFormatter.Under(first, result);
+        return first switch
+        {
+            { IsEqual: true } => $"{name} is {Word(first)} to {first.Reference} in {metric}.",
+            _ => $"{name} vs {first.Reference} in {metric}: {Word(first)}.",
+        };
+    }
+}

@@ -1,0 +1,145 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A metric against a sweep's first factor, with a panel for each condition and <see cref="StudyArm.Panel"/>.
+/// </summary>
+/// <param name="arms">The points, in the order of the first factor.</param>
+internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
+{
+    /// <summary>Of more panels under one condition, a chart has the first ones and that of the lowest cell.</summary>
+    private const int MaxPanels = 24;
+
+    private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
+
+    private readonly ILookup<(string, string), BoundResult> limits = result.Bounds
+        .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
+
+    /// <summary>A chart for each of some metrics; none without a sweep.</summary>
+    public static Curves[] Build(ScenarioResult result, StudyComparison? comparison, IEnumerable<string> metrics) =>
+        Along(result) is not { } sweep ? [] :
+        [
+            .. metrics.Select(metric => new MetricMarks(result, comparison, metric))
+                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Build),
+        ];
+
+    /// <summary>A chart of what is no metric, such as an outcome; null without a sweep.</summary>
+    /// <param name="markOf">Gives a sample's value, with that value in words as its story; null if it is unknown.
+    /// </param>
+    public static Curves? Build(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
+    {
+        return Along(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
+            new Facet(result.Conditions is [_] ? "" : BugTable.Heading(result, condition), axis, [.. rows]));
+
+        ChartRow RowOf(int series, string set, string condition)
+        {
+            if (result.IsCancelled(set, condition)) return new ChartRow(set, ContrastText.NotTested, []);
+            ScopedRuns? sample = result.SamplesOf(set)
+                .FirstOrDefault(entry => (entry.Scope.Condition ?? result.Conditions[0]) == condition);
+            if (sample is null || markOf(sample) is not { } mark) return new ChartRow(set, "unknown", []);
+            return new ChartRow(set, mark.Story, [mark with
+            {
+                Series = series,
+                Story = $"{Series.LabelOf(result, set)}{MetricFormatter.Under(condition, result)}: {mark.Story}.",
+                Set = set,
+                Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
+            }]);
+        }
+    }
+
+    private static SweepCurves? Along(ScenarioResult result)
+    {
+        StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
+            : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => set == arm.Set))
+                .Select(AxisFirst)];
+        if (arms.Length < (result.Arms is [] ? 2 : 1)) return null;
+        return new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
+
+        StudyArm AxisFirst(StudyArm arm)
+        {
+            if (result.Curve is not { } curve) return arm;
+            FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
+            return arm with { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(level => SweepLabels.Across(result, level))] };
+        }
+    }
+
+    private Curves Build(MetricMarks metric) =>
+        Chart(MetricFormatter.Capitalized(metric.Label), metric.Summary, metric.Conditions, metric.RowOf,
+            metric.FacetOf) with
+        { IsZeroByConstruction = metric.IsAlwaysZero };
+
+    /// <param name="rowOf">Gives the value of a series' set under a condition.</param>
+    /// <param name="facetOf">Gives a condition's rows their axis.</param>
+    private Curves Chart(string called, string summary, IEnumerable<string> conditions,
+        Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
+    {
+        string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
+        var panels = arms.GroupBy(arm => arm.Panel).ToArray();
+        var drawn = panels.Intersect(panels.OrderBy(panel => !panel.Any(arm => arm.Set == result.Lowest?.Cell.Set))
+            .Take(result.Arms is [] ? MaxPanels : panels.Length)).ToArray();
+        string part = drawn.Length < panels.Length
+            ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
+            : "";
+        IEnumerable<Facet> facets = from condition in conditions
+                                    from panel in drawn
+                                    select FacetOf([.. panel], condition, rowOf, facetOf);
+        string title = summary is "" ? $"{called}, by {factor}{part}" : $"{called} by {factor} ({summary}{part})";
+        return new Curves(called, title, factor, [.. series.Select(SeriesOf)], [.. facets])
+        { Levels = [.. arms.Select(arm => arm.Factors[0])] };
+    }
+
+    private Series SeriesOf(string name, int line)
+    {
+        string first = arms.First(arm => arm.Series == name).Set;
+        if (!IsInFlowGo(name)) name = (name + ArmLabels.NotInFlowGo).Trim();
+        return Series.OfLine(result, first, name, series is [_] ? null : line);
+    }
+
+    private bool IsInFlowGo(string line) => arms.Any(arm => arm.IsInFlowGo && arm.Series == line);
+
+    private Facet FacetOf(StudyArm[] panel, string condition,
+        Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
+    {
+        (StudyArm Arm, ChartRow Row)[] points =
+            [.. panel.Select(arm => (arm, rowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
+        Facet facet = facetOf(condition, points.GroupBy(point => point.Arm.Factors[0].Text)
+            .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(entry => entry.Row.Marks)])));
+        string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
+        return facet with
+        {
+            Title = string.Join(", ", names.Where(name => name.Length > 0)),
+            Notes = [.. points
+                .SelectMany(point => Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet)),
+                    (point, text) => (point.Arm, Text: text))
+                .GroupBy(entry => entry.Text, entry => entry.Arm)
+                .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],
+        };
+    }
+
+    /// <summary>What a mark, or its absence, cannot show.</summary>
+    private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
+    {
+        if (row.Marks is []) yield return ChartRow.Joined(row.Caption, row.Problems);
+        if (row.Text is DivergenceRows.Zero) yield return $"0 {DivergenceRows.ByConstruction}";
+        if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
+    }
+
+    /// <summary>The limits on other metrics that a point does not meet. Without them, it might look best.</summary>
+    private IEnumerable<string> LimitVerdicts(string set, string condition, Facet facet) =>
+        from bound in limits[(set, condition)]
+        where bound.Verdict is not BoundVerdict.Met && bound.Metric != facet.Metric
+        group bound.Verdict by result.Labelled(bound.Metric).DisplayName into verdicts
+        let words = verdicts.Contains(BoundVerdict.Missed) ? BlockRows.LimitBroken : BlockRows.LimitOpen
+        select $"{words} on {verdicts.Key}";
+
+    /// <summary>Names some points. A whole line has just its name.</summary>
+    private static IEnumerable<string> NamesOf(IEnumerable<StudyArm> arms, StudyArm[] panel)
+    {
+        foreach (var line in arms.GroupBy(arm => arm.Series, arm => arm.Factors[0].Text))
+        {
+            bool isWhole = line.Key.Length > 0 && line.Count() == panel.Count(arm => arm.Series == line.Key);
+            yield return isWhole ? line.Key : $"{line.Key} at {string.Join(", ", line)}".TrimStart();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.MetricFormatter;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Chooses the main picture of a sweep: what decides, against the factor.</summary>
+internal static class SweepPicture
+{
+    /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
+    /// <param name="curves">Those of the deciding metrics, and of the others that the report has.</param>
+    public static Chart? Choose(ScenarioResult result, StudyComparison? comparison, Curves[] curves)
+    {
+        if (curves is [] || !result.Levels.Any(entry => entry.Level.IsNumber)) return null;
+        // Limits decide unless they leave several sets for a named metric to rank.
+        bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
+            && decision.Ranking.Count(set => set.IsEligible) > 1;
+        if (!isRanked && new LimitRange(result) is { Applies: true, Binding: var limit })
+        {
+            // A limit on a difference is no range of the values themselves.
+            if (limit.Than is not null && LimitChart.Build(result, comparison, result.Sets) is { } differences)
+                return differences;
+            curves = [.. SweepCurves.Build(result, comparison, [limit.Metric]), .. curves];
+        }
+
+        Curves? ofMetric = Array.Find(curves, chart => !chart.IsZeroByConstruction);
+        if (result.NamesMetric && ofMetric is not null) return ofMetric;
+        return OfOutcomes(result, ofMetric) ?? ofMetric;
+    }
+
+    /// <summary>The facts that the Answer opens with. If nothing differs, the flat curve of the wait shows that.
+    /// </summary>
+    private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
+    {
+        if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;
+        OutcomeComparison comparison = new(new Outcomes(result, FindingCatalogue.DetectAll(result, isShort: true)));
+        Fact[]? facts = comparison.Leading is [_, ..] leading ? leading
+            : Array.Find(comparison.Common, alike => alike[0] is { Rank: null, Size: not null });
+        if (facts is not [var first, ..]) return null;
+        if (first.Finding?.Rule.Rate == CountedRate.DivergedRuns && ofMetric is not null) return ofMetric;
+        if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
+        bool isOfStalls = first.Rank is OutcomeRank.Stall;
+        string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
+        double scale = first.Size.Notation.Unit is "%" ? 100 : 1;
+        string axis = isOfStalls ? "stall or pause (s)" : scale > 1 ? "%" : "s";
+        return SweepCurves.Build(result, title, axis, sample =>
+            facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size
+                ? Sized(size) with { Value = scale * size.Value }
+                : isOfStalls && IsKnown(sample, StageStalls.CanShow) ? new Mark(0, 0, SymptomText.None) : null);
+    }
+
+    private static Curves? DrawRuns(ScenarioResult result, Fact[] facts) =>
+        SweepCurves.Build(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
+        {
+            RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
+            if (count is null && !IsKnown(sample, run => facts[0].Finding?.Rule.CanShow(run) is true)) return null;
+            count ??= new(0, sample.Runs.Count, null);
+            return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
+        });
+
+    /// <summary>A halt, or a record that lacks the outcome, says nothing about it.</summary>
+    private static bool IsKnown(ScopedRuns sample, Func<Measurement, bool> canShow) =>
+        sample.Runs.All(run => canShow(run) && !RunStalls.HasHalt(run));
+
+    private static Mark Sized(FormattedValue size) => new(0, size.Value, size.Words.Text)
+    {
+        IsCensored = size.Censoring is not CensoringKind.None,
+        Sign = CensoredValue.Sign(size.Censoring).Trim(),
+    };
+}

@@ -1,0 +1,154 @@
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>Charts over time, of which a reader sees one at a time.</summary>
+/// <param name="Name">The tab label.</param>
+/// <param name="Conditions">A chart for each condition. The first is shown initially.</param>
+internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeChart> Conditions) : Chart
+{
+    /// <summary>More lines leave no room for their labels.</summary>
+    private const int MaxSets = 8;
+
+    /// <summary>The charts of one condition. The first has the baseline and the best of the other sets.</summary>
+    /// <param name="first">The sets that it must have.</param>
+    public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
+        Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
+    {
+        IEnumerable<string> ranked = result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? [];
+        List<string?> byInterest = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
+        T[] all = [.. sets];
+        T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MaxSets)];
+        string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
+        return groups.Select((group, i) => draw([.. all.Intersect(group)]) with
+        {
+            Name = groups is [_] ? name : $"{name}, {Part(i, group.Length)}".TrimStart(',', ' '),
+        });
+
+        string Part(int index, int count) =>
+            FormattableString.Invariant($"{count} of {all.Length} sets (part {index + 1})");
+    }
+}
+
+/// <summary>Directly labelled lines over simulated time, as both the HTML report and the figures draw them.</summary>
+/// <param name="Name">Its condition, or its title beside another chart; may be empty.</param>
+/// <param name="Axis">The label of the vertical axis, with the unit.</param>
+/// <param name="From">The first second.</param>
+internal sealed record TimeChart(string Name, string Axis, double From, double Until, IReadOnlyList<TimeLine> Lines)
+{
+    public string TimeAxis { get; init; } = TimeAxisFor(isCompressed: false);
+
+    /// <summary>The unit of the values, after a space; empty for whole numbers, such as heights.</summary>
+    public string Unit { get; init; } = "";
+
+    /// <summary>Values that the vertical axis must include.</summary>
+    public IReadOnlyList<double> Spans { get; init; } = [];
+
+    /// <summary>The value at which lines are cut off; null for none.</summary>
+    public double? Ceiling { get; init; }
+
+    /// <summary>A shaded range of values; null for none.</summary>
+    public ValueZone? Zone { get; init; }
+
+    /// <summary>Shaded periods.</summary>
+    public IReadOnlyList<TimeBand> Bands { get; init; } = [];
+
+    /// <summary>Rows of periods below the lines.</summary>
+    public IReadOnlyList<TimeStrip> Strips { get; init; } = [];
+
+    /// <summary>The labelled points, most important first.</summary>
+    public IReadOnlyList<Callout> Callouts { get; init; } = [];
+
+    /// <summary>Further panes, which share its time axis.</summary>
+    public IReadOnlyList<TimeChart> Below { get; init; } = [];
+
+    /// <summary>The caption's sentences.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    public static string TimeAxisFor(bool isCompressed) =>
+        isCompressed ? "simulated time (s), compressed" : "simulated time (s)";
+}
+
+/// <summary>The style of a line, and of the labels that belong to it.</summary>
+/// <param name="Look">Names a class of the report's style sheet.</param>
+/// <param name="Colour">A set's <see cref="Series.Colour"/>; null for other lines.</param>
+internal sealed record Pen(string Look, int? Colour = null)
+{
+    public static readonly Pen Chain = new("chain"), Sealed = new("sealed"), OldImage = new("old-image"),
+        NewImage = new("new-image"), Diverged = new("diverged"), Idle = new("idle");
+
+    public static Pen OfSet(Series series) => new("set", series.Colour);
+}
+
+/// <param name="Name">What a reading of its value is called; empty for a line that has none.</param>
+/// <param name="Points">Seconds and values.</param>
+internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Points)
+{
+    /// <summary>The rows of its label, which goes where the line stands clearest. Empty if a callout names it.
+    /// </summary>
+    public IReadOnlyList<string> Label { get; init; } = [];
+
+    /// <summary>The value at a time, interpolated; beyond the line, that of its nearest end.</summary>
+    public double ValueAt(double seconds)
+    {
+        int next = Points.TakeWhile(point => point[0] < seconds).Count();
+        if (next == 0 || next == Points.Count) return Points[Math.Min(next, Points.Count - 1)][1];
+        (double[] before, double[] after) = (Points[next - 1], Points[next]);
+        return double.Lerp(before[1], after[1], (seconds - before[0]) / (after[0] - before[0]));
+    }
+
+    /// <summary>Its unbroken parts through a value for each interval. The longest has the label.</summary>
+    public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
+    {
+        List<List<double[]>> parts = [[]];
+        foreach ((int i, double? value) in values.Index())
+        {
+            if (value is { } known) parts[^1].Add([(i + 0.5) * seconds, Math.Round(known, 3)]);
+            else parts.Add([]);
+        }
+
+        return parts.Where(part => part is not []).OrderByDescending(part => part.Count).Select((part, i) => this with
+        {
+            // A lone point would be invisible.
+            Points = part is [[var at, var value]] ? [[at - seconds / 2.0, value], [at + seconds / 2.0, value]] : part,
+            Label = i == 0 ? Label : [],
+        });
+    }
+
+    /// <summary>The part between two times; null if the line does not reach into them.</summary>
+    public TimeLine? Between(double from, double until)
+    {
+        if (Points is []) return null;
+        (from, until) = (Math.Max(from, Points[0][0]), Math.Min(until, Points[^1][0]));
+        if (from > until) return null;
+        IEnumerable<double[]> inner = Points.Where(point => point[0] > from && point[0] < until);
+        return this with { Points = [PointAt(from), .. inner, PointAt(until)] };
+    }
+
+    private double[] PointAt(double seconds) => [Math.Round(seconds, 3), Math.Round(ValueAt(seconds), 3)];
+}
+
+/// <summary>A label with a leader line to a point.</summary>
+/// <param name="Rows">The first is set in bold. Empty for a mere marker.</param>
+/// <param name="IsMarked">Whether the point gets a marker.</param>
+internal sealed record Callout(double At, double Value, IReadOnlyList<string> Rows, Pen Pen, bool IsMarked = false);
+
+/// <summary>A range of values with a meaning. A null end is open.</summary>
+internal sealed record ValueZone(double? Low, double? High)
+{
+    /// <summary>What its upper part says; empty for nothing.</summary>
+    public string Inside { get; init; } = "";
+
+    /// <summary>What stands above it; empty for nothing.</summary>
+    public string Above { get; init; } = "";
+}
+
+/// <summary>A period in seconds, or an instant.</summary>
+/// <param name="Label">May be empty.</param>
+internal sealed record TimeBand(double From, double Until, string Label);
+
+/// <summary>A named row of periods.</summary>
+internal sealed record TimeStrip(string Label, IReadOnlyList<TimeBand> Bands)
+{
+    public bool IsOfStalls { get; init; }
+}

@@ -1,0 +1,104 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>The charts that have an estimate for each set and condition, with the sets' ranks.</summary>
+/// <param name="comparison">The runs and limits; null if only the result is known.</param>
+internal sealed class ValueCharts(ScenarioResult result, StudyComparison? comparison)
+{
+    /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
+    private const double LogRatio = 30;
+
+    private Series[] AllSeries =>
+        [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
+
+    /// <summary>A facet for each metric and condition, with a row for each set.</summary>
+    public Intervals Values(IEnumerable<string> metrics)
+    {
+        MetricMarks[] all = MarksOf(metrics);
+        string subject = result.Sets.Count == 1 ? "Results" : "Each set";
+        DivergenceOverview? rates = result.Divergence is null ? null : new(result);
+        return new Intervals("Values", $"{subject}: {MetricMarks.SummaryOf(all)}", AllSeries,
+            [.. all.SelectMany(metric => metric.Conditions, FacetOf)]);
+
+        Facet FacetOf(MetricMarks metric, string condition)
+        {
+            bool isRanked = condition == result.Conditions[0];
+            Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked).Select(row => row with
+            {
+                Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
+            })) with
+            { TitleAlone = $"{subject}: {metric.Summary}" };
+            return rates is null ? facet
+                : facet with { Rows = [.. facet.Rows.Select(row => rates.WithCases(row, facet.Metric!, condition))] };
+        }
+    }
+
+    /// <summary>The first primary metric against each other one; none for a single set.</summary>
+    public TradeOff[] TradeOffs()
+    {
+        MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
+        if (result.Sets.Count < 2 || all.Length < 2) return [];
+        string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => Pairs(other, condition)))];
+        return [.. all.Skip(1).Select(other => new TradeOff("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
+            AllSeries, [.. drawn.Where(condition => Pairs(other, condition)).Select(text => ViewOf(other, text))]))];
+
+        bool Pairs(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
+
+        TradeView ViewOf(MetricMarks other, string condition)
+        {
+            MetricMarks[] marks = [.. all.Where(metric => Covers(metric, condition))];
+            return ViewsOf(marks, condition, isRanked: condition == drawn[0])[Array.IndexOf(marks, other) - 1];
+        }
+    }
+
+    private static bool Covers(MetricMarks metric, string condition) =>
+        metric.IsWeighted || metric.Conditions.Contains(condition);
+
+    private MetricMarks[] MarksOf(IEnumerable<string> metrics) => [.. metrics
+        .Select(metric => new MetricMarks(result, comparison, metric)).DistinctBy(marks => marks.Axis)];
+
+    private TradeView[] ViewsOf(MetricMarks[] metrics, string condition, bool isRanked)
+    {
+        Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
+        Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
+        ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
+        return [.. axes.Skip(1).Select(up => new TradeView(facet.Title, axes[0], up, points))];
+
+        string Caveats(int set) => string.Join(", ",
+            from entry in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
+            where entry.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(entry.Row.Text).Any()
+            select $"{entry.Label} {entry.Row.Text}");
+    }
+
+    private Facet AxisOf(MetricMarks metric, string condition, bool isRanked)
+    {
+        if (metric.IsWeighted) condition = result.Conditions[0];
+        Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked));
+        facet = facet with { Axis = metric.AxisUnder(condition) };
+        if (metric.IsWeighted) facet = facet with { Axis = $"{facet.Axis}, {facet.Title}" };
+        Facet log = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
+        double[] values = [.. facet.Marks.Select(mark => mark.Value)];
+        bool isWide = values.Length > 2 && values.Max() > LogRatio * values.Min() && values.Max() >= facet.Spans.Max();
+        return isWide && log.Extent.Min() > 0 ? log : facet;
+    }
+
+    private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition, bool isRanked) =>
+        from set in result.Sets.Index()
+        let row = metric.RowOf(set.Index, set.Item, condition)
+        select isRanked ? SetBadge.Ranked(result, set.Item, row) : row;
+}
+
+/// <summary>A labelled point for each set by two metrics, with both confidence intervals.</summary>
+/// <param name="Name">The tab label.</param>
+/// <param name="Series">The sets.</param>
+/// <param name="Views">One for each condition that has both metrics.</param>
+internal sealed record TradeOff(string Name, string Title, IReadOnlyList<Series> Series, IReadOnlyList<TradeView> Views)
+    : Chart;
+
+/// <summary>A trade-off under one condition. Its three lists have a row for each set.</summary>
+/// <param name="Title">Empty without conditions.</param>
+/// <param name="Points">The labels, ranks and problems. A text gives the values where a point alone would mislead.
+/// </param>
+internal sealed record TradeView(string Title, Facet Across, Facet Up, IReadOnlyList<ChartRow> Points);

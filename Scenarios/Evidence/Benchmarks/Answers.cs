@@ -1,0 +1,73 @@
+using System.Threading;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Evidence.Benchmarks;
+
+/// <summary>
+/// End-to-end benchmark: the CPU time of <c>flowsim run</c> on the templates of <c>flowsim new</c>, from process start
+/// to report.
+/// </summary>
+internal sealed class Answers(BenchPlan plan, CancellationToken cancel)
+{
+    /// <summary>Times each template in turn, each time in a new process.</summary>
+    /// <exception cref="WorkerLostException">A worker process exited.</exception>
+    /// <exception cref="WorkFailedException">The run failed.</exception>
+    public BenchTable Table()
+    {
+        (string File, List<double> Seconds)[] files = [.. plan.AnswerFiles.Select(file => (file, new List<double>()))];
+        string folder = Directory.CreateTempSubdirectory("flowsim-").FullName;
+        try
+        {
+            for (int repeat = 1; repeat <= plan.LongRepeats; repeat++)
+            {
+                foreach ((string file, List<double> seconds) in files)
+                {
+                    string place = Path.Combine(folder, FormattableString.Invariant($"{repeat}"), file);
+                    Directory.CreateDirectory(Path.GetDirectoryName(place)!);
+                    File.WriteAllBytes(place, InputFile.BuiltIn("Templates", file).Bytes);
+                    seconds.Add(Cost(place).TotalSeconds);
+                }
+            }
+        }
+        finally
+        {
+            Directory.Delete(folder, recursive: true);
+        }
+
+        return new BenchTable("answers",
+            "End to end: 'flowsim run' on a template with one worker, including process start",
+            ["template", "CPU-s"], [.. files.Select(entry => new object[] { entry.File, Spread.Of(entry.Seconds) })],
+            plan.AnswerSeeds is { } seeds ? [FormattableString.Invariant($"seeds of each set: {seeds}")] : []);
+    }
+
+    private TimeSpan Cost(string file)
+    {
+        using Worker process = new(WorkOrder.Of(AnswerWork.Kind, $"{plan.AnswerSeeds}"));
+        if (process.Ask(file, cancel).Failure is { } failure) throw new WorkFailedException(failure);
+        return process.Cpu;
+    }
+}
+
+/// <summary>Worker task for end-to-end runs: each item is a scenario file in a folder that the caller
+/// deletes.</summary>
+/// <param name="order">Holds the number of seeds per parameter set; empty for all seeds.</param>
+internal sealed class AnswerWork(WorkOrder order) : IWork
+{
+    public const string Kind = "answers";
+
+    public string Do(string piece, CancellationToken cancel)
+    {
+        Selection which = new(null, null, null)
+        {
+            FirstSeeds = order.Text.Length == 0 ? null : int.Parse(order.Text, CultureInfo.InvariantCulture),
+        };
+        using StringWriter said = new();
+        RunOptions options = new(
+            piece, which, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1, IsFresh: false, ChecksInvariants: true);
+        int code = new RunCommand(options, said, said, null).Run(cancel);
+        return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {said}");
+    }
+}

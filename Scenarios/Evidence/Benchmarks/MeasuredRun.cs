@@ -1,0 +1,164 @@
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Oracles;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Evidence.Benchmarks;
+
+/// <summary>Simulates one run as <c>flowsim run</c> would, and measures its CPU time and memory.</summary>
+internal static class MeasuredRun
+{
+    /// <summary>Simulates on this thread; nothing else may run meanwhile.</summary>
+    /// <param name="checksInvariants">Whether the oracles are on; metrics are collected either way.</param>
+    public static RunCost Measure(RunSpec spec, bool checksInvariants, CancellationToken cancel)
+    {
+        GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        var witness = new Witness();
+        TimeSpan begun = Environment.CpuUsage.TotalTime;
+        RunResult result = Run(spec, checksInvariants, witness, cancel);
+        double cpu = (Environment.CpuUsage.TotalTime - begun - witness.OwnCost).TotalSeconds;
+        return new RunCost(cpu, result.ByKind, result.Events, witness.Decisions, result.EndedAt.TotalSeconds,
+            witness.Memory);
+    }
+
+    /// <summary>Simulates a run without measuring its cost; the parallel benchmark times it itself.</summary>
+    public static RunResult Run(RunSpec spec, bool checksInvariants, IProbe? more, CancellationToken cancel)
+    {
+        var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, 0);
+        List<IProbe> probes = [observer];
+        if (checksInvariants) probes.AddRange(OracleCatalogue.All(spec));
+        if (more is not null) probes.Add(more);
+        RunResult result = Simulation.Run(spec, probes, cancel: cancel);
+        observer.Measure(result);
+        return result;
+    }
+
+    /// <summary>Counts finalized blocks and samples memory use.</summary>
+    private sealed class Witness : IProbe
+    {
+        private const long Every = 64;
+
+        private long managed;
+        private long resident;
+        private long live;
+
+        public long Decisions { get; private set; }
+
+        /// <summary>CPU time of the final garbage collection, excluded from the run's.</summary>
+        public TimeSpan OwnCost { get; private set; }
+
+        public MemoryReading Memory => new(managed, live, resident);
+
+        public void On(in TraceEvent entry)
+        {
+            if (entry.Notice is not Notice.Finalized { Block.Height.Value: var height }
+                || (long)height <= Decisions) return;
+            Decisions = (long)height;
+            if (Decisions % Every == 0) Look();
+        }
+
+        public void End(SimTime at)
+        {
+            Look();
+            TimeSpan begun = Environment.CpuUsage.TotalTime;
+            live = GC.GetTotalMemory(forceFullCollection: true);
+            OwnCost = Environment.CpuUsage.TotalTime - begun;
+        }
+
+        private void Look()
+        {
+            managed = Math.Max(managed, GC.GetTotalMemory(forceFullCollection: false));
+            resident = Math.Max(resident, Environment.WorkingSet);
+        }
+    }
+}
+
+/// <summary>The resource use of one run.</summary>
+/// <param name="CpuSeconds">User and system time of the process, including JIT compilation and garbage
+/// collection.</param>
+/// <param name="ByKind">Deliveries by kind: one message handed to one node.</param>
+/// <param name="Events">Events taken from the queue.</param>
+/// <param name="Decisions">Blocks finalized by any node.</param>
+internal sealed record RunCost(
+    double CpuSeconds, IReadOnlyList<long> ByKind, long Events, long Decisions, double SimulatedSeconds,
+    MemoryReading Memory)
+{
+    public long Messages { get; } = ByKind.Sum();
+
+    public double MessagesPerSecond => Messages / CpuSeconds;
+
+    public double EventsPerSecond => Events / CpuSeconds;
+
+    public double MicrosecondsPerDecision => CpuSeconds * 1e6 / Decisions;
+
+    public double SimulatedPerSecond => SimulatedSeconds / CpuSeconds;
+}
+
+/// <summary>Memory of a run, bytes.</summary>
+/// <param name="ManagedPeak">Largest managed heap seen, garbage included.</param>
+/// <param name="Live">Managed heap after a full collection at the end of the run.</param>
+/// <param name="ResidentPeak">Largest resident set of the process seen.</param>
+internal readonly record struct MemoryReading(long ManagedPeak, long Live, long ResidentPeak);
+
+/// <summary>The benchmark scenarios: mainnet-2024, consensus nodes only.</summary>
+/// <remarks>Without faults the timeout is 2.5 s. With flow-go's default of 1,045 ms, a large committee's farthest nodes
+/// time out in some of the longest views; their broadcasts would distort the measured scaling.</remarks>
+internal static class BenchNetwork
+{
+    /// <summary>A run of a given committee size and length. Its epoch is slightly longer than the run.</summary>
+    /// <param name="nodes">Consensus nodes.</param>
+    /// <param name="offline">Share of permanently offline nodes.</param>
+    /// <param name="isPatient">Whether the timeout is 2.5 s, instead of flow-go's default.</param>
+    public static RunSpec Build(int nodes, long views, ulong seed, double offline = 0, bool isPatient = false) =>
+        Plan.Of(File(nodes, views, FormattableString.Invariant($"[{seed}]"), offline, isPatient))[0].Spec;
+
+    /// <summary>A benchmark scenario of a given committee size and length, with several seeds.</summary>
+    /// <param name="seeds">Seeds in scenario syntax.</param>
+    public static ScenarioFile File(int nodes, long views, string seeds, double offline = 0, bool isPatient = false)
+    {
+        string faults = offline == 0
+            ? ""
+            : string.Create(CultureInfo.InvariantCulture,
+                $"\n    faults: [ {{ crash: {{ role: consensus, share: {offline:P0} }}, during: 0s..100000000s }} ]")
+                .Replace(" %", "%");
+        string text = string.Create(CultureInfo.InvariantCulture, $$"""
+            format: 2
+            scenarios:
+              - name: bench
+                question: How fast?
+                profile: mainnet-2024
+                network: { broadcast: direct }
+                nodes: { consensus: {{nodes}}, collection: 0, execution: 0, verification: 0, access: 0 }
+                parameters: { hotstuff-min-timeout: {{(isPatient ? 2500 : 1045)}}ms }
+                epoch: { views: {{5 * (views / 5 + 20)}}, target-view-time: 800ms }
+                seeds: {{seeds}}
+                duration: { views: {{views}} }
+                sets: [ { name: shipped } ]
+            """) + faults;
+        return ScenarioFile.Of("bench", text);
+    }
+}
+
+/// <summary>Benchmarks a full week of mainnet on one thread with oracles on.</summary>
+internal static class WholeWeek
+{
+    public static BenchTable Measure(CancellationToken cancel)
+    {
+        RunCost run = MeasuredRun.Measure(
+            BenchNetwork.Build(BenchPlan.MainnetNodes, BenchPlan.WeekOfViews, 1), checksInvariants: true, cancel);
+        string days = (run.SimulatedSeconds / 86_400).ToString("F3", CultureInfo.InvariantCulture);
+        return new BenchTable("whole-week", "A full week of mainnet, checks on",
+            ["simulated days", "messages", "blocks", "CPU minutes", "1000 messages/CPU-s", "peak heap MB",
+                "live heap MB", "peak RSS MB"],
+            [
+                [
+                    days, run.Messages, run.Decisions, One(run.CpuSeconds / 60), One(run.MessagesPerSecond / 1e3),
+                    One(run.Memory.ManagedPeak / 1e6), One(run.Memory.Live / 1e6), One(run.Memory.ResidentPeak / 1e6),
+                ],
+            ], []);
+    }
+
+    private static Spread One(double figure) => new(figure, figure, figure, 1);
+}

@@ -1,0 +1,72 @@
+using FlowSim.Byzantine;
+using FlowSim.Faults;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Format;
+
+/// <summary>A Byzantine behaviour: an entry of <c>liars</c>.</summary>
+internal static class ByzantineFormat
+{
+    private static readonly SimDuration Min = SimDuration.FromMilliseconds(1);
+    private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
+
+    private static readonly Field<WrittenSelector> To = new("to", Applies.Always, SelectorFormat.Section,
+        "For selective-sender: the nodes that receive its messages.");
+
+    private static readonly Field<SimDuration> Margin = new("margin", Applies.Always,
+        Scalars.Duration(SimDuration.Zero, Hour),
+        "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
+
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(Min, Hour),
+        "For timeout-spammer: the interval between its timeout objects. Default 1s.");
+
+    private static readonly Field<YamlScalar> TwinRegion = new("twin-region", Applies.Always,
+        Scalars.Placed(Scalars.Text),
+        "For twins: the region of the second process. Default the region of the first.");
+
+    public static readonly IReadOnlyList<Kind<WrittenByzantine>> Kinds =
+    [
+        These("vote-withholder", "These nodes never vote.", _ => (nodes, _) => new ByzantineBehaviour.VoteWithholder(nodes)),
+        These("selective-sender", "These nodes send proposals and timeout objects only to the nodes under 'to'.",
+            at =>
+            {
+                WrittenSelector favoured = at.Get(To);
+                return (nodes, chosen) => new ByzantineBehaviour.SelectiveSender(nodes, chosen(favoured));
+            }, To) with { Needs = (To, "the nodes that receive its messages") },
+        These("late-leader", "These nodes publish their proposals 'margin' before the view would time out.", at =>
+        {
+            SimDuration margin = at.Or(Margin, SimDuration.FromMilliseconds(100));
+            return (nodes, _) => new ByzantineBehaviour.LateLeader(nodes, margin);
+        }, Margin),
+        These("timeout-spammer", "These nodes time out immediately in every view, and rebroadcast the timeout object "
+            + "at the interval 'every'.", at =>
+        {
+            SimDuration interval = at.Or(Every, SimDuration.FromSeconds(1));
+            return (nodes, _) => new ByzantineBehaviour.TimeoutSpammer(nodes, interval);
+        }, Every),
+        Twins(new Field<WrittenSelector>("twins", Applies.Always, SelectorFormat.Section,
+            "Each of these nodes runs as two processes with one identity, which makes it equivocate.")),
+    ];
+
+    public static readonly YamlShape<WrittenByzantine> Shape = ShapeOf(Kinds);
+
+    public static YamlShape<WrittenByzantine> ShapeOf(IReadOnlyList<Kind<WrittenByzantine>> kinds) =>
+        new MappedShape<WrittenByzantine, WrittenByzantine>(Kind<WrittenByzantine>.SectionOf("a Byzantine behaviour", kinds),
+            (byzantine, node) => byzantine with { Written = FlowText.Format(node) });
+
+    /// <summary>Defines a Byzantine behaviour.</summary>
+    /// <param name="key">The key that holds its node selector.</param>
+    /// <param name="description">What such nodes do.</param>
+    /// <param name="make">Reads the behaviour's keys, then creates it once the nodes are resolved.</param>
+    /// <param name="fields">The behaviour's additional keys.</param>
+    public static Kind<WrittenByzantine> These(string key, string description,
+        Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make, params IReadOnlyList<Field> fields)
+    {
+        Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
+        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)), fields);
+    }
+
+    private static Kind<WrittenByzantine> Twins(Field<WrittenSelector> nodes) => new(nodes,
+        at => new WrittenByzantine(at.At, nodes.Key, at.Get(nodes), null) { TwinRegion = at.Or(TwinRegion, null!) },
+        TwinRegion);
+}

@@ -1,0 +1,204 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Execution;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>The assumptions that set an upgrade study's rates.</summary>
+/// <param name="variants">The study's sets under one condition, in real time.</param>
+/// <param name="all">Its sets under all conditions, which share a schedule.</param>
+/// <param name="first">The first set, for the times of that schedule.</param>
+internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<StudyVariant> all, UncompressedStudy first)
+{
+    private const string Section = "upgrade-study";
+
+    public static readonly AssumptionRow NoBug = new("release", "There is no bug.");
+
+    private readonly PerSet<StudyVariant> sets = new(variants, variant => StudyArms.SetOf(variant.Set));
+
+    /// <summary>One entry for each sentence.</summary>
+    public AssumptionRow[] Sentences() =>
+    [
+        .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
+        .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
+        .. StudySporks.Assumptions(sets).Under("spork"),
+        .. OperatorAssumptions.Recovery(sets, variant => variant.Study.Runbook).Under("recovery"),
+        .. OperatorAssumptions.Reload(sets.Where(variant => MayRollBack(variant.Study)), variant => variant.Network.Reload)
+            .Under("recovery"),
+        .. Period().Under("period"), .. Network().Under("network"),
+    ];
+
+    private IEnumerable<string> Period()
+    {
+        bool hasRollout = all.Any(variant => variant.Study.HasWaves || variant.Study.OwnWaves is not null);
+        SimDuration time = hasRollout ? first.AfterRollout : first.WindowUntil - first.ActivationTime;
+        if (time <= SimDuration.Zero) yield break;
+        yield return $"The observation ends {ExposureValues.Time(time.TotalSeconds)} after the "
+            + (hasRollout ? "rollout." : "activation.");
+    }
+
+    private IEnumerable<AssumptionRow> Release()
+    {
+        string change = variants.All(variant => variant.Study.ChangedChunks == 0 && !ChangesSystemChunk(variant))
+            ? "The release is meant to change no execution result."
+            : "The release changes the results of "
+                + $"{sets.Number(variant => variant.Study.ChangedChunks, Scalars.Percent.TextOf)} of chunks.";
+        yield return change.Wording($"{Section}.change.chunks-affected");
+        if (sets.Text(variant => ChangesSystemChunk(variant) ? "All system chunks change" : null) is { } system)
+            yield return $"{system}.";
+        if (sets.Text(variant => variant.Study.Change.Rules is null ? null : "Consensus rules change") is { } rules)
+            yield return $"{rules}.".Wording();
+    }
+
+    private static bool ChangesSystemChunk(StudyVariant variant) =>
+        variant.Study is { ChangesResults: true, Change.ChangesSystemChunk: true };
+
+    private IEnumerable<string> Bug()
+    {
+        if (sets.Text(variant => variant.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
+        yield return $"{bug} {BugText.Describe([.. variants.Where(variant => variant.Study.Change.Bug is not null)])}.";
+        string? memory = sets.Where(variant => variant.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
+            .Time(variant => variant.Network.TargetView.Times(variant.Study.Change.Bug!.Memory));
+        if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
+    }
+
+    private IEnumerable<AssumptionRow> Nodes()
+    {
+        List<string> events = [];
+        if (sets.Time(variant => StudyText.OrdinaryRestarts(variant.Study)) is { } restarts)
+            events.Add($"restarts every {restarts}");
+        if (sets.Time(variant => variant.Study.RestoreRate?.MeanBetween) is { } restores)
+            events.Add($"is restored from a backup every {restores}");
+        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".Wording();
+        PerSet<StudyVariant> restored = sets.Where(variant => variant.Study.RestoreRate is not null);
+        if (restored.Range(variant => variant.Study.RestoreRate!.YoungestBackup, variant => variant.Study.RestoreRate!.OldestBackup)
+            is { } age)
+            yield return $"A backup is {age} old.".Wording($"{Section}.restores.backup-age");
+        if (variants.Any(variant => variant.Study.RestoreRate?.OldestBackup > first.Clock.RestoreTail) && !OldPlanning.CutsBackups)
+            yield return "The runs are too short for the oldest backups, so simulated rates are lower bounds.";
+        foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, variant => variant.Network.Reload)) yield return load;
+        if (sets.Text(variant => variant.Study.Procedure.Outdated is { } counts ? StudyText.Some(counts) : null) is { } outdated)
+            yield return $"An older release runs on {outdated}.".Wording();
+        if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
+        string? joiners = sets.Number(variant => variant.Network.Joiners.Count is > 0 and var count ? count : null);
+        if (joiners is null) yield break;
+        yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
+        string? chance = sets.Where(variant => variant.Network.Joiners.Count > 0 && !IsOnlySpork(variant.Study))
+            .Number(variant => variant.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
+        if (chance is not (null or "0%"))
+            yield return $"A new node has the old software with a chance of {chance}."
+                .Wording($"{Section}.joiners.on-old-image");
+    }
+
+    /// <summary>When nodes join decides their exposure under hcu. By default, the longest rollout sets it.</summary>
+    private string JoinTime()
+    {
+        static SimDuration Length(StudyVariant variant) => variant.Waves.CanaryLead + variant.Waves.Length;
+        SimDuration? written = all.Max(variant => variant.Study.Joiners?.Before?.Time);
+        SimDuration joinLead = written ?? first.Clock.Real(first.Simulated.JoinLead);
+        if (joinLead <= SimDuration.Zero || !variants.Any(IsHcu)) return "";
+        string time = $" up to {ExposureValues.Time(joinLead.TotalSeconds)} before the activation";
+        if (written is not null || all.Min(Length) == all.Max(Length)) return time;
+        string longest = variants.Length > 1 ? $" ({all.MaxBy(Length)!.Set.Name})" : "";
+        return $"{time}, as the longest rollout{longest} decides for all";
+    }
+
+    /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
+    private IEnumerable<AssumptionRow> Habits() => OperatorAssumptions.Habits(Section,
+        OperatorAssumptions.Time(sets.Where(variant => AwaitsOperators(variant.Study)), variant => OperatorsOf(variant).SwapDelay),
+        OperatorAssumptions.Time(sets.Where(variant => Restarts(variant.Study) || HasBug), variant => OperatorsOf(variant).Downtime),
+        sets.Where(variant => StartsExecutors(variant.Study)).Text(variant => string.Join(" or ", variant.Network.Ledgers
+            .Select(place => place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service"))));
+
+    private bool HasBug { get; } = all.Any(variant => variant.Study.Change.Bug is not null);
+
+    private static OperatorSpec OperatorsOf(StudyVariant variant) => OperatorFormat.Section.Read(variant.Study.Operators).Spec;
+
+    private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
+        || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null };
+
+    /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
+    private static bool AwaitsOperators(WrittenStudy study) =>
+        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
+
+    private static bool MayRollBack(WrittenStudy study) => study is not { Runbook: null, Procedure.Own: null };
+
+    private static bool StartsExecutors(WrittenStudy study) =>
+        study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
+
+    /// <summary>Where sets differ in their waves, the time with mixed versions can explain more than a wave's size.
+    /// </summary>
+    private IEnumerable<AssumptionRow> WaveSizes()
+    {
+        static bool Rolls(StudyVariant variant) =>
+            variant.Study is { GoesOneByOne: false, OwnWaves: null } && variant.Study.HasWavesOf(Role.Execution);
+
+        StudyVariant[] rolling = Array.FindAll(variants, Rolls);
+        if (rolling.DistinctBy(variant => string.Join(',', variant.Study.Rollout.Due)).Count() < 2) yield break;
+
+        string? size = sets.Where(Rolls).Number(variant => variant.Waves.Get(Role.Execution).Sizes.Max());
+        yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
+            + $"{sets.Where(Rolls).Time(variant => variant.Waves.Length)}.";
+        if (rolling.All(variant => variant.Waves.Length == rolling[0].Waves.Length
+            && variant.Study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }))
+            yield return "Without a 'soak' between the waves, the restarts spread over that time for any wave size.";
+    }
+
+    private IEnumerable<AssumptionRow> Rollout()
+    {
+        if (sets.Time(variant => variant.Waves.IsLengthened ? variant.Waves.Over : null) is { } over)
+            yield return $"The waves take {over} instead of 'over', as they wait for each node to catch up.";
+        if (sets.Time(variant => variant.Study.Rollout.Staged) is { } staged)
+            yield return $"The new software is staged on all disks ahead of time, by {staged}.".Wording();
+        if (sets.Time(variant => variant.Study.Rollout.Canary?.Soak) is { } soak)
+            yield return $"Canaries soak for {soak}.".Wording($"{Section}.rollout.canary.soak");
+        if (sets.Time(variant => variant.Study.Rollout.Late?.By) is { } late)
+            yield return $"Late operators act {late} after the activation or the rollout."
+                .Wording($"{Section}.rollout.late.by");
+        if (sets.Text(variant => variant.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
+            yield return $"The epoch's phase lasts as long as {rollout}.";
+        if (!variants.Any(variant => SeemsToMeetDkg(variant.Study.Rollout))) yield break;
+        yield return variants.Any(variant => variant.Study.Rollout.Phase == RolloutPhase.Dkg)
+            ? "Upgrades avoid the DKG, except with phase dkg."
+            : "Upgrades avoid the DKG.";
+    }
+
+    private static bool SeemsToMeetDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
+        && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
+
+    private static bool IsOnlySpork(WrittenStudy study) => study is { HasSpork: true, Strategies.Count: 1 };
+
+    private static bool IsHcu(StudyVariant variant) => variant.Study.Strategies.Contains(StrategySetup.Hcu);
+
+    private IEnumerable<AssumptionRow> Hcu()
+    {
+        PerSet<StudyVariant> hcu = sets.Where(IsHcu);
+        if (hcu.Text(variant => VerifierWindow(variant)) is { } window)
+            yield return $"Verification nodes restart {window}.".Wording($"{Section}.verifier-restarts");
+        if (hcu.Time(variant => variant.Study.Drain?.Window) is { } drain)
+            yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
+                .Wording($"{Section}.drain.window");
+        if (hcu.Text(variant => variant.Study.HasEarlyNodes ? StudyText.Some(variant.Study.Procedure.Early!) : null) is { } early)
+            yield return $"The new software starts too early on {early}.".Wording();
+        if (hcu.Where(variant => variant.Study.ChoosesImage).Text(variant => StudyOutages.Image(variant.Study)) is { } image)
+            yield return $"A node that missed the upgrade's height returns {image}."
+                .Wording($"{Section}.restarts.returns-with");
+    }
+
+    private static string? VerifierWindow(StudyVariant variant)
+    {
+        if (!variant.Study.TimesVerifiers) return null;
+        (SimDuration before, SimDuration after) = variant.VerifierRestarts;
+        string end = variant.DrawsVerifierPeriods ? "their own swap delay" : StudyText.Interval(after);
+        if (before == SimDuration.Zero)
+            return after == SimDuration.Zero ? "at the height" : $"within {end} after the height";
+        if (after == SimDuration.Zero) return $"within {StudyText.Interval(before)} before the height";
+        return $"from {StudyText.Interval(before)} before the height to {end} after it";
+    }
+
+    private IEnumerable<string> Network() => StudyDetails.ReducedRoles(variants[0].Network) is [] ? []
+        : ["A scaled-down network is too small to judge quorum loss, DKG failure, halt times or lost transactions."];
+}

@@ -1,0 +1,240 @@
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Simulates the candidate models: a profile, each alternative to its assumptions, and each level of the
+/// unknown flags and gains.</summary>
+/// <remarks>Consensus nodes alone, as no other role affects block intervals. The profile and the scenario are written
+/// to files, so that users can inspect and run them.</remarks>
+/// <param name="measured">What the data show without simulation.</param>
+/// <param name="seeds">Runs of each model.</param>
+/// <param name="options">Run options; their file is the generated scenario.</param>
+/// <param name="output">Receives progress.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
+internal sealed class CandidateModels(
+    KnownNetwork measured, int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
+{
+    /// <summary>Block intervals per simulated run.</summary>
+    public const int Length = 1_000;
+
+    private const int Warmup = 100;
+
+    /// <summary>
+    /// Views per run, with some to spare: the last blocks are not finalized when the run ends, and some views fail.
+    /// </summary>
+    private const int Views = Warmup + Length + 20;
+
+    private const string Heading = "# 'flowsim fit' overwrites this file. Copy it before you edit it.";
+    private const string Assumed = "as-assumed";
+    private const string Varied = "other-parameters";
+    private const string Set = "measured";
+    private const string NoOthers = "collection: 0, execution: 0, verification: 0, access: 0";
+
+    /// <summary>Profile sections that do not affect consensus.</summary>
+    private static readonly string[] Beside = ["pipeline", "protocol"];
+
+    /// <summary>
+    /// Varies a base model in one assumption or parameter at a time, and simulates the uncached runs.
+    /// </summary>
+    /// <param name="parameters">The nodes' parameters.</param>
+    /// <param name="held">The base model: the index of its choice for each assumption, then for each unknown parameter.
+    /// Missing entries are 0.</param>
+    /// <param name="needsRuns">False if the models' settings suffice, without simulation.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
+    /// <returns>
+    /// The candidate models of each assumption and then each parameter, and an <see cref="ExitCode"/> that tells
+    /// whether runs are missing.
+    /// </returns>
+    /// <exception cref="ScenarioException">The profile has no assumptions to test.</exception>
+    public (IReadOnlyList<UncertainAssumption> Assumptions, int Code) Simulate(YamlMapping profile,
+        NodeParameters parameters, IReadOnlyList<int> held, bool needsRuns, CancellationToken cancel)
+    {
+        YamlMapping sections = WithoutBeside(profile);
+        if (sections.Find("assumed") is not YamlList { Items.Count: > 0 and var count })
+            throw new ScenarioException("--profile: this profile has no assumption that these data could test; list "
+                + "alternatives for its network or processing times under 'assumed'");
+        IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
+        int HeldOf(int parameter) => held.ElementAtOrDefault(count + parameter);
+        string SetOf(int parameter, int level) => level == HeldOf(parameter) ? Set
+            : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
+        YamlMapping Values(int varied, int level) => parameters.OfCandidate(
+            [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : HeldOf(i)])]);
+        (string, YamlMapping)[] variants = !needsRuns ? [] : [.. unknown.SelectMany((parameter, i) => Enumerable
+            .Range(0, parameter.Levels.Count).Where(level => level != HeldOf(i))
+            .Select(level => (SetOf(i, level), Values(i, level))))];
+        ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
+        IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
+        string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
+            .Select(entry => (entry.Item, Candidate: entry.Index == assumption ? choice : held.ElementAtOrDefault(entry.Index)))
+            .Where(entry => entry.Candidate > 0)
+            .Select(entry => (entry.Item.Name.Text, entry.Item.Instead[entry.Candidate - 1].Name.Text)));
+        string NameOf(string scenario, int assumption, int choice) =>
+            ScenarioVariants.NameIn(scenario, VariantOf(assumption, choice) is { Length: > 0 } name ? name : null);
+        string[][] names = [.. assumed.Select((assumption, i) =>
+            Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
+        string center = NameOf(Assumed, -1, 0), varied = NameOf(Varied, -1, 0);
+        string[] wanted = [.. names.SelectMany(name => name).Concat(variants.Length > 0 ? [varied] : []).Distinct()];
+        file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or Varied))]);
+        (Dictionary<(string, string), Candidate> made, int code) = Make(file, options, wanted, needsRuns, cancel);
+        return code != ExitCode.Ok ? ([], code) : (
+        [
+            .. assumed.Select((assumption, i) => new UncertainAssumption(assumption.Name.Text, assumption.Because,
+                [.. names[i].Select((name, choice) => made[(name, Set)] with
+                {
+                    Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
+                })],
+                held.ElementAtOrDefault(i), CostOf(assumption, sections))),
+            .. unknown.Where(_ => needsRuns).Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
+                [.. parameter.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
+                HeldOf(i), null) { Parameter = parameter }),
+        ], code);
+    }
+
+    /// <summary>Simulates a fitted profile without varying it.</summary>
+    /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
+    public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
+    {
+        string path = CheckOf(options.File);
+        ScenarioFile file = Written(path, WithoutBeside(profile), (Assumed, [(Set, Yaml.Mapping())]));
+        (Dictionary<(string, string), Candidate> made, int code) =
+            Make(file, options with { File = path }, [Assumed], needsRuns, cancel);
+        return (code == ExitCode.Ok ? made[(Assumed, Set)] : null, code);
+    }
+
+    /// <summary>
+    /// Simulates the named scenarios if runs are needed, and returns their candidate models by scenario and set.
+    /// </summary>
+    private (Dictionary<(string, string), Candidate> Made, int Code) Make(
+        ScenarioFile file, RunOptions how, string[] scenarios, bool needsRuns, CancellationToken cancel)
+    {
+        // Suppress the notes on the plan: they would be about files that the user did not write.
+        Batch batch = new(file, how, output, error, columns) { PrintsPage = false, IsContinued = true, Variants = [] };
+        PlannedRun[] chosen = [.. batch.Plan.Where(run => scenarios.Contains(run.Scenario.Name))];
+        Dictionary<(string, string), Candidate> made = [];
+        foreach (PlannedRun run in chosen)
+            made.TryAdd((run.Scenario.Name, run.Set.Name), new Candidate(run.Set.Name, run.Scenario, []));
+        if (!needsRuns) return (made, ExitCode.Ok);
+        foreach (ScenarioRuns on in batch.Simulate(chosen, cancel))
+        {
+            foreach (IGrouping<string, Measurement> set in on.Completed.GroupBy(
+                run => run.Run.Set.Name, run => run.Record.Measurement))
+                made[(on.Scenario.Name, set.Key)] = new Candidate(set.Key, on.Scenario, [.. set]);
+        }
+
+        return (made, batch.Finish());
+    }
+
+    /// <summary>The scenario files and profiles that a fit writes.</summary>
+    public static string[] FilesOf(string file) => [file, ProfileOf(file), CheckOf(file), ProfileOf(CheckOf(file))];
+
+    private static string CheckOf(string file) => Path.ChangeExtension(file, null) + "-check.yaml";
+
+    private static string ProfileOf(string file) => Path.ChangeExtension(file, null) + "-profile.yaml";
+
+    /// <summary>Writes and loads a scenario file with its profile. Scenarios without sets are left out.</summary>
+    private ScenarioFile Written(string path, YamlMapping profile,
+        params (string Name, (string Name, YamlMapping Parameters)[] Sets)[] scenarios)
+    {
+        string profilePath = ProfileOf(path);
+        long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
+        NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Format(profile)}");
+        StringBuilder text = new($"{Heading.TrimEnd('.')}; 'flowsim run' runs it.\nformat: 2\nscenarios:\n");
+        foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
+        {
+            if (sets.Length == 0) continue;
+            text.Append(FormattableString.Invariant($$"""
+                  - name: {{name}}
+                    question: Which block intervals does this model produce?
+                    profile: {{Quote.Yaml(Path.GetFileName(profilePath))}}
+                    nodes: { consensus: {{measured.Leaders}}, {{NoOthers}} }
+                    epoch: { views: {{Views}}, target-duration: {{seconds}}s }
+                    seeds: 1..{{seeds}}
+                    duration: { epochs: 1 }
+                    warmup-views: {{Warmup}}
+                    sets:
+
+                """));
+            foreach ((string set, YamlMapping parameters) in sets)
+                text.Append($"      - name: {set}\n{BlockText.Format(parameters)}".TrimEnd()
+                    .Replace("\n", "\n        ")).Append('\n');
+        }
+
+        NewFile.ReplaceText(path, text.ToString());
+        return ScenarioFile.Load(path);
+    }
+
+    /// <summary>Seconds between the blocks of a simulated run.</summary>
+    public static double[] TimesOf(Measurement run) =>
+        [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(Length)];
+
+    /// <summary>
+    /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
+    /// alternatives vary that one time and nothing else.
+    /// </summary>
+    private static UncertainProcessingTime? CostOf(Assumption assumption, YamlMapping sections)
+    {
+        YamlEntry?[] costs = [.. assumption.Instead.Select(other => other.Model.Entries is
+            [{ Key.Text: "processing", Value: YamlMapping { Entries: [var only] } }] ? only : null)];
+        if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
+        YamlNode? now = (sections.Find("processing") as YamlMapping)?.Find(key)
+            ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
+                .FirstOrDefault(mapping => YamlEdit.Is(mapping.Find("constant"), key))?.Find("cost");
+        return now is null ? null
+            : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(now).Select(MedianOf)]);
+    }
+
+    private static double MedianOf(YamlNode cost) =>
+        new SimDuration(Distributions.OfDurations.Read(cost).Body[Quantiles.Bins / 2]).TotalSeconds;
+
+    /// <summary>Removes the sections that do not affect consensus, and the assumptions about them.</summary>
+    private static YamlMapping WithoutBeside(YamlMapping profile) => profile with
+    {
+        Entries = [.. profile.Entries.Where(entry => !IsBeside(entry)).Select(entry => entry.Key.Text is "assumed"
+            ? entry with { Value = Within((YamlList)entry.Value) }
+            : entry)],
+    };
+
+    private static YamlList Within(YamlList assumed) => assumed with
+    {
+        Items = [.. assumed.Items.Cast<YamlMapping>().Where(mapping =>
+            !((YamlList)mapping.Find("instead")!).Items.Cast<YamlMapping>().Any(other => other.Entries.Any(IsBeside)))],
+    };
+
+    private static bool IsBeside(YamlEntry entry) => Beside.Contains(entry.Key.Text);
+}
+
+/// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
+/// <param name="Because">Why it is uncertain.</param>
+/// <param name="Choices">The assumption itself, then its alternatives.</param>
+/// <param name="Held">The index of the choice that is held fixed while other assumptions vary.</param>
+/// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
+internal sealed record UncertainAssumption(
+    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, UncertainProcessingTime? Cost)
+{
+    /// <summary>
+    /// The unknown flag or controller gain that the choices vary; null if they vary a profile's assumption.
+    /// </summary>
+    public UnknownParameter? Parameter { get; init; }
+}
+
+/// <summary>A candidate model.</summary>
+/// <param name="Scenario">Its scenario.</param>
+/// <param name="Runs">The measurements of its simulated runs.</param>
+internal sealed record Candidate(string Name, Scenario Scenario, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>The name of the candidate that keeps the profile's own assumption.</summary>
+    public const string Assumed = "as assumed";
+}
+
+/// <summary>An unknown processing time. It may have any value between the simulated ones.</summary>
+/// <param name="Medians">Its median in each candidate model, in seconds.</param>
+internal sealed record UncertainProcessingTime(IReadOnlyList<double> Medians);

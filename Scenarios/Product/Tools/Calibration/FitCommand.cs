@@ -1,0 +1,147 @@
+using System.Threading;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The verb <c>fit</c>: tests a profile's assumptions against measurements of a network.</summary>
+/// <param name="profile">The initial profile.</param>
+/// <param name="seeds">Runs of each candidate model.</param>
+/// <param name="options">Run options, including the results folder.</param>
+/// <param name="output">Receives progress and answers.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
+internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, int seeds, RunOptions options,
+    TextWriter output, TextWriter error, int? columns)
+{
+    private const string Page = "fit";
+
+    private const int MaxRounds = 3;
+
+    private readonly TextWriter error = TextWriter.Synchronized(error);
+
+    /// <summary>
+    /// The flags that the network's consensus nodes are known to have, or <c>profile</c> if all match the profile.
+    /// Other flags are treated as unknown.
+    /// </summary>
+    public string? KnownFlags { get; init; }
+
+    /// <summary>
+    /// The known controller gains, as in <c>KP=2,KI=0.6,KD=3</c>, or <c>profile</c>. Other gains are treated as
+    /// unknown.
+    /// </summary>
+    public string? KnownGains { get; init; }
+
+    /// <summary>What the last call of <see cref="Run"/> found.</summary>
+    internal FitResult? Result { get; private set; }
+
+    /// <summary>Reads the data, simulates what is not cached, and writes answers, a report and a profile.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Run(CancellationToken cancel)
+    {
+        var given = GivenParameters.Of(KnownFlags, KnownGains);
+        var start = Profile.Read(profile);
+        if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
+        var known = KnownNetwork.Of(data, start);
+        NodeParameters parameters = new(start, given, known.ViewSeconds);
+        IReadOnlyList<IObservation> observations = data.Observations(known.ViewSeconds);
+        ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        string path = Path.ChangeExtension(options.File, null) + "-network.yaml";
+        results.Reserve(options.File, ResultsFolder.FilesOf(Page));
+        NewFile.Reserve([path, .. CandidateModels.FilesOf(options.File)]);
+        Result = new FitResult(data, known);
+        output.Write($"{FitText.Lead(Result)}\n");
+        data.Use.Write(output);
+        foreach (string note in data.Chain.Notes) error.Write($"note: {note}\n");
+        if (observations.Count == 0 && !data.Steady.IsDisturbed)
+        {
+            output.Write("\nThese data test no assumption: all remain open, and no profile was written.\n");
+            return ExitCode.Ok;
+        }
+
+        var from = (YamlMapping)YamlText.Parse(profile);
+        CandidateModels models = new(known, seeds, options, output, error, columns);
+        (Fit? fit, int code) = observations.Count == 0 ? (null, ExitCode.Ok)
+            : Closest(observations, models, from, parameters, cancel);
+        if (code != ExitCode.Ok) return code;
+        string source = string.Join(", ", files.Select(Path.GetFileName));
+        FittedProfile fitted = new(from, path, source, known, fit);
+        (double[] values, ProfileCheck? check) = (parameters.Plausible, null);
+        code = CheckProfile();
+        if (code == ExitCode.Ok && check is { IsReproduced: false }
+            && fit is { Parameters.Count: > 0, IsStrange: false })
+        {
+            fit.Withdraw();
+            check = null;
+            code = CheckProfile();
+        }
+
+        if (code != ExitCode.Ok) return code;
+        Result = Result with { Fit = fit, Unknown = [.. parameters.Unknown.Zip(values)], Check = check };
+        string text = fitted.Text(parameters.OfProfile(values), Result);
+        NewFile.ReplaceText(path, text);
+        output.Write("\n");
+        FitText.Write(output, Result);
+        output.Write($"\nHTML report: {results.Write(options.File, FitText.Page($"Fit to {source}", Result), Page)}\n"
+            + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {path}\n");
+        return ExitCode.Ok;
+
+        int CheckProfile()
+        {
+            foreach (double[] attempt in Attempts(fit, parameters))
+            {
+                ProfileCheck here = new(null, 0, known.ViewSeconds, null) { IsDisturbed = data.Steady.IsDisturbed };
+                if (fit is not null && !here.IsDisturbed)
+                {
+                    (Candidate? runs, int failure) = models.Check(fitted.Build(parameters.OfProfile(attempt)),
+                        known.HasOwnPace || observations.Any(observation => observation.NeedsRuns), cancel);
+                    if (runs is null) return failure;
+                    here = fit.Check(runs, known.ViewSeconds);
+                }
+
+                if (check is null || here.IsReproduced || here.Distance < check.Distance)
+                    (values, check) = (attempt, here);
+                if (here.IsReproduced) break;
+            }
+
+            return ExitCode.Ok;
+        }
+    }
+
+    /// <summary>
+    /// The values of the unknown flags and gains to try in the fitted profile. The first attempt uses estimates only
+    /// where the data reject the most plausible value; the second uses estimates for all.
+    /// </summary>
+    private static IEnumerable<double[]> Attempts(Fit? fit, NodeParameters parameters)
+    {
+        if (fit is not { Parameters.Count: > 0, IsStrange: false }) return [parameters.Plausible];
+        double[] estimates = [.. fit.Parameters.Select(indication => Math.Round(
+            indication.Assumption.Parameter!.Levels.Zip(indication.Weights, (level, weight) => level * weight).Sum(), 2))];
+        double[] cautious = [.. fit.Parameters.Select((indication, i) =>
+            indication.Verdict == AssumptionVerdict.Contradicted ? estimates[i] : parameters.Plausible[i])];
+        return cautious.SequenceEqual(estimates) ? [cautious] : [cautious, estimates];
+    }
+
+    /// <summary>
+    /// Fits in rounds, starting from the profile's model. If the data reject one of its values, the next round starts
+    /// from the closest model, as effects are additive only near the base model.
+    /// </summary>
+    private static (Fit? Fit, int Code) Closest(IReadOnlyList<IObservation> observations, CandidateModels models,
+        YamlMapping profile, NodeParameters parameters, CancellationToken cancel)
+    {
+        List<Fit> fits = [];
+        List<int[]> held = [[]];
+        for (int round = 0; round < MaxRounds && held.Count > round; round++)
+        {
+            (IReadOnlyList<UncertainAssumption> assumptions, int code) = models.Simulate(
+                profile, parameters, held[round], observations.Any(observation => observation.NeedsRuns), cancel);
+            if (code != ExitCode.Ok) return (null, code);
+            fits.Add(new Fit(observations, assumptions));
+            int[] next = [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.ToHold)];
+            if (next.Any(choice => choice > 0) && !held.Exists(before => before.SequenceEqual(next))) held.Add(next);
+        }
+
+        return (Fit.Of(fits), ExitCode.Ok);
+    }
+}

@@ -1,0 +1,149 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Calibration.YamlEdit;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The profile that <c>fit</c> writes: the one it started from, changed where the data require it.</summary>
+/// <param name="from">The profile that the fit started from.</param>
+/// <param name="path">Where the new one is written.</param>
+/// <param name="source">The names of the data files.</param>
+/// <param name="known">What the data show without simulation.</param>
+/// <param name="fit">What the data say about each assumption; null if they test none.</param>
+internal sealed class FittedProfile(YamlMapping from, string path, string source, KnownNetwork known, Fit? fit)
+{
+    private const string Warning = "DOES NOT REPRODUCE THE DATA";
+
+    private IReadOnlyList<Indication> Findings => fit?.Findings ?? [];
+
+    private string Before => ((YamlScalar)from.Find("profile")!).Text;
+
+    /// <summary>The profile's name: the file name, reduced to the allowed characters.</summary>
+    private string Name
+    {
+        get
+        {
+            const int Longest = 80;
+            string file = Path.GetFileNameWithoutExtension(path).ToLowerInvariant();
+            string name = Regex.Replace(file[Math.Max(0, file.Length - Longest)..], "[^a-z0-9]+", "-").Trim('-');
+            return char.IsAsciiLetter(name[0]) ? name : $"data-{name}";
+        }
+    }
+
+    /// <summary>The fitted profile's YAML text, with explanatory comments.</summary>
+    public string Text(YamlMapping parameters, FitResult result)
+    {
+        YamlMapping profile = Build(parameters);
+        if (result.Check is { IsReproduced: false })
+            profile = profile.With("description", Yaml.Word($"{Warning}. {Description}"));
+        string[] comments =
+        [
+            .. result.Check is { IsReproduced: false } ? [$"WARNING: THIS PROFILE {Warning}."] : (string[])[],
+            $"Written by 'flowsim fit' from {source}. To use it, write in a scenario:",
+            $"  profile: {Quote.Yaml(Path.GetFileName(path))}",
+            FitText.Reproduction(result),
+            $"Values that are not listed here come from {Before}, which names their sources.",
+            FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
+            FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
+            $"- parameters: {FitText.Parameters(result)}",
+            .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Verdict switch
+            {
+                AssumptionVerdict.Open => "open; see 'assumed'",
+                AssumptionVerdict.Settled => FitText.Answer(finding),
+                _ => $"{FitText.Answer(finding)}; this profile uses "
+                    + finding.Assumption.Choices[finding.InProfile].Name,
+            }),
+        ];
+        return string.Concat(comments.Select(Comment)) + BlockText.Format(profile);
+    }
+
+    /// <summary>The profile with the given node parameters.</summary>
+    public YamlMapping Build(YamlMapping parameters)
+    {
+        YamlMapping changed = from.With("profile", Name).With("description", Description);
+        YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
+        changed = Lay(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
+        changed = changed.With("epoch", Paced((YamlMapping)changed.Find("epoch")!));
+        if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
+        List<YamlNode> fitted = [.. changed.Find("calibration") is { } node ? node.Each : []];
+        foreach (Indication finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
+        {
+            foreach (YamlEntry part in SectionsOf(finding))
+            {
+                if (part.Key.Text is not "processing") changed = Lay(changed, part.Key.Text, part.Value);
+                else foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
+                {
+                    fitted.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
+                    fitted.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
+                        ("fitted-on", Yaml.Word($"{source}: {FitText.Answer(finding)}")),
+                        ("predicts", Yaml.Word(FitText.Predicted(fit!)))));
+                    if (changed.Find("processing") is YamlMapping costs)
+                        changed = changed.With("processing", costs.With(cost.Key.Text, null));
+                }
+            }
+        }
+
+        if (fitted.Count > 0) changed = changed.With("calibration", fitted);
+        YamlNode[] open = [.. changed.Find("assumed") is YamlList assumed
+            ? assumed.Items.Cast<YamlMapping>().Select(StillOpen).OfType<YamlNode>() : []];
+        return changed.With("assumed", open);
+    }
+
+    private string Description => $"{Before}, fitted to {source}.";
+
+    /// <summary>A processing time with the best-fitting median.</summary>
+    private static YamlNode Likeliest(Indication finding, YamlNode cost)
+    {
+        if (finding.Range is not { Likeliest: var seconds }) return cost;
+        YamlScalar median = Yaml.Word(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
+        return cost is not YamlMapping { Entries: [{ Value: YamlMapping form } only] } ? median
+            : Yaml.Mapping((only.Key.Text, form.With("median", median)));
+    }
+
+    /// <summary>
+    /// A profile's assumption, reduced to the alternatives that the data do not rule out; null if none is left.
+    /// </summary>
+    private YamlMapping? StillOpen(YamlMapping assumption)
+    {
+        Indication? finding = Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
+        if (finding is null) return assumption;
+        YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
+            i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];
+        return left.Length == 0 ? null : assumption.With("instead", left);
+    }
+
+    /// <summary>
+    /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
+    /// none.
+    /// </summary>
+    private IEnumerable<YamlEntry> SectionsOf(Indication finding) => finding.InProfile == 0 ? []
+        : ((YamlMapping)((YamlList)((YamlList)from.Find("assumed")!).Items.Cast<YamlMapping>()
+                .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name)).Find("instead")!)
+                .Items[finding.InProfile - 1])
+            .Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+
+    private YamlMapping Paced(YamlMapping epoch)
+    {
+        double views = EpochFormat.Section.Read(epoch).Views;
+        string length = FormattableString.Invariant($"{Math.Max(1, Math.Round(views * known.ViewSeconds)):0}s");
+        return epoch.With("target-view-time", null).With("target-duration", length);
+    }
+
+    private static YamlMapping Lay(YamlMapping profile, string key, YamlNode over)
+    {
+        YamlShape shape = ModelFormat.Fields.First(field => field.Key == key).Shape;
+        return profile.With(key, profile.Find(key) is { } under ? shape.Merge(under, over) : over);
+    }
+}
+
+/// <summary>Reads and comments the YAML that <c>fit</c> and <c>relive</c> write.</summary>
+internal static class YamlEdit
+{
+    public static bool Is(YamlNode? node, string text) => node is YamlScalar scalar && scalar.Text == text;
+
+    /// <summary>A YAML comment that stays on one line, whatever a file name in it contains.</summary>
+    public static string Comment(string text) =>
+        $"# {string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign))}\n";
+}

@@ -1,0 +1,146 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>
+/// Streams a file of concatenated JSON responses, which may have error pages and truncated responses between them.
+/// </summary>
+/// <param name="records">Receives the tokens of well-formed JSON.</param>
+/// <param name="use">Records text that is not JSON.</param>
+internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
+{
+    private const int Remembered = 400;
+
+    /// <summary>The most bytes in one value, which must be held in memory.</summary>
+    private const int LongestToken = 16 * 1024 * 1024;
+
+    private static readonly Regex Markup = new("<[^>]*(?:>|$)");
+
+    private static readonly JsonReaderOptions Options = new()
+    {
+        AllowTrailingCommas = true,
+        CommentHandling = JsonCommentHandling.Skip,
+    };
+
+    private readonly List<byte> foreign = [];
+    private byte[] buffer = new byte[256 * 1024];
+    private int start;
+    private int end;
+    private int counted;
+    private long line = 1;
+    private long column = 1;
+    private SourcePosition foreignAt;
+    private SourcePosition? brokenAt;
+    private int recordsThen;
+
+    public void Read()
+    {
+        JsonReaderState? inValue = null;
+        for (bool isLast = false; !isLast;)
+        {
+            isLast = Fill();
+            while (inValue is not null || FindValue())
+            {
+                inValue = ReadValue(inValue ?? new JsonReaderState(Options));
+                if (inValue is not null) break;
+            }
+        }
+
+        ReportForeign();
+        if (inValue is not null)
+            use.Ignore(IgnoredAs.CutOff, file.Name, $"{PlaceOf(end)}: the file ends within a response; only its "
+                + "complete entries are used");
+    }
+
+    /// <summary>Moves the unread bytes to the front and reads more; true at the end of the file.</summary>
+    private bool Fill()
+    {
+        PlaceOf(start);
+        buffer.AsSpan(start, end - start).CopyTo(buffer);
+        (start, end, counted) = (0, end - start, 0);
+        if (end >= LongestToken)
+            throw new ScenarioException($"{file.Name}: a value is longer than 16 MiB; check the export");
+        if (end == buffer.Length) Array.Resize(ref buffer, 2 * end);
+        end += file.Utf8.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
+        return end < buffer.Length;
+    }
+
+    /// <summary>Skips to the next object or array, and keeps the start of any skipped text.</summary>
+    private bool FindValue()
+    {
+        ReadOnlySpan<byte> rest = buffer.AsSpan(start, end - start);
+        int next = rest.IndexOfAny((byte)'{', (byte)'[');
+        ReadOnlySpan<byte> between = next < 0 ? rest : rest[..next];
+        int text = between.IndexOfAnyExcept(" \t\r\n,]}\0\uFEFF"u8);
+        if (text >= 0)
+        {
+            if (foreign.Count == 0 && brokenAt is null) Begin(start + text);
+            foreign.AddRange(between[text..Math.Min(between.Length, text + Remembered - foreign.Count)]);
+        }
+
+        start += between.Length;
+        return next >= 0;
+    }
+
+    /// <summary>Continues reading a top-level value.</summary>
+    /// <returns>The state to continue with if the buffer ends first; else null.</returns>
+    private JsonReaderState? ReadValue(JsonReaderState state)
+    {
+        int first = start;
+        Utf8JsonReader reader = new(buffer.AsSpan(first, end - first), isFinalBlock: false, state);
+        try
+        {
+            while (reader.Read())
+            {
+                start = first + (int)reader.BytesConsumed;
+                int before = records.Count;
+                records.Take(ref reader, records.NeedsPlace ? PlaceOf(first + (int)reader.TokenStartIndex) : default);
+                if (records.Count > before) ReportForeign();
+                if (reader is { CurrentDepth: 0, TokenType: JsonTokenType.EndObject or JsonTokenType.EndArray })
+                    return null;
+            }
+
+            start = first + (int)reader.BytesConsumed;
+            return reader.CurrentState;
+        }
+        catch (JsonException)
+        {
+            if (foreign.Count == 0 && brokenAt is null) brokenAt = Begin(start);
+            records.Abandon();
+            return null;
+        }
+    }
+
+    private SourcePosition Begin(int at)
+    {
+        recordsThen = records.Count;
+        return foreignAt = PlaceOf(at);
+    }
+
+    /// <summary>Records all non-JSON text between two records as one piece of ignored input.</summary>
+    private void ReportForeign()
+    {
+        if (foreign.Count == 0 && brokenAt is null) return;
+        if (brokenAt is { } broken)
+            use.Ignore(IgnoredAs.CutOff, file.Name + " within", $"{broken}: the JSON breaks off here; "
+                + (records.Count > recordsThen ? "reading resumed at the next complete entry" : "no entry follows"));
+        else
+            use.Ignore(IgnoredAs.FailedRequest, file.Name, $"{foreignAt}: text that is not JSON, probably a failed "
+                + $"request: {DataUse.Excerpt(Markup.Replace(Encoding.UTF8.GetString([.. foreign]), " "))}");
+        foreign.Clear();
+        brokenAt = null;
+    }
+
+    /// <summary>The line and column of a buffered byte. Calls must be in ascending order.</summary>
+    private SourcePosition PlaceOf(int at)
+    {
+        ReadOnlySpan<byte> passed = buffer.AsSpan(counted, Math.Max(0, at - counted));
+        int last = passed.LastIndexOf((byte)'\n');
+        line += passed.Count((byte)'\n');
+        column = last < 0 ? column + passed.Length : passed.Length - last;
+        counted += passed.Length;
+        return new SourcePosition(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
+    }
+}

@@ -1,0 +1,218 @@
+using System.Text;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Picks block headers, Prometheus series and error responses out of JSON tokens, at any depth.</summary>
+/// <param name="use">Records the error responses.</param>
+internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
+{
+    private const int LongestKey = 32;
+
+    /// <summary>The keys that are read, in lower case and without punctuation.</summary>
+    private static readonly string[] Keys =
+    [
+        .. HeaderList.Names.SelectMany(names => names),
+        "nanos", "metric", "values", "value", "result", "resulttype", "code", "message", "error", "warnings",
+    ];
+
+    private static readonly Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> Indexes = Keys.Index()
+        .ToDictionary(key => key.Item, key => key.Index)
+        .GetAlternateLookup<ReadOnlySpan<char>>();
+
+    private static readonly int[][] Fields =
+        [.. HeaderList.Names.Select(names => names.Select(name => Indexes[name]).ToArray())];
+
+    private readonly List<Frame> frames = [];
+    private int depth;
+    private int key = -1;
+    private string? label;
+
+    /// <summary>The number of headers, series and error responses found so far.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Whether the next token's position is needed.</summary>
+    public bool NeedsPlace => key >= 0;
+
+    /// <summary>Discards the open objects after truncated JSON.</summary>
+    public void Abandon() => (depth, key, label) = (0, -1, null);
+
+    /// <summary>Takes the reader's current token.</summary>
+    /// <exception cref="ScenarioException">A header has a value that is not a number or not a time.</exception>
+    public void Take(ref Utf8JsonReader reader, SourcePosition at)
+    {
+        switch (reader.TokenType)
+        {
+            case JsonTokenType.PropertyName:
+                label = frames[depth - 1].Name is "metric" ? Text(ref reader) : null;
+                key = label is null ? IndexOf(reader.ValueSpan) : -1;
+                return;
+            case JsonTokenType.StartObject or JsonTokenType.StartArray:
+                if (depth == frames.Count) frames.Add(new Frame());
+                frames[depth++].Reset(key, at, Count);
+                break;
+            case JsonTokenType.EndObject:
+                CloseObject(frames[--depth]);
+                break;
+            case JsonTokenType.EndArray:
+                CloseArray(frames[--depth]);
+                break;
+            case JsonTokenType.String or JsonTokenType.Number:
+                TakeValue(ref reader, at, frames[depth - 1]);
+                break;
+        }
+
+        (key, label) = (-1, null);
+    }
+
+    private void TakeValue(ref Utf8JsonReader reader, SourcePosition at, Frame frame)
+    {
+        if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = Text(ref reader);
+        else if (key >= 0) frame.Values[key] = new YamlScalar(at, Text(ref reader).Trim(), IsQuoted: true);
+        else if (frame.Name is "warnings")
+            use.Ignore(IgnoredAs.FailedRequest, file + " warnings",
+                $"{frame.At}: the response may be incomplete: {DataUse.Excerpt(Text(ref reader))}");
+        else if (SeriesDepth(depth - 1) >= 0 && frame.Items < frame.Pair.Length)
+            frame.Pair[frame.Items++] = double.TryParse(
+                reader.ValueSpan, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
+                ? number
+                : double.NaN;
+    }
+
+    /// <summary>
+    /// The nesting depth of the Prometheus series that owns a sample array; -1 if the array is not a sample.
+    /// </summary>
+    private int SeriesDepth(int array) => array >= 1 && frames[array].Name is "value" ? array - 1
+        : array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
+
+    private void CloseArray(Frame array)
+    {
+        if (array.Name is "result" && Count == array.CountBefore && depth > 0) frames[depth - 1].IsEmptyResult = true;
+        if (array.Items < array.Pair.Length || SeriesDepth(depth) is not (>= 0 and var owner)) return;
+        Frame series = frames[owner];
+        if (series.Labels is { } labels && !MetricSamples.IsRead(labels)) return;
+        metrics.Reserve(file);
+        (series.Samples ??= []).Add(new MetricSample(array.Pair[0], array.Pair[1]));
+    }
+
+    private void CloseObject(Frame frame)
+    {
+        Frame? outer = depth > 0 ? frames[depth - 1] : null;
+        if (frame.Name is "metric" && outer is not null) outer.Labels = frame.Labels ?? new(StringComparer.Ordinal);
+        else if (frame.Labels is { } labels)
+        {
+            MetricSeries? series = metrics.SeriesOf(file, labels);
+            foreach (MetricSample sample in frame.Samples ?? []) series?.Add(sample.Seconds, sample.Value);
+            Count++;
+        }
+        else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
+            AddHeader(frame, height, time);
+        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(frame.Key) && frame["seconds"] is { } whole)
+        {
+            double seconds = Moment.Seconds(whole) + (frame["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
+            outer.Values[frame.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
+        }
+        else if (Count == frame.CountBefore) ReportEmpty(frame);
+    }
+
+    private void ReportEmpty(Frame response)
+    {
+        if ((response["error"] ?? response["message"]) is { Text.Length: > 0 } error
+            && (depth == 0 || response.Name is "error" || response["code"] is not null))
+            use.Ignore(IgnoredAs.FailedRequest, file + " errors", $"{error.At}: a request failed: "
+                + DataUse.Excerpt(response["code"] is { } code ? $"error {code.Text}, {error.Text}" : error.Text));
+        else if (response.IsEmptyResult && response["resulttype"] is { } type)
+            use.Ignore(IgnoredAs.EmptyResult, file,
+                $"{type.At}: the query returned no series; check the metric name and the time range");
+        else return;
+        Count++;
+    }
+
+    private void AddHeader(Frame frame, YamlScalar height, YamlScalar time)
+    {
+        Header header = headers.Parse(height, time, frame[HeaderField.View], frame[HeaderField.Proposer]);
+        // A full gRPC block repeats the height and time of the header within it.
+        if (Count > frame.CountBefore && headers.Current is [.., var inner])
+        {
+            if (inner.Height == header.Height)
+                headers.Current[^1] =
+                    inner with { View = inner.View ?? header.View, Proposer = inner.Proposer ?? header.Proposer };
+            return;
+        }
+
+        headers.Add(header, frame[HeaderField.Chain]?.Text);
+        Count++;
+    }
+
+    private static int IndexOf(ReadOnlySpan<byte> name)
+    {
+        if (name.Length > LongestKey) return -1;
+        Span<char> letters = stackalloc char[LongestKey];
+        int length = 0;
+        foreach (byte sign in name)
+        {
+            if (char.IsAsciiLetterOrDigit((char)sign)) letters[length++] = (char)(sign | 0x20);
+        }
+
+        return Indexes.TryGetValue(letters[..length], out int index) ? index : -1;
+    }
+
+    private static string Text(ref Utf8JsonReader reader)
+    {
+        try
+        {
+            return reader.ValueIsEscaped ? reader.GetString()! : Encoding.UTF8.GetString(reader.ValueSpan);
+        }
+        catch (InvalidOperationException invalid)
+        {
+            throw new JsonException("a string is not Unicode", invalid);
+        }
+    }
+
+    /// <summary>An open object or array, with the values read so far.</summary>
+    private sealed class Frame
+    {
+        public YamlScalar?[] Values { get; } = new YamlScalar?[Keys.Length];
+
+        /// <summary>The time and value of a Prometheus sample.</summary>
+        public double[] Pair { get; } = new double[2];
+
+        public int Items { get; set; }
+
+        /// <summary>The index in <c>Keys</c> of this object's or array's key; -1 if that key is not read.</summary>
+        public int Key { get; private set; }
+
+        public string? Name => Key < 0 ? null : Keys[Key];
+
+        public SourcePosition At { get; private set; }
+
+        public int CountBefore { get; private set; }
+
+        public bool IsEmptyResult { get; set; }
+
+        public SortedDictionary<string, string>? Labels { get; set; }
+
+        public List<MetricSample>? Samples { get; set; }
+
+        public YamlScalar? this[string name] => Values[Indexes[name]];
+
+        public YamlScalar? this[HeaderField field]
+        {
+            get
+            {
+                foreach (int index in Fields[(int)field])
+                {
+                    if (Values[index] is { } value) return value;
+                }
+
+                return null;
+            }
+        }
+
+        public void Reset(int key, SourcePosition at, int count)
+        {
+            Array.Clear(Values);
+            (Key, At, CountBefore, Items, IsEmptyResult, Labels, Samples) = (key, at, count, 0, false, null, null);
+        }
+    }
+}

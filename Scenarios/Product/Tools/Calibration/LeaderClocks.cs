@@ -1,0 +1,122 @@
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Detects leaders with significant clock skew, and blocks with inaccurate timestamps.</summary>
+/// <remarks>
+/// Each leader timestamps its blocks by its own clock. Early or late timestamps alone do not prove skew: a leader that
+/// enters views late infers that the network is behind schedule, and its block-rate controller publishes at once. Only
+/// skew explains these patterns:
+/// <list type="bullet">
+/// <item>Clock ahead: the next block follows sooner than votes can be collected.</item>
+/// <item>Clock behind: the interval before the leader's block is never as long as for other leaders, yet the interval
+/// after it is longer.</item>
+/// </list>
+/// </remarks>
+internal sealed class LeaderClocks
+{
+    /// <summary>
+    /// A block interval implies an inaccurate timestamp if it is below both this fraction of the median interval and
+    /// <see cref="Soonest"/>. On a very fast network, <see cref="Fastest"/> lowers the threshold.
+    /// </summary>
+    private const double ShareOfTypical = 0.1;
+
+    private const double Soonest = 0.1;
+
+    /// <summary>
+    /// The longest interval, in seconds, that counts as clamped: a leader whose clock is behind the parent's timestamp
+    /// writes that timestamp plus 1 ms.
+    /// </summary>
+    private const double Clamped = 0.0025;
+
+    /// <summary>The smallest clock lag that is reported, in seconds.</summary>
+    private const double Min = 0.08;
+
+    private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
+    private readonly List<WrongClock> wrong = [];
+
+    /// <summary>Searches block intervals for clock skew.</summary>
+    /// <param name="steps">Pairs of consecutive blocks, by height.</param>
+    public LeaderClocks(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
+    {
+        if (steps.Count == 0) return;
+        double[] times = [.. steps.Select(step => step.Seconds).Order()];
+        double late = At(0.75, times);
+        double soonest = Math.Min(Math.Min(Soonest, ShareOfTypical * At(0.5, times)),
+            Math.Max(Clamped, Fastest(steps) / 2));
+        foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < soonest))
+        {
+            // A short interval between two blocks of one leader is plausible: they share a clock and have no network
+            // delay between them.
+            if (seconds > Clamped && from.Proposer is { } proposer && proposer == to.Proposer)
+                continue;
+            misdated.Add(from);
+            misdated.Add(to);
+        }
+
+        ILookup<string, double> before = steps.Where(IsBetweenTwo)
+            .ToLookup(step => step.To.Proposer!, step => step.Seconds);
+        ILookup<string, (double Seconds, bool IsPushed)> after = steps
+            .Select((step, i) => (Step: step, IsPushed: i > 0 && steps[i - 1].Seconds < soonest
+                && ReferenceEquals(steps[i - 1].To, step.From)))
+            .Where(entry => IsBetweenTwo(entry.Step))
+            .ToLookup(entry => entry.Step.From.Proposer!, entry => (entry.Step.Seconds, entry.IsPushed));
+        foreach (IGrouping<string, (double Seconds, bool IsPushed)> leader in after.OrderBy(
+            leader => leader.Key, StringComparer.Ordinal))
+        {
+            double[] first = [.. before[leader.Key].Order()], then = [.. leader.Select(entry => entry.Seconds).Order()];
+            // Ignore timestamps that were forced forward: after a leader whose clock is far ahead, the next leaders
+            // write the parent's timestamp plus 1 ms.
+            if (IsAhead([.. leader.Where(entry => !entry.IsPushed).Select(entry => entry.Seconds)], soonest))
+                wrong.Add(new WrongClock(leader.Key, At(0.75, first) - late, IsMore: false));
+            else if (Behind(first, then, late) is > Min and var behind)
+                wrong.Add(new WrongClock(leader.Key, -behind, IsMore: At(0.5, first) < soonest));
+        }
+    }
+
+    public IReadOnlyList<WrongClock> Wrong => wrong;
+
+    /// <summary>Both blocks of each implausibly short interval, whichever clock is skewed.</summary>
+    public IReadOnlySet<Header> Misdated => misdated;
+
+    /// <summary>
+    /// This network's shortest plausible block interval: the median, over leaders, of the shortest intervals after
+    /// their blocks. The median is robust to a few skewed clocks.
+    /// </summary>
+    private static double Fastest(IReadOnlyList<(Header From, Header To, double Seconds)> steps) => At(0.5,
+    [
+        .. steps.Where(step => step.Seconds > Clamped)
+            .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
+            .Select(group => At(0.02, [.. group.Order()])).Order(),
+    ]);
+
+    private static bool IsAhead(double[] after, double soonest)
+    {
+        const int Fewest = 4;
+        const double Most = 0.75;
+        int tooSoon = after.Count(time => time < soonest);
+        return tooSoon >= Fewest && tooSoon >= Most * after.Length;
+    }
+
+    private static double Behind(double[] before, double[] after, double late)
+    {
+        const int Fewest = 8;
+        return before.Length < Fewest ? 0 : Math.Min(late - At(0.9, before), At(0.5, after) - late);
+    }
+
+    /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
+    private static bool IsBetweenTwo((Header From, Header To, double Seconds) step) =>
+        step is { From.Proposer: { } text, To.Proposer: { } other } && text != other
+        && (step.From.View is not { } view || step.To.View == view + 1);
+
+    private static double At(double share, double[] sorted) =>
+        sorted.Length == 0 ? 0 : sorted[(int)(share * (sorted.Length - 1))];
+}
+
+/// <summary>A leader with clock skew.</summary>
+/// <param name="Ahead">Seconds ahead of the other clocks; negative if behind.</param>
+/// <param name="IsMore">Whether the skew is a lower bound, because a timestamp cannot precede its parent's.</param>
+internal sealed record WrongClock(string Leader, double Ahead, bool IsMore)
+{
+    public override string ToString() => FormattableString.Invariant($"the clock of {Leader} is ")
+        + FormattableString.Invariant($"{(IsMore ? "" : "about ")}{Math.Abs(Ahead):0.0} s {(IsMore ? "or more " : "")}")
+        + (Ahead > 0 ? "ahead of the others" : "behind the others");
+}

@@ -1,0 +1,32 @@
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Restores the times of the blocks that follow a long halt.</summary>
+/// <remarks>A timestamp is at most <see cref="Block.MaxInterval"/> after its parent's. So timestamps catch up with a
+/// longer halt in steps of exactly that length, although those blocks follow each other at the usual rate.</remarks>
+internal static class LimitedTimestamps
+{
+    /// <summary>Timestamps have milliseconds, and a file's format may round them.</summary>
+    private const double Rounding = 0.0015;
+
+    /// <summary>Dates each limited block back from the first later one that is not, or else from the last.</summary>
+    /// <param name="written">Blocks by height.</param>
+    public static Header[] Restored(Header[] written)
+    {
+        int[] limited = [.. Enumerable.Range(0, written.Length).Where(i => IsLimited(StepTo(i)))];
+        if (limited is []) return written;
+
+        double[] others =
+            [.. Enumerable.Range(0, written.Length).Except(limited).Select(StepTo).OfType<double>().Order()];
+        double usual = others is [] ? Block.MaxInterval.TotalSeconds : others[others.Length / 2];
+        Header[] restored = [.. written];
+        foreach (int i in limited.Where(i => StepTo(i + 1) is not null).Reverse())
+            restored[i] = written[i] with { Seconds = Math.Max(written[i].Seconds, restored[i + 1].Seconds - usual) };
+        return restored;
+
+        double? StepTo(int i) => i > 0 && i < written.Length && written[i].Height == written[i - 1].Height + 1
+            ? written[i].Seconds - written[i - 1].Seconds
+            : null;
+    }
+
+    private static bool IsLimited(double? step) => step - Block.MaxInterval.TotalSeconds is > -Rounding and < Rounding;
+}

@@ -1,0 +1,84 @@
+using System.Text.RegularExpressions;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The Prometheus text format and OpenMetrics.</summary>
+internal static class MetricText
+{
+    private const string Name = "[a-zA-Z_:][a-zA-Z0-9_:]*";
+    private const string Quoted = @"(?>[^""\\\n]+|\\.)*";
+    private const string Labels = $@"\{{(?>[^""}}\n]+|""{Quoted}"")*\}}";
+    private const string Value = @"(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|NaN|[-+]?Inf)";
+
+    private static readonly Regex Sample = new(
+        $@"^[ \t]*(?<series>(?<name>{Name})(?:[ \t]*{Labels})?)[ \t]+(?<value>{Value})"
+        + $@"(?:[ \t]+(?<time>{Value}))?[ \t]*(?:#.*)?\z", RegexOptions.ExplicitCapture);
+
+    private static readonly Regex Type = new($@"^[ \t]*# TYPE ({Name}) (\w+)", RegexOptions.Multiline);
+    private static readonly Regex Label = new($@"(?<![\w:])({Name}) *= *""({Quoted})""");
+    private static readonly Regex Whole = new($@"^({Name})? *({Labels})?\z");
+
+    /// <summary>Whether the beginning of a file is in this format.</summary>
+    public static bool IsIn(string head) => Type.IsMatch(head) || head.Split('\n', '\r').Any(line =>
+        Sample.Match(line) is { Success: true } sample && IsSelector(sample.Groups["series"].Value));
+
+    /// <summary>The labels of <c>name{label="value"}</c>; null if the text does not look like a metric.</summary>
+    public static SortedDictionary<string, string>? Selector(string text)
+    {
+        if (!IsSelector(text) || Whole.Match(text) is not { Success: true, Groups: var parts }) return null;
+        SortedDictionary<string, string> labels = new(StringComparer.Ordinal);
+        if (parts[1].Success) labels[MetricSamples.NameLabel] = parts[1].Value;
+        foreach (Match label in Label.Matches(parts[2].Value).Cast<Match>())
+            labels[label.Groups[1].Value] = label.Groups[2].Value;
+        return labels;
+    }
+
+    /// <summary>Reads a whole file: one scrape, several in a row, or an export with timestamps.</summary>
+    public static void Read(DataFile file, MetricSamples metrics, DataUse use)
+    {
+        Dictionary<string, MetricSeries?> known = [];
+        int number = 0;
+        foreach (string line in file.Lines())
+        {
+            number++;
+            if (line.AsSpan().TrimStart() is [] or ['#', ..])
+            {
+                if (Type.Match(line) is { Success: true, Groups: var type })
+                    metrics.Declare(type[1].Value, type[2].Value);
+            }
+            else if (file.EndsWithinLine && known.Count > 0 && !IsComplete(line, known))
+                use.Ignore(IgnoredAs.CutOff, file.Name, $"{At()}: the file ends within this line");
+            else if (Sample.Match(line) is not { Success: true, Groups: var parts })
+                use.Ignore(IgnoredAs.DamagedRow, file.Name, $"{At()}: not a sample: {DataUse.Excerpt(line)}");
+            else if (!MetricSamples.IsRead(parts["name"].Value)) metrics.Skip(parts["name"].Value);
+            else
+            {
+                string selector = parts["series"].Value;
+                if (!known.TryGetValue(selector, out MetricSeries? series))
+                    known[selector] = series = metrics.SeriesOf(file.Name, Selector(selector)!);
+                metrics.Reserve(file.Name);
+                series?.Add(Number(parts["time"].Value), Number(parts["value"].Value));
+            }
+        }
+
+        string At() => FormattableString.Invariant($"{file.Name}:{number}");
+    }
+
+    /// <summary>
+    /// Whether a last line without a line break is complete. A truncated timestamp shows as far earlier than the
+    /// series' previous one.
+    /// </summary>
+    private static bool IsComplete(string line, Dictionary<string, MetricSeries?> known) =>
+        Sample.Match(line) is { Success: true, Groups: var parts }
+        && (known.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var last]
+            || (Number(parts["time"].Value) is var time && double.IsFinite(time)
+                && Math.Abs(Moment.OfNumber(time) - last.Seconds) < last.Seconds / 2));
+
+    private static bool IsSelector(string text) =>
+        text.EndsWith('}') || text.StartsWith("consensus_", StringComparison.Ordinal);
+
+    private static double Number(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
+            ? number
+            : double.NaN;
+}

@@ -1,0 +1,183 @@
+using System.Text.RegularExpressions;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The flags and gains that a user knows the network's consensus nodes to have.</summary>
+/// <param name="Flags">Flags with their values.</param>
+/// <param name="Gains">Controller gains with their values.</param>
+/// <param name="HasProfileFlags">Whether all flags are known to be the profile's.</param>
+/// <param name="HasProfileGains">Whether all gains are.</param>
+internal sealed record GivenParameters(
+    IReadOnlyList<YamlEntry> Flags, IReadOnlyList<YamlEntry> Gains, bool HasProfileFlags, bool HasProfileGains)
+{
+    private const string AsProfile = "profile";
+
+    private static readonly string[] GainNames = ["KP", "KI", "KD"];
+
+    /// <summary>Parses the options <c>--flags</c> and <c>--gains</c>; pass null for an omitted one.</summary>
+    /// <exception cref="ScenarioException">One is malformed.</exception>
+    public static GivenParameters Of(string? flags, string? gains) => new(
+        flags is null or AsProfile ? [] : FlagsOf(flags), gains is null or AsProfile ? [] : GainsOf(gains),
+        flags is AsProfile, gains is AsProfile)
+    { Line = flags is null or AsProfile ? null : Yaml.Quoted(flags) };
+
+    /// <summary>The flags as given; null for none.</summary>
+    internal YamlScalar? Line { get; private init; }
+
+    public bool Has(string key) => (GainNames.Contains(key) ? HasProfileGains : HasProfileFlags)
+        || Flags.Concat(Gains).Any(entry => entry.Key.Text == key);
+
+    private static IReadOnlyList<YamlEntry> FlagsOf(string text)
+    {
+        YamlMapping flags = Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
+        flags.RejectDuplicates();
+        return flags.Entries;
+    }
+
+    private static List<YamlEntry> GainsOf(string text)
+    {
+        SourcePosition at = new("--gains", 1, 1);
+        List<YamlEntry> gains = [];
+        foreach (string part in Regex.Split(Regex.Replace(text.Trim(), " *[=:] *", "="), "[,; ]+"))
+        {
+            if (part.Split('=') is not [var written, var value] || Suggestions.Same(written, GainNames) is not { } name
+                || !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _))
+                throw new ScenarioException(
+                    $"--gains: '{part}' is not a gain with a value; write KP=2,KI=0.6,KD=3, or '{AsProfile}'");
+            gains.Add(new YamlEntry(new YamlScalar(at, name, false), new YamlScalar(at, value, false)));
+        }
+
+        new YamlMapping(at, gains).RejectDuplicates();
+        return gains;
+    }
+}
+
+/// <summary>A flag or gain that was not given: a nuisance parameter of the fit.</summary>
+/// <param name="Key">Its name.</param>
+/// <param name="Levels">The values that are simulated, the most plausible first. Durations are in seconds.</param>
+internal sealed record UnknownParameter(string Key, IReadOnlyList<double> Levels)
+{
+    public bool IsGain => Key is ['K', _];
+
+    /// <summary>Formats a value for a scenario file.</summary>
+    public string Text(double value) =>
+        IsGain ? FormattableString.Invariant($"{value:0.###}") : FormattableString.Invariant($"{1000 * value:0}ms");
+}
+
+/// <summary>The consensus nodes' parameters in a fit: those that were given, and ranges for the others.</summary>
+internal sealed class NodeParameters
+{
+    private const string Timeout = "hotstuff-min-timeout";
+    private const string Longest = "cruise-ctl-max-view-duration";
+    private const string Shortest = "cruise-ctl-min-view-duration";
+    private const string Fallback = "cruise-ctl-fallback-proposal-duration";
+
+    /// <summary>
+    /// Mainnet's values, in seconds. The headroom is the maximum view duration minus the target view time. The margin
+    /// is the minimum timeout minus the maximum view duration.
+    /// </summary>
+    private const double DefaultHeadroom = 0.110, DefaultMargin = 0.135;
+
+    private static readonly SourcePosition Here = new("the fitted parameters", 1, 1);
+
+    private readonly YamlMapping written;
+    private readonly YamlScalar? roleFlags;
+    private readonly Parameters start;
+    private readonly bool knowsTimeout;
+    private readonly double margin;
+
+    /// <summary>Combines the profile's parameters with the given ones.</summary>
+    /// <exception cref="ScenarioException">A node would not start with the given parameters.</exception>
+    public NodeParameters(Profile profile, GivenParameters given, double viewSeconds)
+    {
+        EpochPlan epoch = EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!);
+        YamlMapping mapping = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
+            ? Flags.Expand(section)
+            : new YamlMapping(Here, []);
+        Parameters usual = ParameterFormat.Section.Read(RelativeDuration.In(mapping, epoch.TargetView));
+        written = Over(mapping, given.Flags, given.Gains);
+        roleFlags = Flags.Remaining(profile.Model.Find(ModelFormat.Parameters.Key),
+            Yaml.Mapping(("flags", given.Line)));
+        start = ParameterFormat.Section.Read(
+            RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
+        knowsTimeout = given.Has(Timeout);
+        double usualLongest = usual.CruiseControl.MaxViewDuration.TotalSeconds;
+        margin = Positive(usual.Pacemaker.MinTimeout.TotalSeconds - usualLongest, DefaultMargin);
+        double headroom = Positive(usualLongest - (double)epoch.TargetViewTime, DefaultHeadroom);
+        CruiseControlConfig cruise = start.CruiseControl;
+        double floor = given.Has(Shortest) ? cruise.MinViewDuration.TotalSeconds : 0;
+        double ceiling = given.Has(Longest) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
+        double shortest = Math.Min(cruise.MinViewDuration.TotalSeconds, 0.6 * viewSeconds);
+        double delay = cruise.FallbackProposalDelay.TotalSeconds;
+        UnknownParameter[] all = !cruise.Enabled
+            ? [Ranged(Fallback, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])]
+            :
+            [
+                Ranged(Longest, Times(headroom, 1, 0.3, 1.6, 3, 6).Select(room => Math.Max(floor, viewSeconds + room))),
+                Ranged(Shortest, Times(viewSeconds, 0.03, 0.3, 0.55, 0.9).Prepend(shortest)
+                    .Select(level => Math.Min(ceiling, level))),
+                Ranged("KP", Times(cruise.Kp, 1, 0.4, 2)),
+                Ranged("KI", Times(cruise.Ki, 1, 0.1, 0.4, 2)),
+                Ranged("KD", Times(cruise.Kd, 1, 0.25, 2)),
+            ];
+        Unknown = [.. all.Where(parameter => !given.Has(parameter.Key) && parameter.Levels.Count > 1)];
+    }
+
+    /// <summary>The flags and gains that were not given, which the fit varies.</summary>
+    public IReadOnlyList<UnknownParameter> Unknown { get; }
+
+    /// <summary>The most plausible value of each unknown parameter.</summary>
+    public double[] Plausible => [.. Unknown.Select(parameter => parameter.Levels[0])];
+
+    /// <summary>The parameters of a candidate model.</summary>
+    /// <remarks>Candidates are compared with periods in which no view timed out, so an unknown timeout is set too long
+    /// to expire.</remarks>
+    /// <param name="values">A value for each unknown parameter.</param>
+    public YamlMapping OfCandidate(IReadOnlyList<double> values) => With(values, longest => 3 * longest);
+
+    /// <summary>
+    /// The parameters of the fitted profile. If the minimum timeout is unknown, it is set at least <c>margin</c> above
+    /// the maximum view duration.
+    /// </summary>
+    /// <param name="values">A value for each unknown parameter.</param>
+    public YamlMapping OfProfile(IReadOnlyList<double> values) =>
+        With(values, longest => longest + margin).With("flags", roleFlags);
+
+    private YamlMapping With(IReadOnlyList<double> values, Func<double, double> leastTimeout)
+    {
+        List<YamlEntry> flags = [], gains = [];
+        double longest = start.CruiseControl.MaxViewDuration.TotalSeconds;
+        foreach ((UnknownParameter parameter, double value) in Unknown.Zip(values))
+        {
+            (parameter.IsGain ? gains : flags).Add(Entry(parameter.Key, parameter.Text(value)));
+            if (parameter.Key is Longest) longest = value;
+        }
+
+        double timeout = Math.Round(Math.Min(leastTimeout(longest), start.Pacemaker.MaxTimeout.TotalSeconds), 3);
+        if (!knowsTimeout && timeout > start.Pacemaker.MinTimeout.TotalSeconds)
+            flags.Add(Entry(Timeout, FormattableString.Invariant($"{1000 * timeout:0}ms")));
+        return Over(written, flags, gains);
+    }
+
+    private static YamlMapping Over(YamlMapping under, IReadOnlyList<YamlEntry> flags, IReadOnlyList<YamlEntry> gains)
+    {
+        string key = ParameterFormat.Constants.Key;
+        YamlMapping changed = flags.Aggregate(under, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
+        return gains.Count == 0 ? changed : Yaml.With(changed, key, gains.Aggregate(
+            under.Find(key) as YamlMapping ?? new YamlMapping(Here, []),
+            (all, gain) => Yaml.With(all, gain.Key.Text, gain.Value)));
+    }
+
+    private static YamlEntry Entry(string key, string value) => new(Yaml.Word(key), Yaml.Word(value));
+
+    private static UnknownParameter Ranged(string key, IEnumerable<double> levels) =>
+        new(key, [.. levels.Select(level => Math.Round(level, 3)).Distinct()]);
+
+    private static IEnumerable<double> Times(double value, params double[] factors) =>
+        factors.Select(factor => factor * value);
+
+    private static double Positive(double value, double otherwise) => value > 0 ? value : otherwise;
+}

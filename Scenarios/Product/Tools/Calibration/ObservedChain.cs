@@ -1,0 +1,232 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>A real network's block headers, merged and sorted by height.</summary>
+internal sealed class ObservedChain
+{
+    /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within
+    /// this many seconds.</summary>
+    private const double SameClock = 0.2;
+
+    private readonly List<(Header Header, int File)> headers = [];
+    private readonly List<string> notes = [];
+    private readonly List<(IgnoredAs, string)> ignored = [];
+
+    /// <summary>Sorts the headers. Intervals never span files, whose clocks may differ.</summary>
+    /// <param name="files">Each file's headers, in any order and possibly with duplicates.</param>
+    /// <exception cref="ScenarioException">They are from several chains.</exception>
+    public ObservedChain(IReadOnlyList<IReadOnlyList<Header>> files)
+    {
+        Dictionary<ulong, Header> known = new(files.Sum(file => file.Count));
+        headers.Capacity = files.Sum(file => file.Count);
+        for (int file = 0; file < files.Count; file++)
+        {
+            Dictionary<ulong, Header> lookup = new(files[file].Count);
+            foreach (Header header in files[file])
+            {
+                if (lookup.TryAdd(header.Height, header) || lookup[header.Height].Seconds == header.Seconds) continue;
+                throw header.At.Error(FormattableString.Invariant($"height {header.Height} has another time in line ")
+                    + FormattableString.Invariant($"{lookup[header.Height].At.Line}; keep one chain per file"));
+            }
+
+            double ahead = Ahead(lookup, known);
+            foreach (Header header in lookup.Values)
+            {
+                if (known.TryAdd(header.Height, ahead == 0 ? header : header with { Seconds = header.Seconds - ahead }))
+                    headers.Add((known[header.Height], file));
+            }
+        }
+
+        headers.Sort((entry, other) => entry.Header.Height.CompareTo(other.Header.Height));
+        NotesOfFiles = [.. notes];
+        Header[] all = [.. headers.Select(entry => entry.Header)];
+        RejectViewJumps(all);
+        bool IsRounded(double step) => Array.TrueForAll(all, header =>
+            Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
+        IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Min ? 0.1 : 1);
+        all = LimitedTimestamps.Restored(all);
+        for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
+        if (IsCoarse)
+            ignored.Add((IgnoredAs.TooCoarse, "all block intervals: the times are rounded to seconds or tenths, which "
+                + "gives only the view time; export them with milliseconds"));
+        else LeaveOutMisdated();
+        Blocks = Redated(all);
+        Intervals = IsCoarse ? []
+            : [.. Pairs.Select(pair => new BlockInterval(pair.Seconds, pair.To.View - pair.From.View))];
+        Speed = SpeedOf();
+    }
+
+    /// <summary>Caveats about the data.</summary>
+    public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>Blocks whose times cannot be used, and why.</summary>
+    public IReadOnlyList<(IgnoredAs Reason, string Text)> Ignored => ignored;
+
+    /// <summary>The caveats about the input files, without those about the chain's behaviour.</summary>
+    public IReadOnlyList<string> NotesOfFiles { get; }
+
+    /// <summary>All blocks by height. Timestamps affected by clock skew are interpolated from their
+    /// neighbours, and those that lag after a long halt are restored.</summary>
+    public IReadOnlyList<Header> Blocks { get; }
+
+    /// <summary>The number of blocks with usable timestamps.</summary>
+    public int Count => headers.Count;
+
+    /// <summary>Whether times are rounded to seconds or tenths, as spreadsheets do.</summary>
+    public bool IsCoarse { get; }
+
+    /// <summary>The intervals between consecutive blocks with accurate timestamps.</summary>
+    public IReadOnlyList<BlockInterval> Intervals { get; }
+
+    /// <summary>The distinct proposers; empty if the headers name none.</summary>
+    public IReadOnlyList<string> Proposers => [.. Blocks.Select(header => header.Proposer).OfType<string>().Distinct()];
+
+    /// <summary>Failed views (without a block) per 1,000; null if views are unknown.</summary>
+    public double? Lost
+    {
+        get
+        {
+            (Header From, Header To)[] steps = [.. Blocks.Zip(Blocks.Skip(1)).Where(step =>
+                step is { First.View: not null, Second.View: not null }
+                && step.Second.Height == step.First.Height + 1)];
+            double views = steps.Sum(step => (double)(step.To.View!.Value - step.From.View!.Value));
+            return steps.Length == 0 ? null : 1000 * (views - steps.Length) / views;
+        }
+    }
+
+    /// <summary>
+    /// The chain's view rate, excluding stalls. Gaps in the data count, as the heights give their size.
+    /// </summary>
+    public ChainSpeed? Speed { get; }
+
+    /// <summary>Consecutive blocks within a file.</summary>
+    private IEnumerable<(Header From, Header To, double Seconds)> Pairs => headers.Zip(headers.Skip(1))
+        .Where(pair => pair.First.File == pair.Second.File
+            && pair.Second.Header.Height == pair.First.Header.Height + 1)
+        .Select(pair => (pair.First.Header, pair.Second.Header,
+            pair.Second.Header.Seconds - pair.First.Header.Seconds));
+
+    private static void RejectViewJumps(Header[] all)
+    {
+        // The most views between consecutive blocks: a day of timeouts.
+        const ulong MostLost = 100_000;
+        Header? last = null;
+        foreach (Header header in all.Where(header => header.View is not null))
+        {
+            if (last is not null && (header.View <= last.View
+                || (header.Height == last.Height + 1 && header.View - last.View > MostLost)))
+                throw header.At.Error(FormattableString.Invariant(
+                    $"view {header.View} cannot follow view {last.View} of height {last.Height}; keep the headers of ")
+                    + "one network and one spork");
+            last = header;
+        }
+    }
+
+    private ChainSpeed? SpeedOf()
+    {
+        const double StoodStill = 10;
+        (Header From, Header To)[] steps = [.. headers.Zip(headers.Skip(1))
+            .Where(pair => pair.First.File == pair.Second.File)
+            .Select(pair => (pair.First.Header, pair.Second.Header))
+            .Where(step => step.Item2.Seconds >= step.Item1.Seconds)];
+        if (steps.Length == 0) return null;
+        steps = WithLastPace(steps);
+        double usual = Math.Max(steps.Select(PerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
+        (Header From, Header To)[] moving = [.. steps.Where(step => PerBlock(step) < StoodStill * usual)];
+        double still = steps.Where(step => PerBlock(step) >= StoodStill * usual)
+            .Sum(step => step.To.Seconds - step.From.Seconds);
+        if (moving.Length == 0) return null;
+        if (still > 0)
+            notes.Add(FormattableString.Invariant($"the chain stalled for {still:N0} s, which the view time excludes"));
+        bool knowsViews = headers.TrueForAll(entry => entry.Header.View is not null);
+        return new ChainSpeed(
+            moving.Sum(step => knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value)
+                : step.To.Height - step.From.Height),
+            knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
+    }
+
+    /// <summary>
+    /// Drops each long gap between headers whose block rate differs from that of the latest long gap. This keeps
+    /// years-old data out of the rate.
+    /// </summary>
+    private (Header From, Header To)[] WithLastPace((Header From, Header To)[] steps)
+    {
+        const ulong Many = 1_000;
+        const double Same = 0.1;
+        if (Array.FindLast(steps, IsLong) is not { From: not null } last) return steps;
+        double pace = PerBlock(last);
+        (Header From, Header To)[] same = [.. steps.Where(step =>
+            !IsLong(step) || Math.Abs(PerBlock(step) / pace - 1) < Same)];
+        if (same.Length < steps.Length)
+            notes.Add("the block rate changed; only periods count in which a block takes "
+                + FormattableString.Invariant($"about {pace:0.000} s, as in the latest"));
+        return same;
+
+        static bool IsLong((Header From, Header To) step) => step.To.Height - step.From.Height >= Many;
+    }
+
+    private static double PerBlock((Header From, Header To) step) =>
+        (step.To.Seconds - step.From.Seconds) / (step.To.Height - step.From.Height);
+
+    /// <summary>The offset of a file's clock from that of the earlier files.</summary>
+    private double Ahead(Dictionary<ulong, Header> lookup, Dictionary<ulong, Header> known)
+    {
+        double[] ahead = [.. lookup.Values.Where(header => known.ContainsKey(header.Height))
+            .Select(header => header.Seconds - known[header.Height].Seconds).Order()];
+        if (ahead.Length == 0) return 0;
+        double median = ahead[ahead.Length / 2];
+        if (ahead[^1] - ahead[0] > SameClock)
+            throw lookup.Values.First().At.Error("this file and an earlier one have different times for the same heights, "
+                + "and no clock offset explains it; they are from two chains");
+        if (median != 0)
+            notes.Add(lookup.Values.First().At.File
+                + FormattableString.Invariant($": its clock is {Math.Abs(median):F3} s ")
+                + $"{(median > 0 ? "ahead of" : "behind")} that of the earlier files; the offset was removed");
+        return median;
+    }
+
+    /// <summary>The blocks, with unusable timestamps interpolated.</summary>
+    private Header[] Redated(Header[] all)
+    {
+        if (headers.Count is 0 || headers.Count == all.Length) return all;
+        int next = 0;
+        return [.. all.Select(header =>
+        {
+            if (next < headers.Count && ReferenceEquals(headers[next].Header, header)) return headers[next++].Header;
+            Header before = headers[Math.Max(0, next - 1)].Header;
+            Header after = headers[Math.Min(next, headers.Count - 1)].Header;
+            double blocks = Math.Max(1, after.Height - before.Height);
+            double part = next == 0 ? 0 : (header.Height - before.Height) / blocks;
+            return header with { Seconds = before.Seconds + Math.Min(1, part) * (after.Seconds - before.Seconds) };
+        })];
+    }
+
+    /// <summary>Excludes blocks with inaccurate timestamps.</summary>
+    private void LeaveOutMisdated()
+    {
+        LeaderClocks clocks = new([.. Pairs]);
+        notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
+        HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
+        if (headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer)) is > 0 and var own)
+            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(own, "block")}: proposer with clock skew"));
+        int others = headers.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));
+        if (others > 0)
+            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(others, "block")}: far closer to a neighbour "
+                + "than the other blocks are"));
+    }
+}
+
+/// <summary>The time from a block to its child.</summary>
+/// <param name="Views">The difference of their views; null if views are unknown.</param>
+internal readonly record struct BlockInterval(double Seconds, ulong? Views);
+
+/// <summary>A chain's view rate.</summary>
+/// <param name="Views">The number of views; if unknown, of blocks, as nearly every view has one.</param>
+/// <param name="KnowsViews">False if blocks were counted.</param>
+/// <param name="Seconds">The elapsed time.</param>
+internal sealed record ChainSpeed(double Views, bool KnowsViews, double Seconds)
+{
+    /// <summary>Seconds per view.</summary>
+    public double PerView => Seconds / Views;
+}

@@ -1,0 +1,110 @@
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Generates a scenario from a recorded period and the outages inferred from its headers.</summary>
+/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="profile">The profile, as a scenario refers to it.</param>
+/// <param name="epoch">The profile's epoch plan.</param>
+internal sealed class PastDays(IReadOnlyList<Header> blocks, OfflineInference who, string profile, EpochPlan epoch)
+{
+    /// <summary>The name of the parameter set with the profile's parameters.</summary>
+    public const string AsItWas = "as-it-was";
+
+    /// <summary>The name of the parameter set with the user's alternative flags.</summary>
+    public const string OtherFlags = "other-flags";
+
+    /// <summary>
+    /// The length of the random outages that simulate unexplained missed turns: a minute, as in the Flow profiles.
+    /// </summary>
+    private const double OutageSeconds = 60;
+
+    private const string NodesHeader = "id,role,weight,region,operator";
+    private const string NodesRest = ",consensus,100,,";
+
+    private readonly double start = blocks[0].Seconds;
+
+    /// <summary>The period's length in whole seconds.</summary>
+    public long Seconds => (long)(blocks[^1].Seconds - start);
+
+    /// <summary>The target view time: the profile's, if the period is consistent with it.</summary>
+    /// <remarks>
+    /// Controllers catch up after a stall, so the target lies between the mean view times with and without stalls.
+    /// </remarks>
+    private double ViewSeconds
+    {
+        get
+        {
+            const double Near = 0.01;
+            double planned = epoch.TargetSeconds / (double)epoch.Views;
+            double halted = who.Absences.Where(absence => absence.IsHalt).Sum(absence => absence.Seconds);
+            double moving = (Seconds - halted) / Math.Max(1, who.Views);
+            double whole = Seconds / (double)Math.Max(1, who.Views);
+            return moving * (1 - Near) < planned && planned < whole * (1 + Near) ? planned : moving;
+        }
+    }
+
+    /// <summary>The proposers as a CSV node list, to which users can add regions and operators.</summary>
+    public string Nodes => string.Concat(who.Leaders.Select(leader => $"{Quote.Csv(leader)}{NodesRest}\n")
+        .Prepend($"{NodesHeader}\n"));
+
+    /// <summary>Whether a node list is unedited output of <see cref="Nodes"/>.</summary>
+    public static bool IsAsWritten(string nodes) => nodes.TrimEnd().Split('\n') is [NodesHeader, .. var rows]
+        && Array.TrueForAll(rows, row => row.EndsWith(NodesRest, StringComparison.Ordinal));
+
+    /// <summary>The scenario file.</summary>
+    /// <param name="command">The command that writes it.</param>
+    /// <param name="nodes">The file with the node list.</param>
+    /// <param name="flags">Other flags to try; null for none.</param>
+    /// <param name="seeds">The number of runs per set.</param>
+    public string Text(string command, string nodes, string? flags, int seeds)
+    {
+        long target = Math.Max(1, (long)Math.Round(epoch.Views * ViewSeconds));
+        string[] faults = [.. who.Absences.Select(FaultOf), .. who.Late.Select(LateOf)];
+        double share = who.Unexplained / (double)Math.Max(1, who.Views);
+        string[] lines =
+        [
+            YamlEdit.Comment($"Written by: {command}").TrimEnd(),
+            "# That command overwrites this file. Copy it before you edit it; 'flowsim run' runs it.",
+            "format: 2",
+            "scenarios:",
+            "  - name: past-days",
+            $"    question: {(flags is null ? "Does the simulation match the recorded period?"
+                : "What would other flags have changed in this period?")}",
+            $"    profile: {Quote.Yaml(profile)}",
+            $"    nodes: {Quote.Yaml(nodes)}          # add the regions that you know",
+            Invariant($"    epoch: {{ views: {epoch.Views}, target-duration: {target}s }}"),
+            Invariant($"    duration: {{ time: {Seconds}s }}"),
+            .. share == 0 ? (string[])[] :
+            [
+                "    # Outages that were too short to attribute to a node.",
+                Invariant($"    outages: {{ of: {{ role: consensus }}, every: {Math.Max(1, OutageSeconds / share):0}s,")
+                    + Invariant($" for: {OutageSeconds:0}s }}"),
+            ],
+            faults.Length == 0 ? "    faults: []" : "    faults:",
+            .. faults.Select(fault => $"      - {fault}"),
+            Invariant($"    seeds: 1..{seeds}"),
+            "    sets:",
+            $"      - name: {AsItWas}",
+            .. flags is null ? (string[])[] : [$"      - name: {OtherFlags}", $"        flags: {Quote.Yaml(flags)}"],
+        ];
+        return string.Concat(lines.Select(line => line + "\n"));
+    }
+
+    private string FaultOf(Absence absence)
+    {
+        long from = Math.Max(0, (long)(absence.From - start));
+        long until = Math.Max(from + 1, (long)(absence.Until - start));
+        // Unidentified nodes are drawn at random and may already be offline. So use a pause fault, which allows that
+        // overlap, unlike a crash fault.
+        string away = absence.Node is { } node ? $"crash: {{ nodes: [{Quote.Yaml(node)}] }}"
+            : Invariant($"pause: {{ role: consensus, count: {absence.Nodes} }}");
+        return Invariant($"{{ {away}, during: {from}s..{until}s }}");
+    }
+
+    private static string LateOf((string Leader, double Seconds) late) => Invariant(
+        $"{{ slow-link: {{ extra: {1000 * late.Seconds:0}ms }}, from: {{ nodes: [{Quote.Yaml(late.Leader)}] }}, ")
+        + "during: 0s.. }";
+}

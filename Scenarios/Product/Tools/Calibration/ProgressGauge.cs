@@ -1,0 +1,104 @@
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>How one node's view or finalized height advanced, without restarts, stalls and stale samples.</summary>
+/// <remarks>
+/// flow-go's gauges are 0 from a restart to the first update. Prometheus repeats a node's last sample for five minutes
+/// after the node went offline, and also whenever the query's step is shorter than the scrape interval. So only the
+/// first sample of each value counts.
+/// </remarks>
+internal sealed class ProgressGauge
+{
+    /// <summary>The number of gauge changes over which the typical rate is taken, to smooth scrape jitter.</summary>
+    private const int Window = 5;
+
+    private const double StallViews = 10;
+
+    private readonly MetricSample[] points;
+    private readonly bool[] isRegular;
+
+    public ProgressGauge(MetricSeries series)
+    {
+        Series = series;
+        MetricSample[] set = [.. series.Samples.Where(sample => sample.Value > 0)];
+        Zeros = series.Samples.Count - set.Length;
+        // Keep the first sample of each value. Skip an initial value that repeats, as its age is unknown.
+        points = [.. set.Where((sample, i) => i > 0 ? sample.Value != set[i - 1].Value
+            : set.Length == 1 || sample.Value != set[1].Value)];
+        isRegular = new bool[Math.Max(0, points.Length - 1)];
+        int lag = Math.Clamp(isRegular.Length / 4, 1, Window);
+        double[] paces = [.. points.Zip(points.Skip(lag), (from, to) => (to.Seconds - from.Seconds)
+            / (to.Value - from.Value)).Where(pace => pace > 0 && double.IsFinite(pace)).Order()];
+        if (paces.Length == 0) return;
+        double usual = paces[paces.Length / 2];
+        double step = points.Zip(points.Skip(1), (from, to) => to.Seconds - from.Seconds).Order()
+            .ElementAt((isRegular.Length - 1) / 2);
+        Change = RateChange.In(points, step);
+        (double views, double seconds) = (0, 0);
+        for (int i = 0; i < isRegular.Length; i++)
+        {
+            double rise = points[i + 1].Value - points[i].Value, time = points[i + 1].Seconds - points[i].Seconds;
+            isRegular[i] = rise > 0
+                && Math.Abs(time - rise * usual) <= Math.Max(Math.Max(StallViews * usual, 1.5 * step), time / 4);
+            if (isRegular[i]) (views, seconds) = (views + rise, seconds + time);
+        }
+
+        bool knowsViews = series.Name is MetricSamples.View;
+        ChainSpeed regular = new(views, knowsViews, seconds);
+        ChainSpeed whole = new(points[^1].Value - points[0].Value, knowsViews, points[^1].Seconds - points[0].Seconds);
+        if (views <= 0) return;
+        // Prefer the rate from first to last sample if it is nearer the median rate: it is correct for a node that
+        // caught up completely.
+        Speed = whole.Views > 0 && Math.Abs(whole.PerView - usual) < Math.Abs(regular.PerView - usual)
+            ? whole
+            : regular;
+        double idle = set[^1].Seconds - set[0].Seconds - Speed.Seconds;
+        IdleSeconds = idle > 2 * step ? idle : 0;
+    }
+
+    public MetricSeries Series { get; }
+
+    /// <summary>The node's rate; null if it made no progress.</summary>
+    public ChainSpeed? Speed { get; }
+
+    /// <summary>The node's rates before and after a change of rate; null without a change.</summary>
+    public RateChange? Change { get; }
+
+    /// <summary>The seconds from the node's first progress to its last.</summary>
+    public double Seconds => points[^1].Seconds - points[0].Seconds;
+
+    /// <summary>The number of zero samples, taken between a restart and the gauge's first update.</summary>
+    public int Zeros { get; }
+
+    /// <summary>The seconds of stalls, stale samples and catching up that <see cref="Speed"/> leaves out.</summary>
+    public double IdleSeconds { get; }
+
+    /// <summary>A score for ranking nodes by progress: the sum of the gauge's first and last values.</summary>
+    public double Level => points[0].Value + points[^1].Value;
+
+    /// <summary>
+    /// Whether this node lags another advancing node by much more than a live node of the same chain can.
+    /// </summary>
+    public bool IsFarBehind(ProgressGauge other)
+    {
+        const double Far = 100_000, FarOnYoungChain = 1_000;
+        (MetricSample ownSample, MetricSample theirs) = (points[^1], other.points[^1]);
+        // The series may end at different times, and the rate in between is known only roughly.
+        double between = (ownSample.Seconds - theirs.Seconds) / other.Speed!.PerView;
+        double gap = theirs.Value + between - ownSample.Value - Math.Abs(between);
+        return gap > Math.Clamp(ownSample.Value, FarOnYoungChain, Far);
+    }
+
+    /// <summary>Whether the node is known to have been stuck, offline or catching up at the given time.</summary>
+    public bool WasIdle(double seconds)
+    {
+        const double StaleAfter = 60;
+        if (Speed is null) return true;
+        if (seconds < Series.Samples[0].Seconds || seconds > Series.Samples[^1].Seconds) return false;
+        int at = Array.BinarySearch(points, new MetricSample(seconds, 0),
+            Comparer<MetricSample>.Create((sample, other) => sample.Seconds.CompareTo(other.Seconds)));
+        int step = at >= 0 ? Math.Clamp(at - 1, 0, isRegular.Length - 1) : ~at - 1;
+        if (step < 0 || step >= isRegular.Length || !isRegular[step]) return true;
+        // An interval with a normal mean rate can still hide a node that was stuck and then caught up.
+        return at < 0 && seconds - points[step].Seconds > StaleAfter;
+    }
+}

@@ -1,0 +1,135 @@
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The verb <c>relive</c>: re-simulates a recorded period of a network from its block headers.</summary>
+/// <param name="files">The files with the headers.</param>
+/// <param name="profile">The profile's name, as a scenario in the results folder refers to it, and its file.</param>
+/// <param name="flags">Other flags to try; null for none.</param>
+/// <param name="seeds">The number of runs per set.</param>
+/// <param name="options">Run options; their file is the generated scenario.</param>
+/// <param name="output">Receives progress and answers.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
+internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, InputFile File) profile, string? flags,
+    int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
+{
+    private const string Page = "relive";
+
+    /// <summary>The minimum number of consecutive headers.</summary>
+    private const int Min = 100;
+
+    private readonly TextWriter error = TextWriter.Synchronized(error);
+
+    /// <summary>Reads the headers, generates a scenario, simulates it, and writes an HTML report.</summary>
+    /// <param name="command">The command line, for the scenario file's header comment.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Run(string command, CancellationToken cancel)
+    {
+        if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
+        data.IgnoreAllButHeaders();
+        foreach (IgnoredData ignored in data.Use.Ignored.Where(_ => data.Chain.Blocks.Count < Min))
+            error.Write($"note: ignored {ignored}\n");
+        RejectSilent(data.Chain.Blocks);
+        (IReadOnlyList<Header> blocks, double ofSeconds, string? gap) = ContiguousHeaders.Of(data.Chain.Blocks, Min);
+        if (gap is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
+            $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
+        List<string> notes = [.. data.Chain.NotesOfFiles, .. gap is null ? (string[])[] : [gap]];
+        blocks = WithValidIds(blocks, notes);
+        Profile fitted = Profile.Read(profile.File);
+        OfflineInference who = new(blocks);
+        PastDays days = new(blocks, who, profile.Name,
+            EpochFormat.Section.Read(fitted.Model.Find(ModelFormat.Epoch.Key)!));
+        string nodes = $"{Path.GetFileNameWithoutExtension(options.File)}-nodes.csv";
+        string list = Path.Combine(options.Out, nodes);
+        bool isEdited = IsEdited(list, who.Leaders);
+        ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        results.Reserve(options.File, ResultsFolder.FilesOf(Page));
+        NewFile.Reserve([options.File]);
+        if (isEdited) error.Write($"note: {list} was edited, and is used as it is\n");
+        else NewFile.Overwrite(list, stream => stream.Write(Encoding.UTF8.GetBytes(days.Nodes)));
+        NewFile.ReplaceText(options.File, days.Text(command, nodes, flags, seeds));
+        ReliveText text = new(blocks, gap is null ? null : ofSeconds, who, days);
+        foreach (string note in notes) error.Write($"note: {note}\n");
+        output.Write($"{text.Lead}\n");
+        data.Use.Write(output);
+        Batch batch = new(ScenarioFile.Load(options.File), options, output, error, columns) { PrintsPage = false };
+        Measurement[] runs = [];
+        IReadOnlyList<string> difference = [];
+        foreach (ScenarioRuns on in batch.Simulate(batch.Plan, cancel))
+        {
+            runs = on.Measured;
+            ScenarioOutcome outcome = Evaluator.Evaluate(on);
+            ScenarioResult frame = Evaluator.CommonOutcome(on).Result;
+            ComposedAnswer said = ResultText.Of(flags is null ? frame : outcome.Result, batch.Terminal.Context);
+            if (flags is not null) difference = [said.Answer, .. said.Details, .. said.Drawbacks];
+            AnswerParts answer = text.AddedTo(said.Parts, runs);
+            string details = $"{CommandHint.Executable} run {CommandHint.Arguments(options)} --details";
+            output.Write("\n");
+            batch.Terminal.Print(frame, answer with { Next = [.. answer.Next, new("details", details)] });
+            batch.Page.Add(outcome);
+        }
+
+        int code = batch.Finish();
+        if (runs.Length == 0) return code;
+        string names = string.Join(", ", files.Select(Path.GetFileName));
+        Sheet page = text.Page($"Re-simulation of {names}", runs, difference, notes, data.Use);
+        output.Write($"\nHTML report: {results.Write(options.File, page, Page)}\n"
+            + $"Scenario, to edit and run: {options.File}\n");
+        return code;
+    }
+
+    /// <summary>Whether the user edited the node list, for example to add regions.</summary>
+    /// <exception cref="ScenarioException">The list is invalid or lacks a proposer.</exception>
+    private static bool IsEdited(string path, IReadOnlyList<string> leaders)
+    {
+        if (!File.Exists(path) || PastDays.IsAsWritten(File.ReadAllText(path))) return false;
+        var list = NodeList.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
+        string[] lacking = [.. leaders.Except(list.Nodes.Where(node => node is { Role: Role.Consensus, Weight: > 0 })
+            .Select(node => node.Id.Text))];
+        if (lacking.Length == 0) return true;
+        throw new ScenarioException(
+            $"{path}: this edited list lacks {Words.Count(lacking.Length, "proposer")}, such as {lacking[0]}; add "
+            + "them as consensus nodes, or delete the file to regenerate it");
+    }
+
+    /// <summary>Renames proposers whose ids a node list would reject or misread.</summary>
+    private static IReadOnlyList<Header> WithValidIds(IReadOnlyList<Header> blocks, List<string> notes)
+    {
+        HashSet<string> taken = new(blocks.Select(block => block.Proposer!));
+        Dictionary<string, string> renamed = [];
+        foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
+        {
+            if (Scalars.Label.Takes(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
+            string plain = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = plain;
+            for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{plain}-{i}");
+            renamed[id] = name;
+        }
+
+        if (renamed.Count == 0) return blocks;
+        notes.Add("proposers whose names are not valid node ids were renamed: "
+            + Words.List([.. renamed.Select(pair => $"'{DataUse.Excerpt(pair.Key)}' to {pair.Value}")]));
+        return [.. blocks.Select(block =>
+            renamed.TryGetValue(block.Proposer!, out string? name) ? block with { Proposer = name } : block)];
+    }
+
+    private static void RejectSilent(IReadOnlyList<Header> blocks)
+    {
+        if (blocks.Count >= Min
+            && blocks.FirstOrDefault(block => block.View is null || block.Proposer is null) is { } poor)
+            throw poor.At.Error("this header has no view or no proposer, which relive needs to find offline nodes; "
+                + "fetch headers from the gRPC API, which has both");
+    }
+}

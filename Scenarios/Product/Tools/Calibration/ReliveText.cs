@@ -1,0 +1,272 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Compares a recorded period with its re-simulation, for the terminal and the HTML report.</summary>
+/// <param name="blocks">The recorded blocks.</param>
+/// <param name="ofSeconds">The time that all headers span, if some are missing; else null.</param>
+/// <param name="who">The inferred leaders and outages.</param>
+/// <param name="days">The generated scenario.</param>
+internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? ofSeconds, OfflineInference who, PastDays days)
+{
+    private const int MaxRows = 28;
+
+    /// <summary>
+    /// The warning that the effect of alternative flags is unreliable, if the simulation misses the recorded period.
+    /// </summary>
+    private const string Unfounded =
+        "The effect of the other flags is unreliable, because the simulation does not match";
+
+    private static readonly MetricDefinition Lost = FinalizedChain.LostViews;
+
+    /// <summary>The time steps that a table's rows may have, shortest first.</summary>
+    private static readonly (long Seconds, string Name)[] Periods =
+    [
+        (60, "a minute"), (300, "5 minutes"), (900, "15 minutes"), (3600, "an hour"), (21_600, "6 hours"),
+        (86_400, "a day"),
+    ];
+
+    private readonly double start = blocks[0].Seconds;
+
+    /// <summary>A short summary of the headers.</summary>
+    public string Lead
+    {
+        get
+        {
+            Absence[] named = [.. who.Absences.Where(absence => absence.Node is not null)];
+            Absence[] halts = [.. who.Absences.Where(absence => absence.IsHalt)];
+            return Words.Time(days.Seconds)
+                + (ofSeconds is { } all ? $" of {Words.Time(all)} (headers are missing)" : "")
+                + FormattableString.Invariant($": {blocks.Count:N0} blocks by ")
+                + FormattableString.Invariant($"{who.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
+                + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node"
+                + (halts.Length == 0 ? "." : $", {Words.Count(halts.Length, "stall")}.");
+        }
+    }
+
+    /// <summary>The metrics on which the recorded and simulated periods are compared.</summary>
+    private IReadOnlyList<ComparedFigure> Figures
+    {
+        get
+        {
+            double rate = blocks.Count / (double)days.Seconds;
+            double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
+            // Tolerance for lost views: the number of missed leader turns is random, and each loses two views.
+            double chance = 1000 * 2 * 2 * Math.Sqrt(2 * who.Missed) / Math.Max(1, who.Views);
+            return
+            [
+                new ComparedFigure("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
+                new ComparedFigure("Lost views per 1,000", LostPerThousand, Lost, "0.0", Math.Max(1, chance)),
+                new ComparedFigure("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
+                    Math.Max(5, 0.25 * longest)),
+            ];
+        }
+    }
+
+    private double ShortestNamed => who.ShortestNamed * days.Seconds / Math.Max(1, who.Views);
+
+    private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, who.Views));
+
+    /// <summary>The HTML report.</summary>
+    /// <param name="difference">Sentences on the effect of other flags; empty if none were given.</param>
+    /// <param name="notes">Caveats about the data.</param>
+    /// <param name="use">What was used and ignored.</param>
+    public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
+        IReadOnlyList<string> notes, DataUse use) => new(title, Lead,
+        [
+            Beside(runs),
+            .. difference.Count == 0 ? (SheetPart[])[] :
+            [
+                new SheetPart("What would the other flags have changed?",
+                    string.Join(" ", Misfits(runs).Count == 0 ? difference : [$"{Unfounded}.", .. difference]))
+                {
+                    IsSimulated = true,
+                },
+            ],
+            Course(runs), Away(), Unknown(), use.Part,
+        ],
+        [$"Simulated with {Build.Name}.", .. notes]);
+
+    /// <summary>Opens an answer with whether the simulation matches, and adds the compared values to its Results.
+    /// </summary>
+    public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
+    {
+        KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
+        string[] match = AnswerLines.Split(Match(runs));
+        return answer with
+        {
+            Answer = [.. match, .. answer.Answer],
+            Decision = [match[0], .. answer.Decision],
+            Results = table with { Blocks = [.. table.Blocks, .. Figures.Select(BlockOf)] },
+        };
+
+        ResultBlock BlockOf(ComparedFigure figure)
+        {
+            IEnumerable<BlockRow> simulated = SetsOf(runs)
+                .Select(set => new BlockRow(set, Figure(ValuesOf(figure.Metric, runs, set), figure.Format)));
+            BlockRow[] rows = [new("recorded", figure.RealText), .. simulated];
+            return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", "", rows, []);
+        }
+    }
+
+    private string Match(IReadOnlyList<Measurement> runs)
+    {
+        if (Misfits(runs) is not [_, ..] misfits)
+        {
+            return "The simulation matches the recorded block rate, lost views and longest time without a block. That "
+                + "does not confirm the profile's flags and gains.";
+        }
+
+        return $"The simulation does not match the recorded period in {string.Join("; ", misfits)}."
+            + (SetsOf(runs).Length > 1 ? " So the effect of the other flags is unreliable." : "")
+            + " Possible causes: a node that was offline throughout, or flags other than the profile's; 'flowsim fit' "
+            + "writes a profile for --profile.";
+    }
+
+    /// <summary>The table of recorded and simulated metrics.</summary>
+    private SheetPart Beside(IReadOnlyList<Measurement> runs)
+    {
+        string[] sets = SetsOf(runs);
+        return new SheetPart("Does the simulation match the recorded period?", Match(runs))
+        {
+            IsSimulated = true,
+            Table =
+            [
+                ["", "recorded", .. sets],
+                .. Figures.Select(figure => (string[])
+                [
+                    figure.Name, figure.RealText,
+                    .. sets.Select(set => Figure(ValuesOf(figure.Metric, runs, set), figure.Format)),
+                ]),
+            ],
+        };
+    }
+
+    /// <summary>The metrics whose recorded value is outside the simulated range by more than the margin.</summary>
+    private IReadOnlyList<string> Misfits(IReadOnlyList<Measurement> runs) =>
+    [
+        .. from figure in Figures
+           let values = ValuesOf(figure.Metric, runs, PastDays.AsItWas)
+           where values.Length == 0 || figure.Real < values.Min() - figure.Margin
+               || figure.Real > values.Max() + figure.Margin
+           select $"{MetricFormatter.InLowerCase(figure.Name)}: {figure.RealText} recorded, "
+               + $"{Figure(values, figure.Format)} simulated",
+    ];
+
+    private static double[] ValuesOf(MetricDefinition metric, IReadOnlyList<Measurement> runs, string set) =>
+        [.. runs.Where(run => Is(run, set)).Select(run => run[metric.Name]).OfType<double>()];
+
+    /// <summary>The block rate over time.</summary>
+    private SheetPart Course(IReadOnlyList<Measurement> runs)
+    {
+        (long length, string name) = Periods.FirstOrDefault(
+            period => days.Seconds / period.Seconds < MaxRows, Periods[^1]);
+        string[] sets = SetsOf(runs);
+        int rows = (int)Math.Max(1, Math.Round(days.Seconds / (double)length));
+        double[] real = new double[rows + 1];
+        foreach (Header block in blocks) real[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
+        double[][] simulated = [.. sets.Select(set => CountIn(runs.Where(run => Is(run, set)), length, rows))];
+        return new SheetPart("How did the block rate develop?", $"Blocks per minute, in steps of {name}.")
+        {
+            IsSimulated = true,
+            Table =
+            [
+                ["From", "recorded", .. sets, "Offline"],
+                .. Enumerable.Range(0, rows).Select(i => (string[])
+                [
+                    TimeText(start + i * length), PerMinute(real[i], i),
+                    .. simulated.Select(values => PerMinute(values[i], i)),
+                    AwayIn(start + i * length, start + (i + 1) * length),
+                ]),
+            ],
+        };
+
+        // The table's last time step may be shorter than the others.
+        string PerMinute(double count, int step) => (60 * count / Math.Min(length, days.Seconds - step * length))
+            .ToString("0.0", CultureInfo.InvariantCulture);
+    }
+
+    private SheetPart Away() => new("Which nodes were offline?",
+        who.Absences.Count == 0 ? "None for long enough to identify it." : "")
+    {
+        Table = who.Absences.Count == 0 ? [] :
+        [
+            ["Node", "From", "Until", "For"],
+            .. who.Absences.Select(absence => (string[])
+            [
+                NameOf(absence), TimeText(absence.From), TimeText(absence.Until), Words.Time(absence.Seconds),
+            ]),
+        ],
+        Points =
+        [
+            .. who.Late.Select(late => ("Slow leader", FormattableString.Invariant(
+                $"The blocks of {late.Leader} are {late.Seconds:0.00} s late."))),
+        ],
+    };
+
+    private SheetPart Unknown() => new("What do headers not show?", "")
+    {
+        Points =
+        [
+            ("Short outages", who.Unexplained == 0 ? "The outages above explain all missed proposals."
+                : FormattableString.Invariant($"{who.Unexplained} of {who.Missed} missed proposals are from ")
+                + $"nodes that were offline for less than about {Words.Time(ShortestNamed)}. "
+                + "The simulation has as many, at random times and nodes."),
+            ("Nodes offline throughout", "They appear in no header, and are not simulated."),
+            ("Causes", "A crashed, a partitioned and a very slow node look the same. All are simulated as crashes."),
+            ("Flags and gains", "The simulation uses the profile's. Others can match the period equally well."),
+            ("Leader order", "The simulation draws its own leaders, so single minutes differ while days agree."),
+        ],
+    };
+
+    private string AwayIn(double from, double until) => Words.List(
+        [.. who.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf)
+            .Distinct()]) is var names and not "nobody" ? names : "";
+
+    private static string NameOf(Absence absence) => absence.Node
+        ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
+
+    private string TimeText(double seconds) => seconds > 1e8
+        ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
+        : Words.Time(seconds - start);
+
+    /// <summary>Finalized blocks per time step, averaged over runs. Long runs record only every nth view.</summary>
+    private static double[] CountIn(IEnumerable<Measurement> runs, long length, int rows)
+    {
+        double[] sum = new double[rows + 1];
+        int n = 0;
+        foreach (Measurement run in runs)
+        {
+            n++;
+            foreach (ViewRow view in run.Views.Rows.Where(view => view.Finalized))
+                sum[Math.Clamp((int)(view.MadeSeconds / length), 0, rows)] += run.Views.Stride;
+        }
+
+        return [.. sum.Select(count => count / Math.Max(1, n))];
+    }
+
+    private static string Figure(double[] runs, string format) => runs.Length == 0 ? "-"
+        : runs.Min().ToString(format, CultureInfo.InvariantCulture) is var low
+            && runs.Max().ToString(format, CultureInfo.InvariantCulture) is var high && low == high
+            ? low : $"{low} to {high}";
+
+    private static string[] SetsOf(IReadOnlyList<Measurement> runs) => [.. runs.Select(run => run.Key.Set).Distinct()];
+
+    private static bool Is(Measurement run, string set) => run.Key.Set == set;
+}
+
+/// <summary>A metric that is both recorded and simulated.</summary>
+/// <param name="Name">Its display name.</param>
+/// <param name="Real">The recorded value.</param>
+/// <param name="Metric">The corresponding simulator metric.</param>
+/// <param name="Format">Its number format.</param>
+/// <param name="Margin">The tolerance beyond the range of the runs.</param>
+internal sealed record ComparedFigure(
+    string Name, double Real, MetricDefinition Metric, string Format, double Margin)
+{
+    public string RealText => Real.ToString(Format, CultureInfo.InvariantCulture);
+}

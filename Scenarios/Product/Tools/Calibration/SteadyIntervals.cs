@@ -1,0 +1,72 @@
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The block intervals that no outage affected.</summary>
+/// <remarks>After a failed view or a stall the block-time controllers catch up and overshoot, so intervals reflect that
+/// transient, not the network. Candidate models have no outages, so they are compared with undisturbed periods
+/// only.</remarks>
+internal sealed class SteadyIntervals
+{
+    /// <summary>The number of blocks for which flow-go's block-time controller remembers an error (N_itg).</summary>
+    private const int Memory = 50;
+
+    /// <summary>
+    /// The chain has settled once the mean intervals of two consecutive windows of <c>Memory</c> blocks are within this
+    /// share of the view time.
+    /// </summary>
+    private const double Settled = 0.06;
+
+    /// <summary>
+    /// Thresholds, in multiples of the usual block interval. <c>LostView</c> detects a failed view if views are
+    /// unknown; <c>Stall</c> detects a stall if they are known.
+    /// </summary>
+    private const double LostView = 2, Stall = 10;
+
+    public SteadyIntervals(ObservedChain chain)
+    {
+        IReadOnlyList<BlockInterval> all = chain.Intervals;
+        Seconds = [.. all.Select(interval => interval.Seconds)];
+        if (all.Count < BlockIntervalStatistics.Min) return;
+        // Estimate the usual interval. Outages inflate the mean, and the median is near the controllers' upper limit,
+        // so take the smaller.
+        double usual = Math.Min(Seconds.Average(), Seconds.Order().ElementAt(all.Count / 2));
+        bool IsBreak(BlockInterval interval) =>
+            interval.Views > 1 || interval.Seconds > (interval.Views is null ? LostView : Stall) * usual;
+        if (!all.Any(IsBreak)) return;
+        // Controllers compensate for outages, so the whole period's mean view time is their target.
+        double pace = Seconds.Sum() / all.Sum(interval => (double?)interval.Views
+            ?? (IsBreak(interval) && interval.Seconds < Stall * usual ? Math.Floor(interval.Seconds / usual) : 1));
+        List<double> kept = [];
+        for (int from = 0; from < all.Count;)
+        {
+            int until = from;
+            while (until < all.Count && !IsBreak(all[until])) until++;
+            if (from > 0) from += Memory;
+            while (from > 0 && from + 2 * Memory <= until && !(IsSettled(from) && IsSettled(from + Memory)))
+                from += Memory / 2;
+            if (until - from >= BlockIntervalStatistics.Min)
+            {
+                for (int i = from; i < until; i++) kept.Add(all[i].Seconds);
+                Stretches++;
+            }
+
+            from = until + 1;
+        }
+
+        (Seconds, Dropped) = (kept, all.Count - kept.Count);
+
+        bool IsSettled(int first) =>
+            Math.Abs(Enumerable.Range(first, Memory).Average(i => all[i].Seconds) / pace - 1) < Settled;
+    }
+
+    /// <summary>The undisturbed block intervals in seconds, in order.</summary>
+    public IReadOnlyList<double> Seconds { get; }
+
+    /// <summary>The number of block intervals that were left out because of outages.</summary>
+    public int Dropped { get; }
+
+    /// <summary>The number of undisturbed periods between outages; 0 without an outage.</summary>
+    public int Stretches { get; }
+
+    /// <summary>Whether outages affected all intervals.</summary>
+    public bool IsDisturbed => Dropped > 0 && Seconds.Count == 0;
+}

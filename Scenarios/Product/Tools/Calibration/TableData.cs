@@ -1,0 +1,255 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>Streams a table of headers, round-trip times or Grafana series.</summary>
+/// <remarks><see cref="TableText"/> reads it in blocks of lines, each below a copy of the heading.</remarks>
+internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples metrics, PingLog pings, DataUse use)
+{
+    private const int BlockSize = 16 * 1024;
+
+    /// <summary>
+    /// How many damaged rows are tolerated, in addition to 1 % of the good rows. More indicate a wrong format, not an
+    /// interrupted download.
+    /// </summary>
+    private const int FewDamaged = 3;
+
+    private const int MinGood = 5;
+
+    private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
+
+    private static readonly string[][] PathEnds =
+    [
+        ["source", "src", "from"], ["node", "node id", "instance"],
+        ["host", "hostname", "target", "destination", "dest", "dst", "to", "address", "addr", "ip"],
+        ["peer", "peer id", "remote", "server", "endpoint", "path", "route", "link"],
+    ];
+
+    private static readonly Regex Unit = new(@" ?ms\z");
+
+    private Action<IReadOnlyList<YamlScalar>>? readRow;
+    private IReadOnlyList<YamlScalar> heading = [];
+    private IReadOnlyList<YamlScalar> previous = [];
+    private string headingText = "";
+    private ScenarioException? firstDamage;
+    private int damaged;
+    private int good;
+
+    /// <summary>Reads the whole file.</summary>
+    /// <returns>Whether it has a heading that is understood.</returns>
+    /// <exception cref="ScenarioException">More rows are damaged than an interruption explains.</exception>
+    public bool Read()
+    {
+        List<string> block = [];
+        (int first, int size, int quotes) = (1, 0, 0);
+        foreach (string line in file.Lines())
+        {
+            // A quoted cell may span lines; an unclosed quote must not block the stream.
+            if (size > BlockSize && block.Count > MinGood && (quotes % 2 == 0 || size > 4 * BlockSize))
+            {
+                ReadBlock(block, first, isCut: false);
+                if (readRow is null) return false;
+                (first, size, quotes) = (first + block.Count, 0, 0);
+                block.Clear();
+            }
+
+            block.Add(line);
+            (size, quotes) = (size + line.Length + 1, quotes + line.AsSpan().Count('"'));
+        }
+
+        ReadBlock(block, first, file.EndsWithinLine);
+        return firstDamage is null || good >= MinGood ? readRow is not null : throw firstDamage;
+    }
+
+    private void ReadBlock(List<string> lines, int first, bool isCut)
+    {
+        IReadOnlyList<IReadOnlyList<YamlScalar>> rows;
+        try
+        {
+            rows = RowsOf(lines, first);
+        }
+        catch (ScenarioException wrong)
+        {
+            if (lines.Count > 1)
+            {
+                // Bisect to find the lines that cannot be split into cells.
+                ReadBlock(lines[..(lines.Count / 2)], first, isCut: false);
+                ReadBlock(lines[(lines.Count / 2)..], first + lines.Count / 2, isCut);
+            }
+            else if (isCut) IgnoreCut(first);
+            else if (readRow is not null)
+                Damaged(new SourcePosition(file.Name, first, 1).Error(wrong.At is { } at
+                    ? wrong.Message.Replace($"{new SourcePosition(at.File, at.Line, at.Column)}: ", "")
+                    : wrong.Message));
+            return;
+        }
+
+        foreach (IReadOnlyList<YamlScalar> row in rows)
+        {
+            if (readRow is null) TryHeading(row, lines, first);
+            else if (isCut && row[0].At.Line == first + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
+            else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
+        }
+    }
+
+    private IReadOnlyList<IReadOnlyList<YamlScalar>> RowsOf(List<string> lines, int first)
+    {
+        if (lines.TrueForAll(string.IsNullOrWhiteSpace)) return [];
+        StringBuilder text = new(headingText);
+        // Blank out lines in brackets before the heading, or TableText would take the file for JSON.
+        foreach (string line in lines)
+            text.Append(headingText.Length == 0 && line.AsSpan().TrimStart() is ['[' or '{', ..] ? "" : line)
+                .Append('\n');
+        int added = headingText.AsSpan().Count('\n');
+        return [.. TableText.Read(new InputFile(file.Name, [], text.ToString())).Rows
+            .Where(row => row[0].At.Line > added).Select(row => first == added + 1 ? row : Moved(row))];
+
+        IReadOnlyList<YamlScalar> Moved(IReadOnlyList<YamlScalar> row) =>
+            [.. row.Select(cell => cell with { At = cell.At with { Line = cell.At.Line - added + first - 1 } })];
+    }
+
+    private void TryHeading(IReadOnlyList<YamlScalar> row, List<string> lines, int first)
+    {
+        readRow = HeaderReader(row) ?? SeriesReader(row) ?? PingReader(row);
+        if (readRow is null) return;
+        (heading, previous) = (row, []);
+        headingText = string.Concat(lines[(row[0].At.Line - first)..(row[^1].At.Line - first + 1)]
+            .Select(line => line + "\n"));
+        if (headingText.AsSpan().Count('"') % 2 == 1) headingText += "\"\n";
+    }
+
+    private void ReadRow(IReadOnlyList<YamlScalar> row)
+    {
+        readRow!(row);
+        previous = row;
+    }
+
+    private Action<IReadOnlyList<YamlScalar>>? HeaderReader(IReadOnlyList<YamlScalar> names)
+    {
+        int[] columns = [.. HeaderList.Names.Select(field => Column(names, field))];
+        if (columns[(int)HeaderField.Height] < 0 || columns[(int)HeaderField.Time] < 0) return null;
+        return row =>
+        {
+            YamlScalar? ScalarOf(HeaderField field) => Cell(row, columns[(int)field]);
+            Header header;
+            try
+            {
+                header = ScalarOf(HeaderField.Height) is { Text.Length: > 0 } height && ScalarOf(HeaderField.Time) is { } time
+                    ? headers.Parse(height, time, ScalarOf(HeaderField.View), ScalarOf(HeaderField.Proposer))
+                    : throw row[0].At.Error("this line has no height or no time");
+                if (IsSpliced(row, columns[(int)HeaderField.Time], header))
+                    throw row[0].At.Error("this line looks like two lines joined by an interrupted download");
+            }
+            catch (ScenarioException wrong)
+            {
+                Damaged(wrong);
+                return;
+            }
+
+            headers.Add(header, ScalarOf(HeaderField.Chain)?.Text);
+            good++;
+        };
+    }
+
+    /// <summary>Whether a restarted download appended its first line to the previous download's truncated
+    /// line.</summary>
+    private bool IsSpliced(IReadOnlyList<YamlScalar> row, int time, Header header)
+    {
+        const double MostBlocksPerSecond = 1000;
+        int extra = row.Count - heading.Count;
+        return (extra > 0 && row.Count > previous.Count && previous.Count > 0
+                && (Moment.Parse(row[extra + time].Text) is not null || Suggestions.IsSame(row[^1].Text, heading[^1].Text)))
+            || (headers.Current is [.., var last] && header.Height > 5 * last.Height
+                && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds)));
+    }
+
+    /// <summary>
+    /// A row reader for Grafana's CSV, which has a time column and a column per series selector; null for other
+    /// headings.
+    /// </summary>
+    private Action<IReadOnlyList<YamlScalar>>? SeriesReader(IReadOnlyList<YamlScalar> names)
+    {
+        int time = Column(names, HeaderList.Names[(int)HeaderField.Time]);
+        SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.Selector(name.Text))];
+        if (time < 0 || Array.TrueForAll(labels, lookup => lookup is null)) return null;
+        MetricSeries?[] series = [.. labels.Select(lookup => lookup is null ? null : metrics.SeriesOf(file.Name, lookup))];
+        foreach (YamlScalar name in names.Where((_, i) => i != time && labels[i] is null))
+            use.Ignore(IgnoredAs.OtherMetric, file.Name, $"{name.At}: column {name.Found} names no metric");
+        return row =>
+        {
+            try
+            {
+                double seconds = Moment.Seconds(Cell(row, time) ?? throw row[0].At.Error("this line has no time"));
+                for (int i = 0; i < Math.Min(row.Count, series.Length); i++)
+                {
+                    if (series[i] is null || NumberIn(row[i]) is not { } value) continue;
+                    metrics.Reserve(file.Name);
+                    series[i]!.Add(seconds, value);
+                }
+
+                good++;
+            }
+            catch (ScenarioException wrong) when (wrong.At is not null)
+            {
+                Damaged(wrong);
+            }
+        };
+    }
+
+    private static double? NumberIn(YamlScalar cell) => cell.Text is "" or "null" or "undefined" or "NaN" ? null
+        : double.TryParse(Numeral.Plain(cell.Text, DecimalSign.Point), CultureInfo.InvariantCulture, out double value)
+            ? value
+            : throw cell.At.Error($"{cell.Found} is not a number; in Grafana, turn off 'Formatted data' before the "
+                + "download, or save the result of Prometheus' query_range");
+
+    private Action<IReadOnlyList<YamlScalar>>? PingReader(IReadOnlyList<YamlScalar> names)
+    {
+        int column = Column(names, RoundTrip);
+        int[] ends = [.. PathEnds.Select(end => Column(names, end)).Where(end => end >= 0)];
+        if (column < 0) return null;
+        string[] unused = [.. names.Where((name, i) => i != column && !ends.Contains(i) && name.Text.Length > 0)
+            .Select(name => $"'{DataUse.Excerpt(name.Text)}'")];
+        if (unused.Length > 0)
+            use.Ignore(IgnoredAs.NotNeeded, file.Name, $"{file.Name}: {(unused.Length == 1 ? "column" : "columns")} "
+                + $"{Words.List(unused)}; a column that tells paths apart must be named source, host or peer");
+        return row =>
+        {
+            if (Cell(row, column) is not { Text.Length: > 0 } cell) return;
+            if (double.TryParse(Unit.Replace(cell.Text, "").Replace(',', '.'), NumberStyles.Float,
+                CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0)
+            {
+                pings.Add(file.Name, string.Join(" to ", ends.Select(end => Cell(row, end)?.Text)), time);
+                good++;
+            }
+            else use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
+        };
+    }
+
+    /// <summary>
+    /// Whether the last row is shorter than the previous one, and so may be truncated. A truncated number would still
+    /// parse.
+    /// </summary>
+    private bool IsShort(IReadOnlyList<YamlScalar> row) => previous.Count > 0
+        && (row.Count < previous.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previous[^1].Text.Length));
+
+    private void IgnoreCut(int line) => use.Ignore(IgnoredAs.CutOff, file.Name,
+        $"{new SourcePosition(file.Name, line, 1)}: the file ends within this line");
+
+    private void Damaged(ScenarioException wrong)
+    {
+        firstDamage ??= wrong;
+        if (++damaged > FewDamaged + good / 100) throw firstDamage;
+        use.Ignore(IgnoredAs.DamagedRow, file.Name, wrong.Message);
+    }
+
+    /// <summary>The index of the column with one of the names, or -1.</summary>
+    private static int Column(IReadOnlyList<YamlScalar> header, string[] names) => names
+        .Select(name => header.TakeWhile(cell => !Suggestions.IsSame(name, cell.Text)).Count())
+        .FirstOrDefault(column => column < header.Count, -1);
+
+    private static YamlScalar? Cell(IReadOnlyList<YamlScalar> row, int column) =>
+        column >= 0 && column < row.Count ? row[column] : null;
+}

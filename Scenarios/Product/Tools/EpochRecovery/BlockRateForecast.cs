@@ -1,0 +1,159 @@
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Runbooks;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.EpochRecovery;
+
+/// <summary>Predicts whether the block rate surges after a recovery, and which minimum view duration limits
+/// it.</summary>
+internal sealed class BlockRateForecast
+{
+    private readonly IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds;
+    private readonly double planned;
+
+    /// <summary>Computes the forecasts and deadlines.</summary>
+    /// <param name="config">The controllers' settings.</param>
+    /// <param name="viewSeconds">The mean view time while behind schedule, by set and by whether one consensus node is
+    /// offline.</param>
+    public BlockRateForecast(RecoveryRequest request, CruiseControlConfig config,
+        IReadOnlyDictionary<(string Set, bool IsAway), double> viewSeconds)
+    {
+        this.viewSeconds = viewSeconds;
+        planned = request.At.Lengths.ViewTime.TotalSeconds;
+        Default = config.MinViewDuration;
+        SimDuration[] tried = [.. ShortestViews.Below(request.At.Lengths.ViewTime, config)];
+        Tried = [.. tried.Append(Default).Select(
+            duration => new TriedView(duration, SecondsOf(duration), request.CanLoseANode ? SecondsOf(duration, isAway: true) : null))];
+        // Keep only minimum view durations with which the network does not fall behind schedule.
+        Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
+        if (Steps.Count > 0) Steps = [.. tried.SkipWhile(duration => duration > Steps[0]), Default];
+        var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
+        Deadlines = new Deadlines(request, config, SecondsOf(Default));
+        FallbackState at = request.IsMissed ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
+        Unmoved = Follow([Default], isMoved: false);
+        Moved = Follow([Default], isMoved: true);
+        Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
+
+        Forecast Follow(IReadOnlyList<SimDuration> shortest, bool isMoved) =>
+            Forecast.Of(at, request.Recovery, config, delay, shortest, isMoved);
+    }
+
+    /// <summary>The earliest start times of views.</summary>
+    public Deadlines Deadlines { get; }
+
+    /// <summary>The nodes' configured minimum view duration.</summary>
+    public SimDuration Default { get; }
+
+    /// <summary>Each simulated minimum view duration, longest first, with the mean view time that it yields.</summary>
+    public IReadOnlyList<TriedView> Tried { get; }
+
+    /// <summary>
+    /// The longest minimum view duration that keeps the schedule with one consensus node offline; null if none does.
+    /// </summary>
+    public TriedView? WithOneAway => Tried.FirstOrDefault(view => view.SecondsWithOneAway < planned);
+
+    /// <summary>
+    /// The minimum view durations to apply in turn: one that prevents a block-rate surge, then shorter ones down to the
+    /// configured one. Empty if none both prevents a surge and keeps the schedule.
+    /// </summary>
+    public IReadOnlyList<SimDuration> Steps { get; }
+
+    /// <summary>The view-rate forecast with the configured flags and the epoch contract's current schedule.</summary>
+    public Forecast Unmoved { get; }
+
+    /// <summary>
+    /// The view-rate forecast if the nodes keep their flags, and the epoch contract's schedule is moved to the recovery
+    /// epoch's end.
+    /// </summary>
+    public Forecast Moved { get; }
+
+    /// <summary>
+    /// The view-rate forecast with the epoch schedule moved, and the minimum view duration lowered stepwise.
+    /// </summary>
+    public Forecast? Held { get; }
+
+    /// <summary>
+    /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null if <c>Steps</c> is
+    /// empty.
+    /// </summary>
+    public double? RateLimit => Held is null ? null : Math.Max(Held.Fastest, 1 / SecondsOf(Steps[0]));
+
+    /// <summary>
+    /// Seconds needed to recover a one-hour lag behind the epoch schedule; null if views are too slow.
+    /// </summary>
+    public double? SecondsPerHourLate(double viewSeconds) =>
+        viewSeconds < planned ? 3600 * viewSeconds / (planned - viewSeconds) : null;
+
+    private bool KeepsUp(SimDuration shortest) => SecondsOf(shortest) < planned;
+
+    private bool IsTooFast(SimDuration shortest) => planned / SecondsOf(shortest) > Forecast.TooFast;
+
+    private double SecondsOf(SimDuration shortest, bool isAway = false) =>
+        viewSeconds[(shortest == Default ? ShortestViews.Default : ShortestViews.SetOf(shortest), isAway)];
+}
+
+/// <summary>A minimum view duration, and the resulting view time while behind schedule.</summary>
+/// <param name="Seconds">With all nodes online.</param>
+/// <param name="SecondsWithOneAway">With a consensus node offline; null if the committee needs them all.</param>
+internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneAway);
+
+/// <summary>Generates the scenario that tests several minimum view durations on a network behind schedule.</summary>
+internal static class ShortestViews
+{
+    /// <summary>The name of the parameter set with the profile's minimum view duration.</summary>
+    public const string Default = "usual";
+
+    /// <summary>The name of the condition with one consensus node offline.</summary>
+    public const string Away = "one-away";
+
+    private const long Step = 100;
+
+    /// <summary>Multiples of 100 ms between the nodes' minimum view duration and the target view time, the longest
+    /// first.</summary>
+    public static IReadOnlyList<SimDuration> Below(SimDuration viewTime, CruiseControlConfig config)
+    {
+        List<SimDuration> steps = [];
+        long max = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
+            / SimDuration.NanosecondsPerMillisecond / Step * Step;
+        for (var step = SimDuration.FromMilliseconds(max); step > config.MinViewDuration;
+            step -= SimDuration.FromMilliseconds(Step))
+            steps.Add(step);
+        return steps;
+    }
+
+    public static string SetOf(SimDuration shortest) => $"shortest-{GoDuration.FormatFlag(shortest)}";
+
+    /// <summary>The scenario file.</summary>
+    /// <remarks>A network that is an hour behind schedule runs at its minimum view duration for the whole run.
+    /// </remarks>
+    /// <param name="command">The command line, for the file's header.</param>
+    /// <param name="folder">The folder of the file.</param>
+    /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
+    public static string FileOf(RecoveryRequest request, string command, string folder, IReadOnlyList<SimDuration> steps)
+    {
+        EpochLengths lengths = request.At.Lengths;
+        // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.
+        ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
+        ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
+        YamlMapping scenario = Mapping(("name", "late"),
+            ("question", "What is the block rate while the network is behind schedule?"),
+            ("profile", ProfileName.IsPath(request.Profile)
+                ? Quoted(Path.GetRelativePath(folder, request.Profile).Replace('\\', '/'))
+                : request.Profile),
+            ("nodes", request.Nodes),
+            ("pipeline", request.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
+            ("epoch", Mapping(("views", joined * lengths.Views), ("target-duration", $"{joined * lengths.Seconds}s"),
+                ("behind-schedule", $"{behind}s"))),
+            ("seeds", FormattableString.Invariant($"1..{request.Seeds}")),
+            ("duration", Mapping(("time", "2m"))), ("decides", List("block-rate")),
+            ("conditions", !request.CanLoseANode ? null : List(Mapping(("name", Away), ("faults",
+                List(Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."))))))),
+            ("sets", steps.Select(step =>
+                    Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))))
+                .Prepend(Mapping(("name", Default)))));
+        return BlockText.OfCommand(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
+            "epoch", "conditions", "conditions[]", "sets");
+    }
+}

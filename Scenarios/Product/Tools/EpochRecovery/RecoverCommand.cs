@@ -1,0 +1,152 @@
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.HotStuff;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Runbooks;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.EpochRecovery;
+
+/// <summary>The verb <c>recover</c>: writes a runbook for recovering from epoch fallback mode (EFM).</summary>
+/// <remarks>It generates an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
+/// <param name="request">The recovery to plan.</param>
+/// <param name="options">Run options; their file names the generated scenario.</param>
+/// <param name="output">Receives progress and results.</param>
+/// <param name="columns">Terminal width; null if output is redirected.</param>
+internal sealed class RecoverCommand(
+    RecoveryRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
+{
+    private const string Page = "recover";
+
+    /// <summary>What the last <see cref="Run"/> found; null if it did not finish.</summary>
+    internal BlockRateForecast? Forecast { get; private set; }
+
+    /// <summary>Simulates uncached runs and writes the runbook.</summary>
+    /// <param name="command">The command line, for the scenario file's header comment.</param>
+    /// <param name="cancel">Cancels; finished runs are kept.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">The contract or the nodes would reject the arguments.</exception>
+    public int Run(string command, CancellationToken cancel)
+    {
+        RecoveryRules.Enforce(request.At, request.Recovery);
+        RecoveryRules.Enforce(request.At.Extended, request.Later);
+        string file = Path.Combine(options.Out, options.File);
+        // Validates the results folder before anything is written there.
+        ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        results.Reserve(file, [NodeScripts.Check, .. ResultsFolder.FilesOf(Page)]);
+        CruiseControlConfig config = Written([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
+        if (!config.Enabled)
+            throw new ScenarioException($"--profile: {request.Profile} disables the block-time controller, which the "
+                + "deadlines depend on; set cruise-ctl-enabled to true");
+        Batch batch = new(Written(ShortestViews.Below(request.At.Lengths.ViewTime, config)),
+            options with { File = file }, options.ProgressOutput?.Writer ?? output, error, columns)
+        {
+            // The simulation report is secondary, so its path is printed last.
+            PrintsPage = false,
+        };
+        Dictionary<(string Set, bool IsAway), double> viewSeconds = [];
+        foreach (ScenarioRuns on in batch.Simulate(batch.Plan, cancel))
+        {
+            bool isAway = on.Scenario.Variant is not null;
+            foreach (IGrouping<string, Measurement> set in on.Measured.GroupBy(
+                run => run.Key.Set))
+            {
+                if (set.Average(run => run[ViewTimes.Mean.Name]) is { } mean) viewSeconds[(set.Key, isAway)] = mean;
+                // No view time was measured: with unequal weights, one offline node can stall the committee.
+                else if (isAway) viewSeconds[(set.Key, isAway)] = double.PositiveInfinity;
+            }
+
+            if (!isAway) batch.Page.Add(Evaluator.Evaluate(on));
+        }
+
+        int code = batch.Finish();
+        if (batch.Plan.Any(run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.Variant is not null))))
+            return code;
+        Forecast = new BlockRateForecast(request, config, viewSeconds);
+        Sheet sheet = new RecoverSheet(request, Forecast).Make();
+        results.Write(file, NodeScripts.Check,
+            stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(NodeScripts.Check))));
+        string page = results.Write(file, sheet, Page);
+        SheetText.WriteOpening(output, sheet, columns);
+        output.Write($"Runbook: {page} (as Markdown: {Page}.md); send {NodeScripts.Check} with it\n"
+            + $"Simulation report: {batch.PageFile} (scenario: {file})\n");
+        return code;
+
+        ScenarioFile Written(IReadOnlyList<SimDuration> steps)
+        {
+            NewFile.Replace(file, stream =>
+                stream.Write(Encoding.UTF8.GetBytes(ShortestViews.FileOf(request, command, options.Out, steps))));
+            return ScenarioFile.Load(file);
+        }
+    }
+}
+
+/// <summary>A request to plan an EFM recovery.</summary>
+/// <param name="At">The network's state before the next epoch extension that the recovery can still prevent.</param>
+/// <param name="Recovery">The recovery epoch to submit.</param>
+/// <param name="AfterStaking">The views after the staking phase.</param>
+/// <param name="Profile">The profile that models the network.</param>
+/// <param name="Seeds">Runs per minimum view duration.</param>
+internal sealed record RecoveryRequest(
+    FallbackState At, RecoveryEpoch Recovery, ulong AfterStaking, string Profile, int Seeds)
+{
+    /// <summary>The time of the request, on the network's clock.</summary>
+    public required long RequestedAt { get; init; }
+
+    /// <summary>The current epoch's counter; null if unknown.</summary>
+    public ulong? Counter { get; init; }
+
+    /// <summary>Whether times are absolute (UTC) rather than relative to now.</summary>
+    public bool HasClock { get; init; }
+
+    /// <summary>Whether the current epoch's target end time is known, rather than estimated from the view
+    /// rate.</summary>
+    public bool KnowsTargetEnd { get; init; }
+
+    /// <summary>Whether it is too late to submit a recovery before the next epoch extension.</summary>
+    public bool IsMissed { get; init; }
+
+    /// <summary>
+    /// The network's observed state. <see cref="At"/> may instead be the state after the next extension.
+    /// </summary>
+    internal FallbackState? Observed { get; init; }
+
+    /// <summary>The protocol snapshot that this request was made from.</summary>
+    internal ProtocolSnapshot? Snapshot { get; init; }
+
+    /// <summary>The node counts to simulate, as the value of <c>nodes</c>; null for the profile's.</summary>
+    internal YamlMapping? Nodes { get; init; }
+
+    /// <summary>The clusters to simulate; null for the profile's.</summary>
+    internal int? SimulatedClusters { get; init; }
+
+    /// <summary>Whether the consensus committee keeps its quorum with one node offline.</summary>
+    internal bool CanLoseANode { get; init; } = true;
+
+    /// <summary>Where each value came from.</summary>
+    internal RecoverSources Sources { get; init; } = new([], [], [], []);
+
+    /// <summary>The recovery epoch to submit if the epoch is extended again first.</summary>
+    internal RecoveryEpoch Later => RecoveryEpoch.EndingFrom(At.Extended, Recovery.TargetEnd, AfterStaking);
+}
+
+/// <summary>The inputs of a recovery by their origin, in words.</summary>
+/// <param name="Read">From the snapshot.</param>
+/// <param name="Given">From options.</param>
+/// <param name="Assumed">From the profile or from defaults.</param>
+/// <param name="Conflicts">Where snapshot and profile differ.</param>
+internal sealed record RecoverSources(IReadOnlyList<string> Read, IReadOnlyList<string> Given,
+    IReadOnlyList<string> Assumed, IReadOnlyList<string> Conflicts)
+{
+    /// <summary>
+    /// A note if only one of --view and --at is given, and it is later than the snapshot; otherwise null.
+    /// </summary>
+    public string? Note { get; init; }
+}

@@ -1,0 +1,222 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Runbooks;
+using ProfileFile = FlowSim.Scenarios.Format.Profile;
+
+namespace FlowSim.Scenarios.EpochRecovery;
+
+/// <summary>The options of <c>flowsim recover</c>; null where one is not given. Times are UNIX seconds.</summary>
+/// <remarks>An option overrides the snapshot, and the snapshot overrides the profile.</remarks>
+internal sealed record RecoverInput
+{
+    private const long Year = 366 * 86_400;
+
+    /// <summary>The path of a protocol snapshot.</summary>
+    public string? Snapshot { get; init; }
+
+    /// <summary>The name of a built-in profile, or the path of a profile file.</summary>
+    public string? Profile { get; init; }
+
+    public ulong? View { get; init; }
+
+    public ulong? FinalView { get; init; }
+
+    public ulong? Counter { get; init; }
+
+    public ulong? Extensions { get; init; }
+
+    /// <summary>The time at which the current view was read.</summary>
+    public long? At { get; init; }
+
+    /// <summary>The current epoch's target end time, extensions included.</summary>
+    public long? TargetEnd { get; init; }
+
+    /// <summary>The wanted end of the recovery epoch.</summary>
+    public long? End { get; init; }
+
+    /// <summary>The wanted duration of the recovery epoch, in seconds.</summary>
+    public long? Duration { get; init; }
+
+    /// <summary>The observed view time.</summary>
+    public SimDuration? ViewTime { get; init; }
+
+    /// <summary>The number of views in the recovery epoch after its staking phase.</summary>
+    public ulong? AfterStaking { get; init; }
+
+    public int Seeds { get; init; } = 3;
+
+    /// <summary>Reads the files and computes the recovery epoch.</summary>
+    /// <exception cref="ScenarioException">The input is incomplete or contradicts itself.</exception>
+    public RecoveryRequest ToOrder()
+    {
+        ProtocolSnapshot? saved = Snapshot is null ? null : InFallback(SnapshotReader.Read(Snapshot));
+        // Predicting the block rate needs no transaction pipeline, so use mainnet-2024, a mainnet profile that has
+        // none.
+        string name = Profile ?? (saved?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
+        ProfileFile profile = ProfileOf(name);
+        SnapshotLayer? layer = saved is null ? null : new SnapshotLayer(saved, profile, new SourcePosition(saved.File, 1, 1));
+        EpochLengths lengths = EpochLengths.Of(layer?.Profile ?? profile)!;
+        FallbackState observed = StateOf(saved, lengths, name);
+        ulong afterStaking = AfterStaking ?? lengths.DefaultAfterStaking;
+        if (afterStaking <= lengths.MinAfterStaking)
+            throw new ScenarioException(FormattableString.Invariant(
+                $"--after-staking: {afterStaking} is too few; three DKG phases and twice the safety threshold need ")
+                + FormattableString.Invariant($"more than {lengths.MinAfterStaking} views"));
+        if (End is not null && Duration is not null)
+            throw new ScenarioException("--end and --duration are alternatives; give only one of them");
+        long end = End ?? observed.TargetEnd + (Duration ?? (long)lengths.Seconds);
+        if (end - observed.TargetEnd > Year)
+            throw new ScenarioException("--end: the recovery epoch would last more than a year; check the date");
+        if (RecoveryEpoch.Ending(observed, end, afterStaking) is null)
+            throw new ScenarioException(TooShort(observed, end, afterStaking));
+        FallbackState open = observed.IsOpen ? observed : observed.Extended;
+        YamlNode? nodes = (layer?.Profile ?? profile).Model.Find(ModelFormat.Nodes.Key);
+        return new RecoveryRequest(open, RecoveryEpoch.EndingFrom(open, end, afterStaking), afterStaking, name, Seeds)
+        {
+            RequestedAt = observed.Now,
+            Counter = Counter ?? saved?.Epoch.Counter,
+            HasClock = saved is not null || At is not null,
+            KnowsTargetEnd = saved is not null || TargetEnd is not null,
+            IsMissed = !observed.IsOpen,
+            Observed = observed,
+            Snapshot = saved,
+            Nodes = layer?.Nodes,
+            SimulatedClusters = layer?.Clusters,
+            CanLoseANode = nodes is null
+                || !NodesFormat.Shape.Read(nodes).Counts.Any(count => count is { Role: Role.Consensus, Count: < 4 }),
+            Sources = SourcesOf(saved, layer, lengths),
+        };
+    }
+
+    private FallbackState StateOf(ProtocolSnapshot? saved, EpochLengths lengths, string profile)
+    {
+        ulong view = View ?? saved?.View ?? throw Missing("--view");
+        ulong final = FinalView ?? saved?.Timing.FinalView.Value ?? throw Missing("--final-view");
+        long? clock = saved is null ? At : ClockOf(saved, lengths).Seconds;
+        if (clock is null && (TargetEnd ?? End) is not null)
+            throw new ScenarioException("--target-end and --end require --at, the time when the view was read");
+        // Without a known time, only relative times are shown, so any origin will do.
+        FallbackState at = new(lengths, clock ?? 50 * Year, view, final, ViewTime ?? lengths.ViewTime, 0,
+            Extensions ?? (ulong?)saved?.Extensions.Count ?? 1);
+        string option = FormattableString.Invariant(
+            $"{(FinalView is null ? $"{Snapshot}: final view" : "--final-view:")} {final}");
+        if (final < saved?.Timing.FinalView.Value)
+            throw new ScenarioException(FormattableString.Invariant(
+                $"{option} is before the snapshot's final view, {saved.Timing.FinalView.Value}"));
+        if (saved is null && final < lengths.Views)
+            throw new ScenarioException($"{option} is less than one epoch of profile {profile}; give the network's "
+                + "epoch lengths with --snapshot or --profile");
+        if (view > final) throw new ScenarioException(FormattableString.Invariant($"{option} is before --view {view}"));
+        if (view + lengths.SafetyThreshold >= final)
+            throw new ScenarioException(FormattableString.Invariant(
+                $"{option} is outdated in view {view}: fallback has extended the epoch by {lengths.ExtensionViews} ")
+                + "views; give the current final view");
+        if (lengths.SecondsOf(final - view) > Year || lengths.SecondsOf(lengths.ExtensionViews) > Year)
+            throw new ScenarioException($"{option}, or the next extension, is more than a year ahead; check the views");
+        if (at.Extensions > (ulong)(100 * Year / long.Max(1, lengths.ExtensionSeconds)))
+            throw new ScenarioException("--extensions: so many extensions last more than 100 years; check the number");
+        long end = TargetEnd ?? saved?.Epoch.Timing.Extended(new View(final)).TargetEnd
+            ?? (at with { ViewTime = lengths.ViewTime }).When(final + 1);
+        if (TargetEnd is not null && Math.Abs(end - at.Now) > 2 * Year)
+            throw new ScenarioException("--target-end: it is more than two years from --at; give UNIX seconds");
+        if (end > 200 * Year || at.Now is < 0 or > 200 * Year)
+            throw new ScenarioException($"{(At is null ? Snapshot : "--at")}: times must be between 1970 and 2170");
+        bool isOverridden = TargetEnd is not null || Extensions is not null;
+        return at with { TargetEnd = end, Setup = isOverridden ? null : saved?.Epoch.Timing };
+
+        static ScenarioException Missing(string name) => new($"{name} is missing; give it, or a --snapshot");
+    }
+
+    /// <summary>
+    /// The time from which deadlines count. If only one of --view and --at is given, and it is later than the snapshot,
+    /// a note tells the user how the time was chosen.
+    /// </summary>
+    private (long Seconds, string? Note) ClockOf(ProtocolSnapshot saved, EpochLengths lengths)
+    {
+        const string Metric = "consensus_hotstuff_cur_view";
+        string own = FormattableString.Invariant($"the snapshot's view {saved.View} at ")
+            + FormattableString.Invariant($"{DateTime.UnixEpoch.AddSeconds(saved.Seconds):yyyy-MM-dd HH:mm:ss} UTC");
+        switch (View, At)
+        {
+            // Allow --at up to a minute before the snapshot, as it may be the snapshot's time without seconds.
+            case (null, { } at) when saved.Seconds - at >= 60:
+                throw new ScenarioException($"--at is before {own}; omit it, or add the view at that time ({Metric})");
+            case (null, { } at) when at > saved.Seconds:
+                return (saved.Seconds, $"All times count from {own}, {Words.Time(at - saved.Seconds)} before --at. "
+                    + $"That much less time is left. To count from --at, add --view ({Metric}).");
+            case ({ } view, null) when view < saved.View:
+                throw new ScenarioException($"--view is before {own}; omit it, or add the time of that view with --at");
+            case ({ } view, null) when view > saved.View:
+                return (saved.Seconds + (long)lengths.SecondsOf(ulong.Min(view - saved.View, int.MaxValue)),
+                    $"The time of --view is estimated from {own} and the target view time. Add --at to give it.");
+            default:
+                return (At ?? saved.Seconds, null);
+        }
+    }
+
+    private RecoverSources SourcesOf(ProtocolSnapshot? saved, SnapshotLayer? layer, EpochLengths lengths)
+    {
+        (string Name, object? Value)[] options =
+        [
+            ("--view", View), ("--final-view", FinalView), ("--counter", Counter), ("--extensions", Extensions),
+            ("--at", At), ("--target-end", TargetEnd), ("--end", End), ("--duration", Duration), ("--rate", ViewTime),
+            ("--after-staking", AfterStaking),
+        ];
+        string[] given = [.. options.Where(option => option.Value is not null).Select(option => option.Name)];
+        const string Schedule = "the contract's timing config matches the current epoch's targets";
+        if (saved is not null && layer is not null)
+        {
+            return new RecoverSources(
+                [SnapshotLayer.Position(saved), Words.Count(saved.Extensions.Count, "extension"), .. layer.Read],
+                given, [.. layer.Assumed, Schedule], layer.Conflicts)
+            { Note = ClockOf(saved, lengths).Note };
+        }
+
+        List<string> assumed =
+        [
+            FormattableString.Invariant($"epochs of {lengths.Views:N0} views in {lengths.Seconds:N0} s"),
+            FormattableString.Invariant($"DKG phase {lengths.DkgPhaseViews:N0} views"),
+            FormattableString.Invariant($"safety threshold {lengths.SafetyThreshold:N0} views"),
+            FormattableString.Invariant($"extension length {lengths.ExtensionViews:N0} views"),
+            "members, latencies, processing times and node flags", Schedule,
+        ];
+        if (Extensions is null) assumed.Add("one extension so far (--extensions)");
+        if (TargetEnd is null) assumed.Add("the network is on schedule (--target-end)");
+        return new RecoverSources([], given, assumed, []);
+    }
+
+    private static ProtocolSnapshot InFallback(ProtocolSnapshot saved) => saved switch
+    {
+        { Phase: SnapshotPhase.Fallback } => saved,
+        { IsFallbackTriggered: true } => throw new ScenarioException($"{saved.File}: epoch fallback mode (EFM) is "
+            + "triggered, but the next epoch is committed, so nodes reject a recovery; save a new snapshot after view "
+            + saved.Timing.FinalView.Value.ToString("N0", CultureInfo.InvariantCulture)),
+        _ => throw new ScenarioException($"{saved.File}: nothing to recover: the network is not in epoch fallback mode "
+            + $"(EFM). Read: {SnapshotLayer.Position(saved)}"),
+    };
+
+    private static ProfileFile ProfileOf(string name)
+    {
+        if (ProfileName.IsPath(name))
+        {
+            var profile = ProfileFile.Read(InputFile.Read(name, name, problem => new ScenarioException(problem)));
+            return HasEpochs(profile) ? profile
+                : throw new ScenarioException($"--profile: {name} needs the sections 'epoch' and 'protocol'");
+        }
+
+        string[] usable = [.. ProfileFile.BuiltIn.Where(text => HasEpochs(BuiltIn(text)))];
+        return usable.Contains(name) ? BuiltIn(name) : throw new ScenarioException(
+            $"--profile: '{name}' is not a profile with a protocol section; {Suggestions.Allowed(name, usable)}");
+
+        static ProfileFile BuiltIn(string name) => ProfileFile.Read(InputFile.BuiltIn("Profiles", $"{name}.yaml"));
+
+        static bool HasEpochs(ProfileFile profile) => profile.Model.Find(ModelFormat.Epoch.Key) is not null
+            && profile.Model.Find(ModelFormat.Protocol.Key) is not null;
+    }
+
+    private static string TooShort(FallbackState at, long end, ulong afterStaking) => FormattableString.Invariant(
+        $"the recovery epoch would last {end - at.TargetEnd} s from the current epoch's target end, but needs more ")
+        + FormattableString.Invariant($"than {afterStaking} views ({Words.Time(at.Lengths.SecondsOf(afterStaking))}); ")
+        + "give a longer --duration or a later --end";
+}

@@ -1,0 +1,334 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Runbooks;
+
+namespace FlowSim.Scenarios.EpochRecovery;
+
+/// <summary>The runbook for submitting an EFM recovery.</summary>
+internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
+{
+    private const string Overwrite = "unsafeAllowOverwrite";
+    private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
+
+    private readonly FallbackState at = request.At;
+    private readonly RecoveryEpoch recovery = request.Recovery;
+    private readonly RecoveryEpoch later = request.Later;
+    private readonly Deadlines deadlines = forecast.Deadlines;
+
+    private readonly IReadOnlyList<string> memberProblems =
+        request.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
+
+    private string CurrentCounter => request.Counter is { } counter ? Plain(counter) : "the nodes' epoch counter";
+
+    private string RecoveryCounter => request.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
+
+    public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
+        [Arguments(), Steps(), Missed(), Rejected(), Surge(), Inputs()],
+        [
+            $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per minimum "
+                + "view duration. The length of a surge is calculated with the block-time controller alone.",
+        ])
+    {
+        Caution = NodeScripts.Caution,
+        Summary = [.. Summary()],
+        Facts =
+        [
+            ("Submit by", Short(deadlines.Earliest(at.LastToSubmit))),
+            ("Recovery epoch begins, at the earliest", Short(deadlines.Earliest(recovery.FirstView))),
+            ("Its target end", Short(recovery.TargetEnd)), ("Its target end on a retry", Short(later.TargetEnd)),
+        ],
+    };
+
+    private string Lead()
+    {
+        string missed = request.IsMissed
+            ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
+                + $"{When(at.View)}. "
+            : "";
+        string pace = !request.KnowsTargetEnd
+            ? " This assumes that the network is on schedule. If it is behind, that view can come as early as "
+                + $"{Short(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure."
+            : deadlines.SecondsBehind >= 60
+                ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
+                    + "than their target."
+                : "";
+        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
+            + (request.HasClock ? $" Relative times count from {Short(request.RequestedAt)} UTC, when the view was read." : "")
+            + (memberProblems.Count == 0 ? ""
+                : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
+    }
+
+    private IEnumerable<(string, string)> Summary()
+    {
+        yield return ("Arguments", ArgumentsOf(recovery));
+        yield return ("Block rate surge", Surge().Answer);
+        if (request.Sources.Note is { } note) yield return ("Note", note);
+        if (deadlines.IsTargetReachable) yield break;
+        yield return ("Warning", "With the profile's flags the network cannot hold its target view time of "
+            + FormattableString.Invariant($"{at.Lengths.ViewTime.TotalSeconds * 1000:0} ms. If your nodes have ")
+            + "other cruise-ctl flags, give them in a --profile file: they change all times and rates here.");
+    }
+
+    private SheetPart Arguments() => new("What do you submit?",
+        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {Number(recovery.Views)} views with a "
+        + $"staking phase of {Number(recovery.StakingViews)} views.")
+    {
+        Table =
+        [
+            ["", "Submit by", "before view", "First view", "Views", "Staking views", "Duration", "Target end"],
+            Row(request.IsMissed ? "After the extension" : "Now", at, recovery), Row("If missed", at.Extended, later),
+        ],
+        Points =
+        [
+            ("Checked", "The views satisfy the contract's isValidPhaseConfiguration, follow the current final view, "
+                + "and leave time for the DKG before the commit deadline. " + MembersChecked()),
+        ],
+    };
+
+    private string MembersChecked() => request.Snapshot is not { Members.Count: > 0 } snapshot
+        ? "Members and keys were not checked."
+        : memberProblems.Count > 0 ? "The members failed the check; see the warning above."
+        : "Unless members have unstaked, every required role has a member with weight"
+            + (snapshot.BeaconHolders.Count > 0 ? ", and enough members hold a random beacon key." : ".");
+
+    private string ArgumentsOf(RecoveryEpoch epoch) =>
+        $"recoveryEpochCounter {(request.Counter is null ? "unknown (give --counter)" : $"{RecoveryCounter}")}, "
+        + FormattableString.Invariant($"startView {epoch.FirstView}, stakingEndView {epoch.StakingEndView}, ")
+        + FormattableString.Invariant($"endView {epoch.FinalView}, targetDuration {epoch.Seconds}")
+        + (request.KnowsTargetEnd ? FormattableString.Invariant($", targetEndTime {epoch.TargetEnd}.")
+            : ", targetEndTime unknown (give --target-end or --snapshot).");
+
+    /// <summary>
+    /// The flow-go command that generates the recovery arguments. Values that only the operator knows are capitalized
+    /// placeholders.
+    /// </summary>
+    private string CommandOf(RecoveryEpoch epoch) =>
+        $"util epochs efm-recover-tx-args --recovery-epoch-counter {(request.Counter is null ? "N" : RecoveryCounter)} "
+        + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
+        + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
+        + $"--collection-clusters {(request.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
+        + $"--root-chain-id {request.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
+        + "--config FILE --internal-priv-dir DIR";
+
+    private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
+    [
+        name, Short(deadlines.Earliest(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
+        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", Short(epoch.TargetEnd),
+    ];
+
+    private SheetPart Steps() =>
+        new("What are the steps?", $"{NodeScripts.Untried} Run it on {NodeScripts.Witness}. No step stops a node. "
+            + "Restart none to open its admin port: a consensus node without a random beacon key would exit.")
+        { Steps = [FetchTool, .. RateLimit(), .. Submission(), .. Afterwards()] };
+
+    private static SheetStep FetchTool => NodeScripts.FetchTool(Actor.Governance, "the consensus nodes' version",
+        "Get it before anything else: it generates the arguments.");
+
+    private static string Limiting(SimDuration shortest) => NodeScripts.Admin("set-config",
+        $$"""{"cruise-ctl-min-view-duration": "{{GoDuration.FormatFlag(shortest)}}"}""");
+
+    private IEnumerable<SheetStep> RateLimit()
+    {
+        if (forecast.Held is not { } held) yield break;
+        string offline = forecast.WithOneAway is { } away && away.Shortest < forecast.Steps[0]
+            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(away.Shortest)}, or the network falls "
+                + "behind schedule."
+            : "";
+        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - held.Fastest >= 0.1
+            ? FormattableString.Invariant($", and about {held.Fastest:0.0} with the timing config updated")
+            : "";
+        yield return new("Limit the block rate", Actor.Consensus,
+            $"Send the admin command set-config to every node, and again after any restart.{offline}",
+            Limiting(forecast.Steps[0]), FormattableString.Invariant(
+                $"The old and the new value. The rate is then at most {forecast.RateLimit:0.0} blocks/s{updated}."),
+            "Tell the coordinator that this node has no limit.");
+    }
+
+    private SheetStep WaitFor(FallbackState extended) => new("Wait for the extension", Actor.Coordinator,
+        $"It comes at view {Number(extended.View)}, at the earliest {When(extended.View)}.",
+        NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
+        "If the final view is higher, write this runbook again from a new snapshot.");
+
+    private IEnumerable<SheetStep> Submission()
+    {
+        // The arguments follow the final view, which the extension has yet to move.
+        if (request.IsMissed) yield return WaitFor(at);
+        yield return new("Find the members that have unstaked", Actor.Governance,
+            "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
+                + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
+                + "weight 0 to those whose next stake is below the minimum, so count them too. Joiners must wait for "
+                + "the epoch after the recovery epoch; tell their operators.", null, "No member has weight 0.",
+            "Add --exclude-node-ids ID for each such member whenever you generate arguments, and tell its operator to "
+                + "keep running until the recovery epoch has begun. Do not submit unless the others fill every "
+                + "cluster, and include two execution nodes, as many verification nodes as check each chunk, and 62% "
+                + "of the holders of a random beacon key.");
+        yield return new("Generate the arguments", Actor.Governance,
+            (request.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
+                + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
+                + "without TLS, give --insecure instead of its key.",
+            CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
+            "Do not submit. If a cluster lacks internal nodes, exclude partner collection nodes. In any other case, "
+                + "write this runbook again from a new snapshot.");
+        yield return new("Check the counter", Actor.Governance, "Read FlowEpoch.currentEpochCounter.", null,
+            $"It is {CurrentCounter}. Set {Overwrite} to false.",
+            $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
+        yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.", NodeScripts.State,
+            $"HEALTHY, with epoch phase 'fallback' and final view {Plain(at.FinalView)}.",
+            "If no node answers, write this runbook again from a new snapshot, and compare the arguments. After any "
+                + $"other answer, do not submit. If the final view is higher, go to '{IfMissed}'");
+        yield return new("Submit", Actor.Governance, "Send the transaction, and check a node once it is sealed.",
+            NodeScripts.State, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
+                + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}.",
+            $"Go to '{IfRejected}'");
+    }
+
+    private IEnumerable<SheetStep> Afterwards()
+    {
+        long ahead = recovery.AheadOfSchedule(at);
+        if (ahead != 0)
+        {
+            yield return new("Update the timing config", Actor.Governance,
+                $"Once the phase is committed, submit update_epoch_timing_config.cdc with {TimingOf(recovery)}. If the "
+                    + "config now has another duration, keep that one.", null,
+                $"It is sealed before view {Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}.",
+                "Submit it again. Without it, later epochs get target end times "
+                    + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}.");
+        }
+
+        if (forecast.Held is not { Lowered: [var first, ..] }) yield break;
+        string values = string.Join(", then ", forecast.Steps.Skip(1).Select(GoDuration.FormatFlag));
+        yield return new("Lift the limit", Actor.Consensus,
+            $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
+                + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
+                + $"{(request.HasClock ? "around " : "")}{Short(first)}.", Limiting(forecast.Steps[1]),
+            "The block rate stays at its target.", "Send no lower value until it is back there.");
+    }
+
+    private string TimingOf(RecoveryEpoch epoch) =>
+        $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
+        + (request.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
+
+    /// <summary>The runbook's section on what to do if the epoch is extended again before the recovery.</summary>
+    private SheetPart Missed()
+    {
+        FallbackState extended = at.Extended;
+        string end = later.TargetEnd == recovery.TargetEnd ? "The target end stays the same, with a shorter epoch."
+            : "The original target end is then out of reach, so it moves by "
+                + $"{Words.Time(later.TargetEnd - recovery.TargetEnd)}.";
+        return new SheetPart(IfMissed, $"Nodes then reject the old startView. {end}")
+        {
+            Steps =
+            [
+                WaitFor(extended),
+                new("Generate new arguments", Actor.Governance,
+                    "First look for unstaked members once more. "
+                        + $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
+                        + $"{When(extended.LastToSubmit)}. For the timing config, use {TimingOf(later)}.",
+                    CommandOf(later), ArgumentsOf(later), "Do not submit. Write this runbook again."),
+            ],
+        };
+    }
+
+    /// <summary>
+    /// The runbook's section on a rejected recovery. recover_epoch.cdc calls recoverNewEpoch or recoverCurrentEpoch,
+    /// depending on the contract's counter.
+    /// </summary>
+    private SheetPart Rejected() => new(IfRejected,
+        "If the transaction failed, the contract is unchanged: fix the cause in its error, and submit again. If it was "
+            + "sealed, take these steps.")
+    {
+        Steps =
+        [
+            new("Confirm the rejection", Actor.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
+                NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
+                "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
+            new("Retry", Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
+                    + "missed deadline if the final view is "
+                    + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
+                    + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
+                NodeScripts.State, "Epoch phase 'committed'.", "Repeat these two steps."),
+        ],
+    };
+
+    private SheetPart Surge()
+    {
+        string target = FormattableString.Invariant($"{1 / at.Lengths.ViewTime.TotalSeconds:0.0#} blocks/s");
+        return new SheetPart("Does the block rate surge afterwards?",
+            (forecast.Unmoved.RunsAway, forecast.Moved.RunsAway) switch
+            {
+                (null, null) => FormattableString.Invariant(
+                    $"No. It peaks at {forecast.Unmoved.Fastest:0.0} blocks/s; the target is {target}."),
+                ({ } away, null) => $"Yes, unless you update the timing config: {Describe(forecast.Unmoved, away)} The "
+                    + $"target is {target}.",
+                (_, { } away) => $"Yes, because the network is behind schedule: {Describe(forecast.Moved, away)} The "
+                    + $"target is {target}.",
+            })
+        {
+            IsSimulated = true,
+            Table =
+            [
+                [
+                    "Minimum view duration", "Views/s while behind schedule", "with one consensus node offline",
+                    "Time to catch up one hour",
+                ],
+                .. forecast.Tried.Select(IReadOnlyList<string> (tried) =>
+                [
+                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
+                    FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
+                    tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
+                    forecast.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
+                ]),
+            ],
+        };
+    }
+
+    private SheetPart Inputs()
+    {
+        RecoverSources sources = request.Sources;
+        List<(string, string)> points = [];
+        if (sources.Read.Count > 0) points.Add(($"Read from {request.Snapshot?.File}", Joined(sources.Read)));
+        if (sources.Given.Count > 0)
+            points.Add(("Given as options", string.Join(", ", sources.Given)
+                + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
+        if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {request.Profile}", Joined(sources.Assumed)));
+        if (sources.Conflicts.Count > 0)
+            points.Add(("Conflicts with the profile",
+                $"The snapshot's values (first) apply: {Joined(sources.Conflicts)}"));
+        points.Add(("Deadlines", "They are rounded down and allow for a network that catches up at "
+            + FormattableString.Invariant($"{deadlines.HighestRate:0.0} views/s until it is on schedule. ")
+            + "The view is the limit; the time is an early estimate."));
+        return new SheetPart("What is this based on?", "") { Points = points };
+    }
+
+    private string Describe(Forecast forecast, (long From, long Until) away) =>
+        FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
+        + $"{From(away.From)}, for {(forecast.IsOver ? Words.Time(away.Until - away.From) : "two weeks or more")}.";
+
+    /// <summary>A view's earliest time, absolute and relative to the observation.</summary>
+    private string When(ulong view)
+    {
+        long time = deadlines.Earliest(view);
+        return request.HasClock ? $"on {Short(time)} UTC ({After(time)})" : After(time);
+    }
+
+    private string From(long time) => time <= request.RequestedAt ? "starting now" : $"starting {Short(time)}";
+
+    private string Short(long time) => request.HasClock
+        ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
+        : After(time);
+
+    /// <summary>Formats the time left, rounded down to the precision shown, so that a deadline is never late.</summary>
+    private string After(long time)
+    {
+        long seconds = time - request.RequestedAt;
+        long step = seconds switch { < 60 => 1, < 600 => 10, < 2 * 86_400 => 60, _ => 8_640 };
+        return $"in {Words.Time(seconds / step * step)}";
+    }
+
+    private static string Joined(IReadOnlyList<string> items) => string.Join("; ", items) + ".";
+
+    private static string Number(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Plain(ulong number) => number.ToString(CultureInfo.InvariantCulture);
+}

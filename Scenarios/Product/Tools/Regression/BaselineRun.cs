@@ -1,0 +1,114 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Workers;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>A run as stored in a baseline.</summary>
+/// <remarks>Values are rounded to the file's precision, so that they round-trip exactly.</remarks>
+/// <param name="Key">Scenario, set and seed.</param>
+/// <param name="InputHash">A hash of the run's inputs, independent of the build.</param>
+/// <param name="Digest">The digest of the whole trace.</param>
+/// <param name="Checkpoints">The first digits of the digest at every thousandth view.</param>
+/// <param name="Wrong">The run's <see cref="RunFailureCode"/> failure codes; usually none.</param>
+/// <param name="Figures">The measured values, by metric.</param>
+/// <param name="Plan">The parameters and scenario as text, used to describe edits.</param>
+internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
+    IReadOnlyList<string> Wrong, IReadOnlyDictionary<string, CensoredValue> Figures, IReadOnlyList<string> Plan)
+{
+    /// <summary>Whether the digest is in an earlier format and cannot be compared.</summary>
+    public bool IsDigestOld { get; init; }
+
+    /// <summary>The release that measured the run.</summary>
+    internal Version Release { get; init; } = StoredReading.Current;
+
+    /// <summary>The counts behind the rates that the scenario names.</summary>
+    internal IReadOnlyDictionary<string, RateCount>? Counts { get; init; }
+
+    /// <summary>Whether a halt lasted to the end of the run; null if that is not stored.</summary>
+    internal bool? EndsHalted { get; init; }
+
+    internal RateCount? CountOf(string rate) =>
+        Figures.ContainsKey(rate) && Counts is not null && Counts.TryGetValue(rate, out RateCount count) ? count : null;
+
+    /// <summary>The prefix of the <see cref="Plan"/> line that holds a hash of the scenario's YAML.</summary>
+    internal const string WrittenMark = "as written: ";
+
+    /// <summary>The plan line with the hash of the scenario's YAML; null if it is not stored.</summary>
+    internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
+
+    /// <summary>
+    /// Whether the run was generated from an <c>upgrade-study</c>; always false for a run read from a baseline file.
+    /// </summary>
+    internal bool BelongsToStudy => Planned?.Scenario.IsStudy is true;
+
+    /// <summary>The run as it is planned now; null for a line that was read from a file.</summary>
+    internal PlannedRun? Planned { get; private init; }
+
+    /// <summary>The symptoms for which a current run misses an expectation.</summary>
+    internal IReadOnlyList<RunSymptom> Unexpected { get; private init; } = [];
+
+    /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
+    private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
+        from metric in planned.Scenario.NamedMetrics.Where(namedMetric => PeriodMetrics.Find(namedMetric.Name) is not null)
+            .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
+        let value = run.Find(metric.Name)
+        where value is not null
+        select new MetricValue(metric.Name, value.Value.Value, value.Value.Censoring));
+
+    /// <summary>Creates the baseline entry of a completed run.</summary>
+    /// <param name="unmet">The expectations that the run does not meet, as a part of its set.</param>
+    internal static BaselineRun Of(
+        PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet) => new(
+        run.Key, Build.ShortOf(run.InputHash), record.Digest,
+        [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })],
+        [.. RunFailureCode.Words(run, record, unmet)],
+        ValuesOf(run, record.Measurement).Where(value => double.IsFinite(value.Value)).ToDictionary(value => value.Name,
+            value => value.Number with { Value = MetricToken.Rounded(value.Value) }), plan)
+        {
+            Planned = run,
+            Counts = record.Measurement.Counts,
+            EndsHalted = RunStalls.FindAll(record.Measurement).Any(stall => stall is { IsHalt: true, IsOpen: true }),
+            Unexpected = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(record.Measurement))
+            ? Symptoms.InSet(record.Measurement)
+            : [],
+        };
+
+    /// <summary>
+    /// Creates the baseline entry of a run that violated an invariant because more nodes were faulty than the protocol
+    /// tolerates.
+    /// </summary>
+    public static BaselineRun OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
+        run.Key, Build.ShortOf(run.InputHash),
+        failure.Digest!, [], [RunFailureCode.Broken], new Dictionary<string, CensoredValue>(), plan)
+    {
+        Planned = run,
+    };
+
+    /// <summary>Whether a planned run has this run's key or inputs.</summary>
+    public bool Matches(PlannedRun run) => run.Key == Key || HasInputsOf(run);
+
+    /// <summary>
+    /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
+    /// </summary>
+    internal bool HasInputsOf(BaselineRun now) => now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
+
+    /// <summary>Whether the run has the given <see cref="RunFailureCode"/> failure code.</summary>
+    public bool Is(string word) => Wrong.Contains(word);
+
+    /// <summary>Converts the run to a measurement for paired tests.</summary>
+    public Measurement As(string set) => new(Key with { Set = set },
+        [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Censoring))],
+        new DurationHistogram(), new ViewSeries(1, []))
+    {
+        Digest = Digest,
+        Counts = Counts,
+    };
+
+    private bool HasInputsOf(PlannedRun run) => run.InputHashesOfAllReleases.Any(asked => Build.ShortOf(asked) == InputHash);
+}

@@ -1,0 +1,244 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The baseline file format, readable and suited to git diffs: a row per run with the headline metrics, then a
+/// row per other metric with a column per seed.</summary>
+internal static class BaselineText
+{
+    private const string Family = "flowsim baseline ";
+    private const string Format = Family + "3";
+
+    /// <summary>Marks a digest that cannot be compared. A scenario keeps it until an <c>--accept</c> includes it.
+    /// </summary>
+    private const string OldMark = "1:";
+    private const string AcceptedMark = "accepted ";
+    private const string ScenarioMark = "scenario: ";
+    private const string SetMark = "set: ";
+    private const string ReleaseMark = "release: ";
+    private const string PlanMark = "plan: ";
+    private const string FilesMark = "files: ";
+    private const string TurnedMark = "turned: ";
+    private const string MetricsMark = "metrics: ";
+    private const string FigureHeading = "figure";
+    private static readonly string[] Before = ["seed", "asked", "digest", "wrong"];
+    private const string Checkpoints = "checkpoints";
+    private const string Restore = "restore the file from version control, or delete it and create a new one "
+        + "with --accept";
+
+    private static readonly HashSet<string> Main = MetricCatalogue.All.Where(metric => metric.IsHeadline)
+        .Select(metric => metric.Name).ToHashSet();
+
+    public static void Write(TextWriter text, Baseline baseline)
+    {
+        text.Write($"{Format}\n");
+        foreach (Acceptance acceptance in baseline.Accepted)
+            text.Write($"{AcceptedMark}{acceptance.Date:yyyy-MM-dd}: {acceptance.Why}\n");
+        text.Write($"{FilesMark}{baseline.Files}\n");
+        foreach (string line in baseline.Turned) text.Write($"{TurnedMark}{line}\n");
+        foreach (IGrouping<(string Scenario, string Set), BaselineRun> block in
+            baseline.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)))
+        {
+            text.Write($"\n{ScenarioMark}{block.Key.Scenario}\n{SetMark}{block.Key.Set}\n");
+            text.Write($"{ReleaseMark}{block.First().Release}\n");
+            foreach (string line in block.First().Plan) text.Write($"{PlanMark}{line}\n");
+            text.Write("\n");
+            Write(text, [.. block], baseline.Metrics);
+        }
+
+        text.Write($"\n{MetricsMark}{string.Join(' ', baseline.Metrics)}\n");
+    }
+
+    /// <summary>Parses a baseline file.</summary>
+    /// <exception cref="ScenarioException">The file is damaged or not a baseline.</exception>
+    public static Baseline Read(InputFile file)
+    {
+        List<Acceptance> accepted = [];
+        string[] metrics = [];
+        string files = "";
+        List<string> turned = [];
+        string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
+        bool isKnown = lines[0] is Format or BaselineMigration.First or BaselineMigration.UpTo0120;
+        if (lines[0].StartsWith(Family, StringComparison.Ordinal) && !isKnown)
+            throw new SourcePosition(file.Name, 1, 1).Error($"this baseline was written by another version of FlowSim "
+                + $"('{lines[0]}'); {Build.Name} reads '{Format}'. Update FlowSim");
+        BlockReader blocks = new();
+        for (int i = 0; i < lines.Length; i++)
+        {
+            string line = lines[i];
+            try
+            {
+                if (i == 0) Require(isKnown);
+                else if (After(AcceptedMark, line) is { } acceptance) accepted.Add(AcceptanceOf(acceptance));
+                else if (After(MetricsMark, line) is { } names) metrics = names.Split(' ');
+                else if (After(FilesMark, line) is { } hash) files = hash;
+                else if (After(TurnedMark, line) is { } verdict) turned.Add(verdict);
+                else if (After(ScenarioMark, line) is { } scenario) blocks.Scenario = scenario;
+                else if (After(SetMark, line) is { } set) blocks.Set = set;
+                else if (After(ReleaseMark, line) is { } release) blocks.Release = new Version(release);
+                else if (After(PlanMark, line) is { } plan) blocks.Add(plan);
+                else blocks.Take(line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+            }
+            catch (Exception wrong) when (wrong is FormatException or IndexOutOfRangeException or ArgumentException
+                or KeyNotFoundException or OverflowException)
+            {
+                throw new SourcePosition(file.Name, i + 1, 1).Error($"invalid line in the baseline file; {Restore}");
+            }
+        }
+
+        // The metrics line comes last, so its absence reveals truncation.
+        return metrics.Length > 0
+            ? BaselineMigration.Migrate(lines[0], new Baseline(accepted, files, turned, blocks.Runs, metrics))
+            : throw new SourcePosition(file.Name, lines.Length, 1).Error($"the baseline file is truncated; {Restore}");
+    }
+
+    private static string? After(string mark, string line) =>
+        line.StartsWith(mark, StringComparison.Ordinal) ? line[mark.Length..] : null;
+
+    private static Acceptance AcceptanceOf(string text)
+    {
+        string[] parts = text.Split(": ", 2);
+        return new Acceptance(DateOnly.ParseExact(parts[0], "yyyy-MM-dd", CultureInfo.InvariantCulture), parts[1]);
+    }
+
+    private static void Require(bool isSo)
+    {
+        if (!isSo) throw new FormatException();
+    }
+
+    private static void Write(TextWriter text, BaselineRun[] runs, IReadOnlyList<string> metrics)
+    {
+        string[] measured = [.. metrics.Where(metric => runs.Any(run => run.Figures.ContainsKey(metric)))];
+        string[] main = [.. measured.Where(Main.Contains)];
+        Write(text, [[.. Before, .. main, Checkpoints], .. runs.Select(run => (string[])[
+            run.Key.Seed.ToString(CultureInfo.InvariantCulture), run.InputHash,
+            (run.IsDigestOld ? OldMark : "") + run.Digest, Words(run.Wrong),
+            .. main.Select(metric => Figure(run, metric)),
+            Words(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}")))])]);
+        string[] others = [.. measured.Where(metric => !Main.Contains(metric))];
+        if (others.Length == 0) return;
+        text.Write("\n");
+        Write(text, [[FigureHeading, .. runs.Select(run => run.Key.Seed.ToString(CultureInfo.InvariantCulture))],
+            .. others.Select(metric => (string[])[metric, .. runs.Select(run => Figure(run, metric))]),
+            .. HaltRow(runs),
+            .. others.Where(RateMetrics.Has).Select(metric =>
+                (string[])[metric + CountToken.Suffix, .. runs.Select(run => CountToken.Format(run.CountOf(metric)))])]);
+    }
+
+    /// <summary>The row of <see cref="BaselineRun.EndsHalted"/>; none if no run has it.</summary>
+    private static IEnumerable<string[]> HaltRow(BaselineRun[] runs)
+    {
+        if (runs.All(run => run.EndsHalted is null)) return [];
+        IEnumerable<string> words =
+            runs.Select(run => run.EndsHalted switch { true => "1", false => "0", null => MetricToken.None });
+        return [[SafetyMeasure.HaltedAtEnd.Name, .. words]];
+    }
+
+    private static string Figure(BaselineRun run, string metric) =>
+        MetricToken.Format(run.Figures.TryGetValue(metric, out CensoredValue value) ? value : null);
+
+    private static string Words(IEnumerable<string> words) =>
+        string.Join(',', words) is { Length: > 0 } some ? some : MetricToken.None;
+
+    private static void Write(TextWriter text, string[][] rows)
+    {
+        int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
+        foreach (string[] row in rows)
+            text.Write(string.Join("  ", row.Select((word, i) => word.PadRight(widths[i]))).TrimEnd() + "\n");
+    }
+
+    /// <summary>Reads the runs of a baseline file by joining the two tables of each parameter set.</summary>
+    private sealed class BlockReader
+    {
+        private readonly List<BaselineRun> runs = [];
+        private readonly Dictionary<RunKey, Dictionary<string, CensoredValue>> figures = [];
+        private readonly Dictionary<RunKey, Dictionary<string, RateCount>> counts = [];
+        private readonly Dictionary<RunKey, bool?> halts = [];
+        private string[] header = [];
+        private List<string> plan = [];
+
+        public string Scenario { get; set; } = "";
+
+        public Version Release { get; set; } = StoredReading.Current;
+
+        public string Set
+        {
+            get;
+            set
+            {
+                field = value;
+                plan = [];
+            }
+        } = "";
+
+        public IReadOnlyList<BaselineRun> Runs =>
+            [.. runs.Select(run => run with { EndsHalted = halts.GetValueOrDefault(run.Key) })];
+
+        public void Add(string line) => plan.Add(line);
+
+        public void Take(string[] words)
+        {
+            if (words.Length == 0) header = [];
+            else if (header.Length == 0) TakeHeader(words);
+            else if (words.Length != header.Length) throw new FormatException();
+            else if (header[0] is FigureHeading) TakeFigure(words);
+            else TakeRun(words);
+        }
+
+        private void TakeHeader(string[] words)
+        {
+            Require(words[0] is FigureHeading || words.AsSpan().StartsWith(Before));
+            header = words;
+        }
+
+        private void TakeFigure(string[] words)
+        {
+            for (int i = 1; i < words.Length; i++)
+            {
+                RunKey key = KeyOf(header[i]);
+                if (words[0] == SafetyMeasure.HaltedAtEnd.Name)
+                    halts.Add(key, MetricToken.Parse(words[i]) is { } flag ? flag.Value > 0 : null);
+                else if (CountToken.RateOf(words[0]) is not { } rate) Add(figures[key], words[0], words[i]);
+                else if (CountToken.Parse(words[i]) is { } count) counts[key].Add(rate, count);
+            }
+        }
+
+        private void TakeRun(string[] words)
+        {
+            Dictionary<string, CensoredValue> measured = [];
+            for (int i = Before.Length; i < words.Length - 1; i++) Add(measured, header[i], words[i]);
+            RunKey key = KeyOf(words[0]);
+            figures.Add(key, measured);
+            counts.Add(key, []);
+            string[] wrong = List(words[3]);
+            foreach (string word in wrong) RunFailureCode.Sentence(word);
+            string? old = After(OldMark, words[2]);
+            runs.Add(new BaselineRun(key, words[1], old ?? words[2], [.. List(words[^1]).Select(CheckpointOf)], wrong,
+                measured, plan)
+            {
+                IsDigestOld = old is not null,
+                Release = Release,
+                Counts = counts[key],
+            });
+        }
+
+        private RunKey KeyOf(string seed) =>
+            new(Scenario, Set, ulong.Parse(seed, NumberStyles.None, CultureInfo.InvariantCulture));
+
+        private static void Add(Dictionary<string, CensoredValue> figures, string metric, string word)
+        {
+            if (MetricToken.Parse(word) is { } value) figures.Add(metric, value);
+        }
+
+        private static string[] List(string word) => word is MetricToken.None ? [] : word.Split(',');
+
+        private static Checkpoint CheckpointOf(string word)
+        {
+            string[] parts = word.Split(':');
+            return new Checkpoint(new View(ulong.Parse(parts[0], CultureInfo.InvariantCulture)), parts[1]);
+        }
+    }
+}

@@ -1,0 +1,165 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The paired tests of a check: each metric of each changed set against the baseline.</summary>
+/// <remarks>
+/// The tests share one family-wise error rate, so that a large file raises no extra false alarms. The primary metrics
+/// get most of that rate, as in <c>compare</c>. As there, the share of runs with a divergence has a family of its own.
+/// </remarks>
+internal sealed class ChangeTests
+{
+    private const string Baseline = "baseline";
+    private const string Current = "tonight";
+
+    private readonly ChangedMetric[] judged, divergedRuns;
+
+    /// <summary>Tests the metrics of all changed sets.</summary>
+    /// <param name="runs">The runs, compared with the baseline.</param>
+    /// <param name="criteria">The comparison criteria, by scenario.</param>
+    public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
+    {
+        Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
+            .OrderByDescending(candidate => candidate.IsPrimary)];
+        HypothesisFamily family = new([.. pairs.Select(pair => (Differences[])[pair.Differences])],
+            pairs.Count(pair => pair.IsPrimary));
+        divergedRuns = DivergedRuns(runs, criteria);
+        judged = [.. pairs.Where(pair => pair.IsBeyondMargin)
+            .Select(pair => Find(divergedRuns, pair.Key, pair.Metric) ?? pair.Judge(family))];
+        var places = MetricCatalogue.WithPeriods.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
+        Moved =
+        [
+            .. judged.Where(change => places.ContainsKey(change.Metric)).OrderByDescending(change => change.IsPrimary)
+                .ThenByDescending(change => (change.VerdictKind is VerdictKind.Worse, change.IsLikelyLoss))
+                .ThenBy(change => PlaceOf(change.VerdictKind))
+                .ThenByDescending(change => change.Metric.IsWindowMetric)
+                .ThenByDescending(change => change.Metric.IsHeadline)
+                .ThenBy(change => places[change.Metric]),
+        ];
+    }
+
+    /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
+    public IReadOnlyList<ChangedMetric> Moved { get; }
+
+    /// <summary>
+    /// For each parameter set with a changed run, the runs that are in both the baseline and the scenario file.
+    /// </summary>
+    public static IEnumerable<ComparedRun[]> ChangedSets(IEnumerable<ComparedRun> runs) => runs
+        .Where(run => run is { Before: not null, Now: not null }).GroupBy(run => (run.Key.Scenario, run.Key.Set))
+        .Where(set => set.Any(run => !run.IsUnchanged)).Select(set => set.ToArray());
+
+    /// <summary>A metric's paired test in the given run's set; null if the change is within the margin.</summary>
+    public ChangedMetric? Find(RunKey run, MetricDefinition metric) =>
+        Find(judged, run, metric) ?? Find(divergedRuns, run, metric);
+
+    public static int PlaceOf(VerdictKind verdict) => verdict switch
+    {
+        VerdictKind.Worse => 0,
+        VerdictKind.Differs => 1,
+        VerdictKind.Better => 2,
+        VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.NotMeasured or VerdictKind.Identical or VerdictKind.Equivalent => 3,
+        _ => throw new InvalidOperationException($"{verdict} has no place"),
+    };
+
+    private static ChangedMetric? Find(ChangedMetric[] tests, RunKey run, MetricDefinition metric) =>
+        Array.Find(tests, change => (change.Scenario, change.Set, change.Metric) == (run.Scenario, run.Set, metric));
+
+    private static ChangedMetric[] DivergedRuns(
+        IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
+    {
+        MetricDefinition share = RateMetrics.DivergedRun;
+        Pairs[] pairs =
+        [
+            .. from set in ChangedSets(runs)
+               let ownCriteria = criteria[set[0].Key.Scenario]
+               let sides = Sides(set, DivergedRun.AddedTo)
+               let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, ownCriteria, longer: 0)
+               where paired is not null
+               select paired with { IsPrimary = ownCriteria.IsPrimary(share.Name) },
+        ];
+        HypothesisFamily family = new([[.. pairs.Select(pair => pair.Differences)]], decisive: 1);
+        return [.. pairs.Where(pair => pair.IsBeyondMargin).Select(pair => pair.Judge(family))];
+    }
+
+    /// <param name="completed">Adds a derived metric to one side of a pair.</param>
+    private static (SetSample Before, SetSample Now) Sides(
+        ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> completed)
+    {
+        return (Side(Baseline, run => run.Before!), Side(Current, run => run.Now!));
+
+        // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
+        SetSample Side(string name, Func<ComparedRun, BaselineRun> line) => new(name, [.. set.Select(run =>
+            completed(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
+    }
+
+    private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
+    {
+        (SetSample before, SetSample now) = Sides(set, SafetyMeasure.WithHalt);
+        int longer = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, 0) is { Differences: var waits }
+            ? StallGuard.Longer(waits)
+            : 0;
+        Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
+            .Where(metric => metric != HealthObserver.Symptoms
+                || criteria.Decides.Contains(metric.Name))
+            .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
+        // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
+        // first one that the baseline contains.
+        MetricDefinition?[] ofUpgrade = !set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name) ? [] :
+        [
+            First(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
+            First(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
+        ];
+        return pairs.Select(pair => pair with
+        {
+            IsPrimary = ofUpgrade.Contains(pair.Metric)
+                || criteria.Decides.Contains(pair.Metric.Name),
+        });
+
+        MetricDefinition? First(params MetricDefinition[] metrics) =>
+            Array.Find(metrics, metric => pairs.Any(pair => pair.Metric == metric));
+    }
+
+    /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
+    private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
+        Estimate Now, Differences Differences, int Longer)
+    {
+        public bool IsPrimary { get; init; }
+
+        private (Estimate Before, Estimate Now)? Absolute { get; init; }
+
+        /// <summary>Whether the change exceeds the equivalence margin, or the value's censoring changed.</summary>
+        public bool IsBeyondMargin => Now.Censoring != Before.Censoring
+            || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
+
+        public static Pairs? Of(
+            RunKey set, SetSample before, SetSample now, MetricDefinition metric, Criteria criteria, int longer)
+        {
+            if (SetEstimate.Of(before, metric) is not { Estimate: { } was } then
+                || SetEstimate.Of(now, metric) is not { Estimate: { } value } current) return null;
+            Criterion criterion = criteria.Get(metric);
+            var differences = Differences.Of(
+                now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(was.Value));
+            return differences.Typical is null
+                ? null
+                : new Pairs(set, metric, criterion, was, value, differences, longer)
+                {
+                    Absolute = then.Absolute is { } absolute ? (absolute, current.Absolute!) : null,
+                };
+        }
+
+        public ChangedMetric Judge(HypothesisFamily family)
+        {
+            (VerdictKind verdict, int? seeds) = Differences.Unpaired > 0
+                ? (VerdictKind.Incomplete, null)
+                : family.Verdict(Differences, Criterion);
+            return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
+                Differences.Margin, StallGuard.Reserved(verdict, Metric, Longer),
+                seeds is { } all ? Math.Max(1, all - Differences.Sample!.N - Differences.EmptySeeds) : null)
+            { IsPrimary = IsPrimary, Absolute = Absolute };
+        }
+    }
+}

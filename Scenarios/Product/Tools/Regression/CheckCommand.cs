@@ -1,0 +1,373 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Threading;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Replaying;
+using FlowSim.Scenarios.Running;
+using FlowSim.Scenarios.Workers;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The options specific to <c>flowsim check</c>.</summary>
+/// <param name="Accept">The reason for accepting the current results as the baseline; null to accept nothing.</param>
+/// <param name="NewSeeds">The number of additional, date-derived seeds per set.</param>
+/// <param name="Budget">The wall-clock limit; null for none.</param>
+/// <param name="Date">The date of the check.</param>
+internal sealed record CheckOptions(string? Accept, int NewSeeds, TimeSpan? Budget, DateOnly Date);
+
+/// <summary>The <c>check</c> command: simulates a file's runs and compares each with the baseline.</summary>
+/// <remarks>Only what needs attention goes to stderr, so a passing cron job sends no mail.</remarks>
+/// <param name="run">What to simulate, and where results are stored.</param>
+/// <param name="output">Receives progress, and the verdict if nothing changed.</param>
+/// <param name="error">Receives the changes.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
+internal sealed class CheckCommand(
+    RunOptions run, CheckOptions options, TextWriter output, TextWriter error, int? columns)
+{
+    /// <summary>Limits the edits shown, so that a rewritten file is not listed in full.</summary>
+    private const int MaxEdits = 12;
+
+    private readonly TextWriter error = TextWriter.Synchronized(error);
+
+    /// <summary>Runs the check.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">The input is invalid; nothing was written.</exception>
+    public int Run(CancellationToken cancel)
+    {
+        CheckFiles.Delete(run);
+        // A selected condition shares the baseline of its whole scenario, so both must judge it alike.
+        var file = ScenarioFile.Load(run.File, run.Selection);
+        string path = Baseline.PathOf(run.File);
+        ReportPlace.Reserve(run.Out, run.File,
+            [CheckFiles.Json, CheckFiles.Xml, CheckFiles.Markdown, ReportPlace.Accepted]);
+        // The baseline is FlowSim's if it can be read, whatever an editor has done to it.
+        if (options.Accept is not null) NewFile.ValidateInput(path, option: null);
+        Baseline baseline = File.Exists(path)
+            ? BaselineText.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)))
+            : Baseline.None;
+        using var budget = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        if (options.Budget is { } max) budget.CancelAfter(max);
+        CurrentResults current = new(file, run, baseline, output, error, columns);
+        int code = current.Make(budget.Token);
+        NewSeeds seeds = new(file, run, current.AsBaseline, output, error, columns);
+        int tried = code <= ExitCode.ExpectationMissed && options.NewSeeds > 0
+            ? seeds.Try(options.Date, options.NewSeeds, budget.Token)
+            : ExitCode.Ok;
+        bool isCut = ((int[])[code, tried]).Contains(ExitCode.Interrupted);
+        bool isInterrupted = isCut && cancel.IsCancellationRequested;
+        if (isInterrupted && code is ExitCode.Interrupted) return ExitCode.Interrupted;
+        if (isCut && !isInterrupted)
+            error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
+
+        Check check = Judged(current.Compared(options.Date, baseline) with
+        {
+            Found = seeds.Found,
+            NewRuns = seeds.Runs,
+            Unfinished = seeds.Unfinished,
+            Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
+            Unjudged = code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent
+                ? Incomplete.InternalError
+                : code > ExitCode.ExpectationMissed ? Incomplete.RunsMissing : null,
+        });
+        string? folder = ResultsFolder.Find(run.Out, run.File);
+        if (isInterrupted)
+        {
+            // Save the history even when interrupted: runs that halt are slow to simulate, so dropping interrupted
+            // checks would undercount halts.
+            if (folder is not null && Saved(() => WithHistory(check, file, current, folder)) is { } problem)
+                error.Write($"{problem}\n");
+            return ExitCode.Interrupted;
+        }
+
+        LastPassingBuild? lastPassing = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
+        AcceptedFile? before = folder is null ? null : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
+        byte[] text = file.Files.Pack().Root;
+        if (before is not null) check = check with { Edits = before.Edits(Path.GetFileName(run.File), text) };
+        if (lastPassing?.Older is { } older && check.RunToReplay is { } first)
+            check = check with { Beginning = BeginningOf(current.Planned(first.Key), first, older, cancel) };
+        // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
+        // are missing, as their median would be partial.
+        string? unsaved = folder is null || code > ExitCode.ExpectationMissed ? null
+            : Saved(() => check = WithHistory(check, file, current, folder));
+        foreach (string note in current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes)
+            .Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
+        if (!isCut && !check.IsUnchanged)
+            check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
+        Print(check, current.Notes);
+        if (check.Unjudged is null && options.Accept is { } why)
+            check = Judged(current.Compared(options.Date, Accept(path, current, check, why)) with
+            {
+                Found = seeds.Found,
+                NewRuns = seeds.Runs,
+                Unfinished = seeds.Unfinished,
+                Story = check.Story,
+                History = check.History,
+                HistoryNotes = check.HistoryNotes,
+            });
+        if (options.Accept is not null && check.IsUnchanged && check.Bounds.Any(bound => bound.FailsRun))
+            output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
+        unsaved = Saved(() =>
+        {
+            current.Keep(options.Date);
+            if (check is not { Unjudged: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
+            lastPassing?.Keep();
+            before?.Keep(text);
+        }) ?? unsaved;
+        if (unsaved is not null && check.IsUnchanged) check = check with { Unjudged = unsaved };
+        else if (unsaved is not null) error.Write($"{unsaved}\n");
+        check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
+        if (check.Unjudged is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
+        return code is ExitCode.Inconsistent || tried is ExitCode.Inconsistent ? ExitCode.Inconsistent
+            : check.Unjudged is not null ? ExitCode.InputOutputFailure
+            : check.IsUnchanged ? ExitCode.Ok
+            : ExitCode.ExpectationMissed;
+
+        // A check cannot pass with unfinished new seeds, even after --accept.
+        Check Judged(Check candidate) => candidate.IsUnchanged && tried > ExitCode.ExpectationMissed
+            ? candidate with { Unjudged = Incomplete.SeedsMissing }
+            : candidate;
+    }
+
+    /// <summary>Adds a check to the history in the scenario file's results folder.</summary>
+    private Check WithHistory(Check check, ScenarioFile file, CurrentResults current, string folder)
+    {
+        PlannedRun[][] scenarios = [.. current.Chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray())];
+        IReadOnlyList<BaselineRun> results = current.AsBaseline.Runs;
+        HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
+        PastChecks past = new(history.Add(check.Date,
+            [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]));
+        ScenarioHistory[] pools = [.. scenarios.Select(planned => new ScenarioHistory(planned, past))];
+        return check with
+        {
+            History = pools,
+            HistoryNotes = [.. history.Notes, .. history.IsNew ? NewHistory(check, folder) : [],
+                .. pools.SelectMany(pool => pool.Notes)],
+        };
+    }
+
+    /// <summary>
+    /// Advice on copying the old history, for a check that starts a new history because the scenario file may have
+    /// moved.
+    /// </summary>
+    private IEnumerable<string> NewHistory(Check check, string folder)
+    {
+        string own = Path.Combine(folder, HistoryFolder.Name);
+        (string Folder, string Owner)[] others = [.. ReportPlace.Namesakes(run.Out, run.File)
+            .Select(entry => entry with { Folder = Path.Combine(entry.Folder, HistoryFolder.Name) })
+            .Where(entry => Directory.Exists(entry.Folder))];
+        if (others is [.., var (other, owner)])
+            yield return $"a new history starts in {own}. If {run.File} was moved from {owner}, copy the files of "
+                + $"{other} there to keep that history";
+        else if (check.Baseline.Runs.Count > 0 && options.NewSeeds > 0)
+            yield return $"a new history starts in {own}. If {run.File} or the results folder was moved or renamed, "
+                + "copy the files of the old history folder there to keep that history";
+    }
+
+    /// <summary>Saves state for later checks.</summary>
+    /// <returns>The error message; null on success.</returns>
+    private string? Saved(Action write)
+    {
+        try
+        {
+            write();
+            return null;
+        }
+        catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
+        {
+            return $"{run.Out}: the check could not be saved ({InputFile.Reason(failed, run.Out, run.Out)})";
+        }
+    }
+
+    private IReadOnlyList<string> BeginningOf(
+        PlannedRun first, ComparedRun compared, OlderBuild older, CancellationToken cancel)
+    {
+        if (compared.Before!.IsDigestOld) return [$"{first.Name}: the baseline's build is too old to compare traces"];
+        try
+        {
+            return FirstDifference.Of(run.File, first, older, cancel) is { } difference
+                ? [$"{first.Name}: {difference}", .. difference.Story(run.File, older, cancel)]
+                : [$"{first.Name}: the build of the last passing check agrees, so FlowSim is not the cause"];
+        }
+        catch (Exception unreported) when (unreported is ScenarioException or WorkFailedException)
+        {
+            return [unreported.Message];
+        }
+    }
+
+    private Baseline Accept(string path, CurrentResults current, Check check, string why)
+    {
+        Baseline accepted = current.ScopeIn(check.Baseline).Accepting(current.AsBaseline, new(options.Date, why));
+        NewFile.Overwrite(path, stream =>
+        {
+            using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
+            BaselineText.Write(text, accepted);
+        });
+        output.Write($"\naccepted: {path} has the current results; commit it\n");
+        return accepted;
+    }
+
+    private void Print(Check check, IEnumerable<string> notes)
+    {
+        string answer = $"{CheckText.Answer(check)}\n";
+        foreach (string line in check.Searches) output.Write($"{line}\n");
+        string[] bounds = [.. CheckText.Bounds(check)];
+        if (bounds.Length > 0) output.Write("\nBounds:\n");
+        foreach (string line in bounds) output.Write($"  {line}\n");
+        if (check.IsUnchanged)
+        {
+            foreach (string line in NewSeedText.Terminal(check)) output.Write($"{line}\n");
+            output.Write($"\n{answer}");
+            return;
+        }
+
+        bool isSameFile = !notes.Any();
+        TextWriter told = options.Accept is null || check.Found.Count > 0 ? error : output;
+        told.Write($"\n{run.File}: {answer}");
+        foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
+            told.Write($"  {line}\n");
+        foreach (string edit in check.Edits.Take(MaxEdits)) told.Write($"  {edit}\n");
+        foreach (string note in notes) told.Write($"{note}\n");
+        if (CheckText.Moved(check) is { } moved)
+        {
+            told.Write("\nMetrics that changed by more than their margin:\n");
+            moved.WriteText(told);
+        }
+
+        foreach (string line in check.Missed.Concat(check.Found).Select(note => note.Line).Concat(check.Turned))
+            told.Write($"{line}\n");
+        foreach (string line in NewSeedText.Terminal(check)) told.Write($"{line}\n");
+        if (check.Story is { } story) told.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
+        if (options.Accept is not null || check is not { Unjudged: null, HasChanged: true }) return;
+        told.Write("\n");
+        foreach (string line in check.Beginning) told.Write($"{line}\n");
+        if (check.Beginning.Count == 0 && CheckText.WhereItBegins(check) is { } command)
+            told.Write((isSameFile && check.First is { HostChange: null } && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown)
+                ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
+                : "") + $"To find the first difference: {command}\n");
+        told.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");
+    }
+}
+
+/// <summary>A copy of the scenario file from the last passing check, used to list later edits.</summary>
+internal sealed class AcceptedFile(string path)
+{
+    public void Keep(byte[] text) => NewFile.Replace(path, stream => stream.Write(text));
+
+    /// <summary>Describes each changed line, ignoring comments; empty if no copy was saved.</summary>
+    /// <param name="text">The file's current content.</param>
+    public IReadOnlyList<string> Edits(string name, byte[] text) =>
+        File.Exists(path) ? [.. Between(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
+
+    /// <summary>A line diff based on the longest common subsequence.</summary>
+    private static IEnumerable<string> Between(
+        string name, (int Number, string Text)[] old, (int Number, string Text)[] now)
+    {
+        Queue<string> gone = [];
+        Queue<(int Number, string Text)> came = [];
+        int index = 0;
+        string[] older = [.. old.Select(line => line.Text)], newer = [.. now.Select(line => line.Text)];
+        foreach (string marked in LineDifference.Compare(older, newer))
+        {
+            if (marked[0] is '-') gone.Enqueue(marked[2..]);
+            else if (marked[0] is '+') came.Enqueue(now[index++]);
+            else foreach (string edit in Describe(now[index++].Number)) yield return edit;
+        }
+
+        foreach (string edit in Describe(now.Length == 0 ? 1 : now[^1].Number)) yield return edit;
+
+        IEnumerable<string> Describe(int next)
+        {
+            while (came.TryDequeue(out (int Number, string Text) line))
+                yield return Invariant($"{name}:{line.Number} is now '{line.Text}'")
+                    + (gone.TryDequeue(out string? before) ? $" (was '{before}')" : "");
+            while (gone.TryDequeue(out string? before))
+                yield return Invariant($"{name}:{next}: removed '{before}'");
+        }
+    }
+
+    private static (int Number, string Text)[] Lines(byte[] text) =>
+    [
+        .. Encoding.UTF8.GetString(text).ReplaceLineEndings("\n").Split('\n')
+            .Select((line, i) => (Number: i + 1, Text: line.Split(" #")[0].Trim()))
+            .Where(line => line.Text.Length > 0 && line.Text[0] != '#'),
+    ];
+}
+
+/// <summary>A copy of the build that ran the last passing check, so that a failing check can find where its traces
+/// first differ.</summary>
+/// <param name="folder">Contains the copy, in a subfolder named after the build id.</param>
+internal sealed class LastPassingBuild(string folder)
+{
+    private const string Name = Build.Executable;
+
+    private static readonly string Own = Build.Id;
+
+    /// <summary>The saved build, if it differs from the running one; otherwise null.</summary>
+    public OlderBuild? Older => (
+        from kept in Kept
+        where !HasName(kept, Own)
+        from file in (string[])[$"{Name}.dll", Name]
+        let program = Path.GetFullPath(Path.Combine(kept, file))
+        where File.Exists(program)
+        select new OlderBuild(kept, program)).FirstOrDefault();
+
+    /// <summary>The folders of complete copies, which are named by their build.</summary>
+    private string[] Kept => !Directory.Exists(folder) ? [] :
+    [
+        .. Directory.EnumerateDirectories(folder).Order(StringComparer.Ordinal)
+            .Where(kept => Signatures.IsStored(Path.Combine(kept, Name))),
+    ];
+
+    /// <summary>Replaces the saved build with the running one.</summary>
+    public void Keep()
+    {
+        // Save nothing if FlowSim is used as a library: the host program has different files.
+        if (!Build.IsRunning) return;
+        string place = Path.Combine(folder, Own);
+        if (Directory.Exists(place)) return;
+        string[] before = Kept;
+        string copy = NewFile.Beside(place);
+        Directory.CreateDirectory(copy);
+        try
+        {
+            // A native AOT build is a single file.
+            if (!RuntimeFeature.IsDynamicCodeSupported) File.Copy(Environment.ProcessPath!, Path.Combine(copy, Name));
+            else CopyFiles(copy);
+            Directory.Move(copy, place);
+            foreach (string older in before) Directory.Delete(older, recursive: true);
+        }
+        catch (IOException) when (Directory.Exists(place))
+        {
+            // A concurrent check of this file saved the build first.
+        }
+        finally
+        {
+            if (Directory.Exists(copy)) Directory.Delete(copy, recursive: true);
+        }
+    }
+
+    /// <summary>Copies the files listed in deps.json, since the program's folder may contain unrelated files.</summary>
+    private static void CopyFiles(string copy)
+    {
+        string list = $"{Name}.deps.json";
+        using JsonDocument needs = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(AppContext.BaseDirectory, list)));
+        string[] libraries =
+        [
+            .. from target in needs.RootElement.GetProperty("targets").EnumerateObject()
+               from library in target.Value.EnumerateObject()
+               from kind in library.Value.EnumerateObject()
+               where kind.Name is "runtime" or "native"
+               from file in kind.Value.EnumerateObject()
+               select Path.GetFileName(file.Name),
+        ];
+        foreach (string file in libraries.Where(file => File.Exists(Path.Combine(AppContext.BaseDirectory, file)))
+            .Concat([list, $"{Name}.runtimeconfig.json"]).Distinct())
+            File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(copy, file));
+    }
+
+    private static bool HasName(string path, string name) => Path.GetFileName(path) == name;
+}

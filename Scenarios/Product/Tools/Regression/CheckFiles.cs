@@ -1,0 +1,140 @@
+using System.Text;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The report files of a check, for CI systems and other tools.</summary>
+internal static class CheckFiles
+{
+    public const string Json = "check.json";
+
+    /// <summary>JUnit XML, for test viewers.</summary>
+    public const string Xml = "check.xml";
+
+    /// <summary>The Markdown report, for a CI job summary.</summary>
+    public const string Markdown = "check.md";
+
+    /// <summary>Deletes the previous check's files, so that they are not mistaken for current ones if this check
+    /// aborts.</summary>
+    internal static void Delete(RunOptions run) => ResultsFolder.Remove(run.Out, run.File, Json, Xml, Markdown);
+
+    /// <summary>Writes the reports into the scenario file's results folder.</summary>
+    /// <returns>The check, changed from passed to incomplete if a file could not be written.</returns>
+    internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> report)
+    {
+        ResultsFolder folder = new(run.Out, report, hasFigures: false);
+        page.News = CheckSummary.ValuesOf(check);
+        // Write the HTML report first, so that the other files can report its absence.
+        if (!page.IsEmpty) folder.Write(check.File, page);
+        check = Checked();
+        folder.Write(check.File, Json, stream => CheckJson.Write(stream, check));
+        folder.Write(check.File, Xml, stream => CheckXml.Write(stream, check));
+        folder.Write(check.File, Markdown, stream => stream.Write(Encoding.UTF8.GetBytes(CheckMarkdown.Text(check))));
+        return Checked();
+
+        Check Checked() =>
+            folder.HasFailed && check.IsUnchanged ? check with { Unjudged = Incomplete.ReportsMissing } : check;
+    }
+}
+
+/// <summary>The check's result for one parameter set, which CI tools show as a test case.</summary>
+/// <param name="Lines">The differences from the baseline, most important first; empty if there are none.</param>
+internal sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<string> Lines)
+{
+    /// <summary>Limits the metrics listed per set; check.json has all of them.</summary>
+    private const int MaxFigures = 12;
+
+    /// <summary>All sets, in the order of the plan.</summary>
+    public static IReadOnlyList<CheckedSet> List(Check check)
+    {
+        ILookup<(string, string), ChangedMetric> moved = check.Moved.ToLookup(change => (change.Scenario, change.Set));
+        ILookup<(string, string), RunNote> missed = check.Missed.ToLookup(note => (note.Run.Scenario, note.Run.Set));
+        return
+        [
+            .. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)).Select(set =>
+                new CheckedSet(set.Key.Scenario, set.Key.Set,
+                [
+                    .. CheckText.Changes(check, [.. set], hasSafety: true), .. CheckText.Unexpected([.. set]),
+                    .. CheckText.Violated(check.Bounds.Where(bound => bound.Matches(set.Key.Scenario, set.Key.Set))),
+                    .. check.Story is { } story && set.Any(run => run.Key == story.Run)
+                        ? story.LinesAtWidth(null)
+                        : [],
+                    .. set.Contains(check.RunToReplay) ? check.Beginning : [],
+                    .. moved[set.Key].Where((change, i) => change.IsPrimary || i < MaxFigures).Select(CheckText.Moved),
+                    .. missed[set.Key].Select(note => note.Line),
+                    .. check.TurnedByScenario?[set.Key.Scenario] ?? [],
+                ])),
+        ];
+    }
+}
+
+/// <summary>A check as Markdown, for a CI job summary.</summary>
+internal static class CheckMarkdown
+{
+    /// <summary>The summary's size limit. GitHub drops one above 1 MiB, and other job steps add to it.</summary>
+    public const int MaxBytes = 900_000;
+
+    private const int MostMoved = 100;
+
+    /// <summary>Formats a check, most important lines first, because long text is truncated.</summary>
+    public static string Text(Check check)
+    {
+        StringBuilder text = new();
+        int bytes = 0, left = 0;
+        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check))
+            .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(
+            List("Findings, accepted or not:",
+                check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.Line(entry.Finding)}"))))
+        {
+            int more = Encoding.UTF8.GetByteCount(line) + 1;
+            if (left > 0 || bytes + more > MaxBytes)
+            {
+                left++;
+                continue;
+            }
+
+            bytes += more;
+            text.Append(line).Append('\n');
+        }
+
+        if (left > 0) text.Append(CultureInfo.InvariantCulture, $"\n{left} more lines: see {CheckFiles.Json}.\n");
+        return text.ToString();
+    }
+
+    private static IEnumerable<string> Lines(Check check)
+    {
+        yield return "### " + Quote.Markdown($"{Path.GetFileName(check.File)}: {CheckText.Answer(check)}");
+        if (check.Unjudged is { } why) yield return $"\n**{Quote.Markdown(Incomplete.Text(why))}**";
+        foreach (string line in List("", check.Failed.Select(note => note.Line))) yield return line;
+        if (check.IsUnchanged) yield break;
+        foreach (string line in List("", CheckText.Changes(check))) yield return line;
+        foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
+        foreach (string line in List("Failures with new seeds:", check.Found.Select(note => note.Line)))
+            yield return line;
+        if (check.Story is { } story)
+            yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.LinesAtWidth(null))}";
+        if (check.Beginning.Count > 0)
+            yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
+        else if (CheckText.WhereItBegins(check) is { } command)
+            yield return $"\nTo find the first difference: {Quote.Markdown(command, MarkdownPlace.Code)}";
+        foreach (string line in List("Reversed verdicts:", check.Turned)) yield return line;
+        if (check is { Unjudged: null, HasChanged: true })
+            yield return "\nTo accept the change: "
+                + Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code);
+        if (CheckText.Moved(check, MostMoved) is { } moved)
+        {
+            yield return "\nMetrics that changed by more than their margin:\n";
+            using StringWriter table = new();
+            moved.WriteMarkdown(table);
+            foreach (string line in table.ToString().TrimEnd().Split('\n')) yield return line;
+        }
+
+        foreach (string line in List("Missed expectations:", check.Missed.Select(note => note.Line))) yield return line;
+    }
+
+    private static IEnumerable<string> List(string title, IEnumerable<string> lines) =>
+        lines.Select((line, i) => (i > 0 ? "" : title.Length > 0 ? $"\n{title}\n\n" : "\n")
+            + $"- {Quote.Markdown(line)}");
+}

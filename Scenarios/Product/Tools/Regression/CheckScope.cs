@@ -1,0 +1,96 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The scenarios of a baseline that a check answers for.</summary>
+/// <remarks>With <c>--tag</c>, these include the scenarios that were accepted with the tag. If the file alone decided,
+/// an edit could shrink a check unnoticed. Tags are stored as a plan line.</remarks>
+/// <param name="plan">All runs of the file.</param>
+internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> plan, Baseline baseline)
+{
+    public const string Mark = "tags: ";
+
+    private readonly ILookup<string, BaselineRun> accepted = baseline.Runs.ToLookup(run => run.Key.Origin.InFile);
+
+    private readonly ILookup<string, PlannedRun> planned = plan.ToLookup(run => run.Scenario.NameInFile);
+
+    private readonly Dictionary<string, PlannedRun?> successors = [];
+
+    /// <summary>The tag, unless <c>--scenario</c> narrows the check to one scenario.</summary>
+    private string? Tag => selection.Scenario is null ? selection.Tag : null;
+
+    /// <summary>The plan line with a run's tags.</summary>
+    public static string Line(PlannedRun run) => Line(run.Scenario.Tags);
+
+    /// <summary>The tags with which a run was accepted; null if they are not stored.</summary>
+    public static string[]? TagsOf(BaselineRun run) => run.Plan.FirstOrDefault(IsTags)?[Mark.Length..].Trim('[', ']')
+        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Whether the accepted runs of a scenario or model variant must still be among the checked ones.
+    /// </summary>
+    public bool Includes(string scenario)
+    {
+        if (selection.HasAllScenarios) return true;
+        string name = NameInFile(scenario);
+        if (Tag is null)
+            return ((string[])[scenario, name]).Contains(selection.Scenario);
+        if (Successor(name) is { } now) return selection.IsTagged(now.Scenario) || HadTag(name) is true;
+        // Without stored tags, any deleted scenario may have had the tag.
+        return HadTag(name) is not false;
+    }
+
+    /// <summary>The check's tag, if a scenario was accepted with it and is now in the file without it.</summary>
+    public string? LostTag(string scenario) => NameInFile(scenario) is var name && HadTag(name) is true
+        && Successor(name) is { } now && !selection.IsTagged(now.Scenario) ? Tag : null;
+
+    /// <summary>The baseline after <c>--accept</c>. A scenario that lost the tag was not simulated, so it keeps its
+    /// runs, for the checks that still select it.</summary>
+    public Baseline Accepting(Baseline current, Acceptance acceptance)
+    {
+        Baseline untagged = baseline with
+        {
+            Runs = [.. baseline.Runs.Select(run => LostTag(run.Key.Scenario) is { } tag ? Without(run, tag) : run)],
+        };
+        return untagged.With(current, scenario => Includes(scenario) && LostTag(scenario) is null, acceptance);
+    }
+
+    /// <summary>Notes on the checked scenarios whose tags differ from the accepted ones.</summary>
+    public IEnumerable<string> Notes()
+    {
+        foreach (IGrouping<string, BaselineRun> runs in accepted.Where(runs => Includes(runs.Key)))
+        {
+            if (Successor(runs.Key)?.Scenario is not { } now || !selection.IsTagged(now)) continue;
+            if (HadTag(runs.Key) is not true && Tag is not null)
+                yield return $"{now.NameInFile}: note: the baseline lacks its tag '{Tag}'; after --accept, losing the "
+                    + "tag fails this check";
+            foreach (string tag in (TagsOf(runs.First()) ?? []).Except(now.Tags))
+                yield return $"{now.NameInFile}: note: it lost the tag '{tag}', so 'check --tag {tag}' skips it, and "
+                    + "fails until this is accepted";
+        }
+    }
+
+    private static string NameInFile(string scenario) => ScenarioVariants.Parts(scenario).Scenario;
+
+    private static bool IsTags(string line) => line.StartsWith(Mark, StringComparison.Ordinal);
+
+    private static string Line(IEnumerable<string> tags) => $"{Mark}[{string.Join(", ", tags)}]";
+
+    private static BaselineRun Without(BaselineRun run, string tag) => run with
+    {
+        Plan = [.. run.Plan.Select(line =>
+            IsTags(line) ? Line(TagsOf(run)!.Except([tag])) : line)],
+    };
+
+    private bool? HadTag(string name) => accepted[name].Select(TagsOf).FirstOrDefault()?.Contains(Tag);
+
+    /// <summary>A run of the file's scenario with this name, or of a new scenario with the same inputs; null if the
+    /// scenario was deleted.</summary>
+    private PlannedRun? Successor(string name)
+    {
+        if (successors.TryGetValue(name, out PlannedRun? known)) return known;
+        return successors[name] = planned[name].FirstOrDefault() ?? planned.Where(runs => !accepted.Contains(runs.Key))
+            .SelectMany(runs => runs).OrderByDescending(run => selection.IsTagged(run.Scenario))
+            .FirstOrDefault(run => accepted[name].Take(1).Any(first =>
+                first.Key.Seed == run.Spec.Seed && first.Matches(run)));
+    }
+}

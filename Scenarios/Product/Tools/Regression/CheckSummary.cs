@@ -1,0 +1,161 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The check's summary at the top of the HTML report: the verdict and the largest changes.</summary>
+internal static class CheckSummary
+{
+    /// <summary>Limits the listed changes, to leave room for the plots.</summary>
+    private const int MaxLines = 4;
+
+    private const int MaxSentences = 3;
+
+    private const int MaxSets = 3;
+
+    private const int MaxPictures = 2;
+
+    public static PageNews ValuesOf(Check check)
+    {
+        (ScenarioName Scenario, string Text)[] wrong = [.. Safety(check).Concat(Wrong(check)).Concat(Windows(check))
+            .Take(MaxSentences)];
+        (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
+        ChangedMetric[] moved = [.. check.Moved.Where(change => change.Difference.Censoring is not CensoringKind.InPart)
+            .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric || change.VerdictKind is VerdictKind.Worse)
+            .DistinctBy(change => change.Metric.Name)];
+        string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
+        // Keep the headline short; the list of changes and the key numbers give the rest.
+        string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
+            : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
+        MetricHistory[] charts = [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
+        return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
+        {
+            Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MaxSentences))
+                .Concat(others.Take(MaxSentences - wrong.Length).Select(change => change.Text))
+                .Concat(moved.Skip(MaxPictures).Select(Line)).Take(MaxLines), .. check.Searches,
+                .. check.HistoryNotes.Take(1)],
+            Pictures = [.. moved.Take(MaxPictures).Select(change => Picture(check, change))],
+            Opens = (check.Safety.FirstOrDefault(change => change.IsRise)?.Run.Origin
+                ?? wrong.Concat(others).FirstOrDefault().Scenario)?.InFile,
+            Numbers = [.. Numbers(check)],
+            Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
+                .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
+            History = charts.Length > 0 ? new History(charts) : null,
+            NewSeeds = check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any() ? null
+                : new SeedPools(NewSeedText.Heading(check) ?? "",
+                    [.. NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint))],
+                    [.. NewSeedText.Pools(check).Select(pool =>
+                        new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]))],
+                    check.HistoryNotes),
+        };
+    }
+
+    private static IEnumerable<KeyNumber> Numbers(Check check)
+    {
+        int worse = check.Moved.Count(change => change.VerdictKind is VerdictKind.Worse);
+        int likely = check.Moved.Count(change => change.IsLikelyLoss);
+        int failed = check.Changed.Count(run => run.NewlyWrong.Any()) + check.Found.Count;
+        if (check.Safety is [var lead, ..])
+        {
+            yield return new KeyNumber(char.ToUpperInvariant(lead.Measure.Noun[0]) + lead.Measure.Noun[1..],
+                lead.Now.ToString(), $"{lead.Before} in the baseline")
+            { Tone = lead.IsRise ? Tone.Bad : Tone.Good };
+        }
+
+        yield return new KeyNumber("Runs that differ from the baseline",
+            Invariant($"{check.Changed.Count} of {check.Runs.Count}"),
+            Invariant($"{check.Runs.Count(run => run.Before is null)} new, ")
+                + Invariant($"{check.Runs.Count(run => run.Now is null)} removed"))
+        { Tone = check.IsUnchanged ? Tone.Good : Tone.Plain };
+        KeyNumber metrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
+            (likely > 0 ? Invariant($"{likely} likely worse; ") : "")
+                + Invariant($"{check.Moved.Count} changed by more than their margin"))
+        { Tone = worse > 0 ? Tone.Bad : Tone.Plain };
+        KeyNumber failures = new("Runs with a new failure", Invariant($"{failed}"),
+            "halts, forks and missed expectations")
+        { Tone = failed > 0 ? Tone.Bad : Tone.Plain };
+        int findings = NewSeedText.Findings(check.NewRuns).Count;
+        KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
+            "halts, divergence and missed expectations")
+        { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
+        // The summary has room for only three key numbers. If a safety change takes one, show only one of the next two.
+        if (check.Safety.Count == 0 || failed == 0) yield return metrics;
+        if (check.Safety.Count == 0 || failed > 0)
+            yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
+    }
+
+    /// <summary>
+    /// The changes in halts, incorrect seals and divergence, except the first, which is in the headline.
+    /// </summary>
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Safety(Check check) => check.Safety
+        .DistinctBy(change => (change.Measure, change.IsRise)).Union(check.Safety).Skip(1)
+        .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
+
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Windows(Check check) => check.Changed
+        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run))).Where(entry => entry.Text is not null)
+        .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
+
+    /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Wrong(Check check) => check.Changed
+        .SelectMany(run => run.NewlyWrong, (run, word) => (Run: run, Word: word))
+        .GroupBy(entry => (Scenario: entry.Run.Key.Origin, entry.Word), entry => entry.Run)
+        .OrderBy(runs => RunFailureCode.IsMissed(runs.Key.Word))
+        .Select(runs => (runs.Key.Scenario, $"{NameOf([.. runs])}: "
+            + CheckText.Wrong(runs.Key.Word, runs.Count())))
+        .Concat(check.Found.Select(note => (note.Run.Origin, note.Line)));
+
+    /// <summary>
+    /// A line per scenario on its changes other than new failures, then a line on where a trace first differs from the
+    /// older build's.
+    /// </summary>
+    private static IEnumerable<(ScenarioName Scenario, string Text)> Otherwise(Check check) => check.Changed
+        .Where(run => run.HasParted || !run.NewlyWrong.Any())
+        .GroupBy(run => run.Key.Origin).Select(changed =>
+        {
+            HashSet<RunKey> sets = [.. changed.Select(run => run.Key with { Seed = 0 })];
+            ComparedRun[] all = [.. check.Runs.Where(run => sets.Contains(run.Key with { Seed = 0 }))];
+            return (changed.Key, $"{NameOf([.. changed])}: {CheckText.Changes(check, all, hasSafety: false).First()}");
+        })
+        .Concat(check.Beginning.Take(1).Select(line => (check.RunToReplay!.Key.Origin, line)));
+
+    /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
+    private static IEnumerable<string> InFile(Check check) => !check.HasChanged ? []
+        : check.Edits.Count > 0 ? check.Edits
+        : check.Changed.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
+            .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
+
+    private static string Line(ChangedMetric moved) => $"{moved.Verdict}: "
+        + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
+
+    /// <summary>A plot of a changed metric, with a dot per run.</summary>
+    private static BeforeAfterChart Picture(Check check, ChangedMetric moved)
+    {
+        ComparedRun[] runs = [.. check.Runs.Where(run => run is { Before: not null, Now: not null }
+            && run.Key.Scenario == moved.Scenario
+            && run.Key.Set == moved.Set)];
+        string scenario = check.Runs.All(run => run.Key.Scenario == moved.Scenario)
+            ? ""
+            : $"{moved.Scenario}, ";
+        return new BeforeAfterChart($"{moved.Verdict}: {PageNews.NameOf(moved.Metric)} "
+            + $"({scenario}set {moved.Set})", moved.Metric, ValuesOf(run => run.Before!), ValuesOf(run => run.Now!))
+        { Censoring = (moved.Before.Censoring, moved.Now.Censoring) };
+
+        double[] ValuesOf(Func<ComparedRun, BaselineRun> night) =>
+        [
+            .. from run in runs
+               where night(run).Figures.ContainsKey(moved.Metric.Name)
+               select night(run).Figures[moved.Metric.Name].Value,
+        ];
+    }
+
+    private static string NameOf(IReadOnlyList<ComparedRun> runs)
+    {
+        string[] sets = [.. runs.Select(run => run.Key.Set).Distinct()];
+        return $"{runs[0].Key.Scenario}, " + (sets.Length == 1 ? $"set {sets[0]}"
+            : sets.Length <= MaxSets ? $"sets {string.Join(", ", sets)}"
+            : Invariant($"{sets.Length} sets"));
+    }
+}

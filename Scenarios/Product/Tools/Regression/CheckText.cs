@@ -1,0 +1,346 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Output;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>Formats the result of a check as text.</summary>
+internal static class CheckText
+{
+    private const int MostMoved = 12;
+
+    private const int MaxLeading = 3;
+
+    /// <summary>The verdict in one sentence.</summary>
+    public static string Answer(Check check) => HaltSummary.Opening(check) + OfBaseline(check)
+        + string.Concat(Unexpected(check.Runs).Concat(Violated(check.Bounds)).Select(line => $"; {line}"))
+        + NewSeedText.Clause(check);
+
+    /// <summary>A line on the violations that leave some expectations unknown; none without any.</summary>
+    internal static string[] Violated(IEnumerable<CheckedBound> bounds) => bounds.Any(bound => bound.HasViolation)
+        ? ["the check fails, accepted or not, as a run that violated an invariant meets no expectation"]
+        : [];
+
+    /// <summary>A line for each bound in each set, the gravest verdicts first.</summary>
+    internal static IEnumerable<string> Bounds(Check check) =>
+        check.Bounds.OrderByDescending(bound => bound.Result.Verdict).Select(bound => bound.Line);
+
+    /// <summary>A line on the symptoms of some runs that miss an expectation; none without any.</summary>
+    internal static string[] Unexpected(IReadOnlyList<ComparedRun> runs) =>
+        Symptoms.Shared(runs.SelectMany(run => run.Now?.Unexpected ?? []), runs.Count) is [_, ..] all
+            ? [$"the check fails on unexpected symptoms, accepted or not: {SymptomText.Clauses(all)}"]
+            : [];
+
+    /// <summary>The most severe warnings about the current runs, and the number of further ones in check.md.</summary>
+    internal static IEnumerable<string> Warnings(Check check)
+    {
+        const int Most = 3;
+        string[] all = [.. check.Findings.Where(entry => entry.Finding.Severity is not FindingSeverity.Note)
+            .OrderBy(entry => entry.Finding.Severity).Select(entry => $"Warning in {entry.Scenario}: {Line(entry.Finding)}")];
+        return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
+    }
+
+    internal static string Line(ResultFinding finding) => $"{finding.Message} [{finding.Code}]";
+
+    private static string OfBaseline(Check check)
+    {
+        string baseline = Path.GetFileName(Baseline.PathOf(check.File));
+        if (check is { Unjudged: not null, Runs.Count: 0 }) return $"no run was compared with {baseline}";
+        if (!check.HasChanged && check.Found.Count == 0)
+            return (check.Unjudged is null ? "unchanged: " : "so far ")
+                + $"{Runs(check.Runs.Count, "")} {(check.Runs.Count == 1 ? "matches" : "match")} {baseline}"
+                + Known(check) + string.Concat(
+                    check.Rejudged.Select(line => $"; this build evaluates the same runs differently: {line}"));
+        if (check.Baseline.Runs.Count == 0)
+            return Invariant($"there is no {baseline} yet: {Runs(check.Runs.Count)} new");
+        string[] parts =
+        [
+            check.Changed.Count == 0 ? "" : Invariant($"{check.Changed.Count} of {Runs(check.Runs.Count, "")} ")
+                + $"{(check.Changed.Count == 1 ? "differs" : "differ")} from {baseline}",
+            check.Turned.Count == 0 ? "" : "a model variant reverses a verdict",
+            check.Found.Count == 0 ? "" : Invariant($"{Runs(check.Found.Count, "")} with new seeds failed"),
+        ];
+        return (check.Safety.Count == 0 ? "" : $"{Lead(check, MaxLeading)}; ")
+            + string.Join(", and ", parts.Where(part => part.Length > 0)) + Dropped(check) + Meaning(check);
+    }
+
+    /// <summary>The verdict's clause on accepted scenarios that the check no longer covers; empty for none.</summary>
+    private static string Dropped(Check check) => string.Concat(
+        from same in check.Runs.GroupBy(run => run.Key.Origin.InFile)
+            .Where(scenario => check.Unjudged is null && scenario.All(run => run.Now is null))
+            .GroupBy(scenario => scenario.First().LostTag, scenario => scenario.Key)
+        let names = same.Count() > MaxLeading ? Invariant($"{same.Count()} scenarios")
+            : Strings.Joined(same, "and")
+        let verb = same.Count() == 1 ? "is" : "are"
+        select same.Key is { } tag ? $"; {names} lost the tag '{tag}'" : $"; {names} {verb} no longer in the file");
+
+    /// <summary>
+    /// The headline: new forks and invariant violations, then the largest change in each safety measure.
+    /// </summary>
+    /// <param name="check">A check with at least one safety change.</param>
+    /// <param name="max">How many changes to name.</param>
+    internal static string Lead(Check check, int max)
+    {
+        bool isOneSet = check.Runs.DistinctBy(run => run.Key with { Seed = 0 }).Count() == 1;
+        bool isOneScenario = check.Runs.DistinctBy(run => run.Key.Scenario).Count() == 1;
+        SafetyChange[] told = [.. check.Safety.DistinctBy(change => (change.Measure, change.IsRise)).Take(max)];
+        string[] clauses =
+        [
+            .. Counted(check.Changed.SelectMany(run => run.NewlyWrong).Where(IsMostSevere))
+                .Select(wrong => Wrong(wrong.Word, wrong.Count)),
+            .. told.Select(change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
+                + $"set {change.Run.Set}") + change.Verdict),
+            .. check.Safety.Count - told.Length is > 0 and var more
+                ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
+                : (string[])[],
+            .. check.Changed.Any(run => CountedWindow.Change(run) is not null
+                && told.Any(change => change.Run with { Seed = 0 } == run.Key with { Seed = 0 }))
+                ? ["the divergence window changed too"]
+                : (string[])[],
+        ];
+        return string.Join("; ", clauses);
+    }
+
+    private static bool IsMostSevere(string word) => word is RunFailureCode.Broken or RunFailureCode.Forked;
+
+    /// <summary>The verdict's clause on what changed: new failures, or else metrics.</summary>
+    private static string Meaning(Check check)
+    {
+        ComparedRun[] changed = [.. check.Changed.Where(run => run is { Before: not null, Now: not null })];
+        if (changed.Length == 0) return "";
+        bool hasLead = check.Safety.Count > 0;
+        // Failures come first: a halted chain leaves few metrics to compare.
+        if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsMostSevere(word)) is { } wrong)
+            return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong)))}";
+        // If the headline already names a safety change, add only the other metrics that are significantly worse.
+        if (hasLead)
+            return Named(check.Moved.Except(check.Safety.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
+        int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
+            .Distinct().Count();
+        if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
+        if (check is { Moved.Count: 0, HasScreenedChanges: true })
+            return "; metrics of screened seeds are not compared, the report has the current risks";
+        if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
+        // A metric that moved in several sets is named once, with its gravest verdict.
+        ChangedMetric[] mostSevere = [.. check.Moved.GroupBy(change => change.Metric.Name)
+            .Select(sets => sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
+        // Improved metrics must not hide a likely loss or a primary metric without a verdict.
+        string open = Named(mostSevere.Where(IsOpenPrimary));
+        string worse = Named(mostSevere.Where(IsWorse))
+            + LikelyLosses(check.Moved.Where(change => mostSevere.Any(its => its.IsLikelyLoss && its.Metric == change.Metric)));
+        if (worse.Length > 0) return worse + open;
+        if (check.Moved.All(change => change.VerdictKind is VerdictKind.Undecided))
+            return "; the metric changes are inconclusive, add seeds to the file and its baseline";
+        IEnumerable<string> others = ((VerdictKind[])[VerdictKind.Better, VerdictKind.Differs])
+            .Select(verdict => Named(mostSevere.Where(change => change.VerdictKind == verdict)));
+        return others.Prepend(open).FirstOrDefault(clause => clause.Length > 0) ?? Named(mostSevere);
+
+        static bool IsWorse(ChangedMetric change) => change.VerdictKind is VerdictKind.Worse;
+
+        static bool IsOpen(ChangedMetric change) =>
+            change is { IsLikelyLoss: false, VerdictKind: VerdictKind.Undecided or VerdictKind.Incomplete };
+
+        static bool IsOpenPrimary(ChangedMetric change) => change.IsPrimary && IsOpen(change);
+    }
+
+    /// <summary>A clause per verdict that names its first metrics; empty for none.</summary>
+    private static string Named(IEnumerable<ChangedMetric> moved) => string.Concat(
+        from alike in moved.GroupBy(change => change.Verdict, change => change.Metric.DisplayName)
+        let metrics = alike.Distinct().ToArray()
+        select $"; {alike.Key}: {string.Join(", ", metrics.Take(MaxLeading))}"
+            + (metrics.Length > MaxLeading ? Invariant($" and {metrics.Length - MaxLeading} more") : ""));
+
+    /// <summary>
+    /// The clause on metrics that probably worsened; empty for none. For instance <c>; likely worse: p99 finality
+    /// latency (5.21 to 6.71 s)</c>.
+    /// </summary>
+    private static string LikelyLosses(IEnumerable<ChangedMetric> moved)
+    {
+        ChangedMetric[] losses = [.. moved.Where(change => change.IsLikelyLoss)
+            .OrderByDescending(change =>
+                (change.IsPrimary, change.Metric.IsHeadline, change.Metric.Unit is "s", change.InMargins))
+            .DistinctBy(change => change.Metric)];
+        return losses.Length == 0 ? "" : $"; {losses[0].Verdict}: "
+            + string.Join(", ", losses.Take(MaxLeading).Select(change =>
+                $"{change.Metric.DisplayName} ({PageNews.Change(change.Metric, change.Compared.Before, change.Compared.Now)})"))
+            + (losses.Length > MaxLeading ? Invariant($" and {losses.Length - MaxLeading} more") : "");
+    }
+
+    /// <summary>A line per set and kind of change; sets with a safety change first.</summary>
+    public static IEnumerable<string> Changes(Check check) => check.Safety.Select(change => change.Run)
+        .Concat(check.Changed.Select(run => run.Key)).Select(run => run with { Seed = 0 }).Distinct().SelectMany(set =>
+            Changes(check, [.. check.Runs.Where(run => run.Key with { Seed = 0 } == set)], hasSafety: true)
+                .Select(line => $"{set.Scenario}, set {set.Set}: {line}"));
+
+    /// <summary>Lists the failures that the baseline accepts, as a reminder.</summary>
+    private static string Known(Check check) => string.Concat(
+        Counted(check.Runs.Where(run => run.Now?.Unexpected is []).SelectMany(run => run.Now!.Wrong))
+            .Select(wrong => Invariant($"; accepted earlier: {RunFailureCode.Text(wrong.Word)} in {wrong.Count}")));
+
+    /// <summary>The table of metrics that changed by more than their margins; null if none did.</summary>
+    public static SummaryTable? Moved(Check check, int max = MostMoved)
+    {
+        if (check.Moved.Count == 0) return null;
+        string[][] primary = Rows(isPrimary: true), rows = [.. primary, .. Rows(isPrimary: false)];
+        // Always show all primary metrics, and some others.
+        max = Math.Max(max, primary.Length + max / 2);
+        string[] more = rows.Length > max ? [Invariant($"{rows.Length - max} more not shown")] : [];
+        return new SummaryTable("",
+            ["scenario", "set", "metric", "baseline", "current", ResultTables.Change, "verdict"],
+            [.. rows.Take(max)],
+            [
+                .. more,
+                "baseline, current: medians over seeds; paired change: the median of the differences per seed",
+                .. check.Moved.Any(change => change.Metric.CountsCases)
+                    ? (string[])["for failure counts, all are means per run"]
+                    : [],
+                .. check.Moved.Any(change => change.Metric.IsWindowMetric)
+                    ? (string[])["for metrics of the divergence window, all are means, with a 95% CI"]
+                    : [],
+                .. check.Moved.Any(change => change.IsLikelyLoss)
+                    ? (string[])["likely worse: the change is not significantly worse, but its CI excludes 0"]
+                    : [],
+                .. check.Moved.Any(change => change is { VerdictKind: VerdictKind.Undecided, IsLikelyLoss: false })
+                    ? (string[])["inconclusive: the change is not significant"]
+                    : [],
+                .. check.Moved.Any(change => change.MoreSeeds is not null)
+                    ? (string[])["+n: a verdict needs about n more seeds, in the scenario and in its baseline"]
+                    : [],
+            ]);
+
+        // Sets with identical changes share a row.
+        string[][] Rows(bool isPrimary) => [.. check.Moved.Where(change => change.IsPrimary == isPrimary).Select(RowOf)
+            .GroupBy(row => string.Join('\n', row.Where((_, i) => i != 1)))
+            .Select(alike => (string[])[alike.First()[0], string.Join(", ", alike.Select(row => row[1])),
+                .. alike.First()[2..]])];
+    }
+
+    internal static string Moved(ChangedMetric moved)
+    {
+        string[] row = RowOf(moved);
+        return $"{row[2]}: baseline {row[3]}, current {row[4]}, {ResultTables.Change} {row[5]}: {row[6]}";
+    }
+
+    /// <summary>The command that accepts the current results as the baseline.</summary>
+    public static string AcceptCommand(Check check) =>
+        $"{CommandHint.Executable} check {Quote.Argument(check.File)}{check.Options} --accept \"reason\"";
+
+    /// <summary>
+    /// The command that finds the first difference from an older build; null if no run with unedited inputs changed.
+    /// </summary>
+    public static string? WhereItBegins(Check check) => check.First is not { Key: var run } ? null
+        : Invariant($"{CommandHint.Executable} diff {Quote.Argument(check.File)} ")
+            + Invariant($"--scenario {Quote.Argument(run.Scenario)} ")
+            + Invariant($"--set {Quote.Argument(run.Set)} --seed {run.Seed} --older OLDER_BUILD");
+
+    /// <summary>Describes how the runs of a set changed.</summary>
+    /// <param name="hasSafety">Whether to begin with its changes in safety and in the divergence window.</param>
+    internal static IEnumerable<string> Changes(Check check, IReadOnlyList<ComparedRun> set, bool hasSafety)
+    {
+        if (hasSafety)
+        {
+            foreach (SafetyChange change in check.Safety.Where(safetyChange => set.Any(run => run.Key == safetyChange.Run)))
+                yield return change.Text;
+            if (set.Select(CountedWindow.Change).OfType<string>().FirstOrDefault() is { } window) yield return window;
+        }
+
+        int all = set.Count;
+        ComparedRun[] changed = [.. set.Where(run => !run.IsUnchanged)];
+        ComparedRun[] parted = [.. changed.Where(run => run.HasParted)];
+        if (parted.Length > 0)
+        {
+            DateOnly[] since = [.. parted.Where(run => check.Since.ContainsKey(run.Key))
+                .Select(run => check.Since[run.Key]).Where(date => date < check.Date)];
+            string first = parted.Min(run => run.PartedBefore?.Value) is { } view
+                ? Invariant($", first before view {view}")
+                : "";
+            yield return Invariant($"traces differ in {parted.Length} of {Runs(all, "")}{first}")
+                + (since.Length > 0 ? Invariant($", since {since.Min():yyyy-MM-dd}") : "");
+        }
+
+        ComparedRun[] recounted = [.. changed.Where(run => !run.HasParted && run.Recounted.Count > 0)];
+        if (recounted.Length > 0)
+        {
+            string[] metrics = [.. recounted.SelectMany(run => run.Recounted).Distinct()];
+            const int Shown = 8;
+            yield return Invariant($"metrics differ in {recounted.Length} of {Runs(all, "")} ")
+                + (recounted.Any(run => run.Before!.IsDigestOld)
+                    ? "(the baseline's digests are too old to compare traces): "
+                    : "with identical traces: ")
+                + string.Join(", ", metrics.Take(Shown))
+                + (metrics.Length > Shown ? Invariant($" and {metrics.Length - Shown} more") : "");
+        }
+
+        if (changed.FirstOrDefault(run => run.HasOtherInputs) is { } requested)
+            yield return PlanChange(requested.Before!.Plan, StoredPlanText.Comparable(requested.Now!, requested.Before));
+        foreach (HostChange rules in changed.Select(run => run.HostChange).OfType<HostChange>().Distinct())
+            yield return rules.Text;
+        if (changed.Any(run => run.IsCauseUnknown))
+            yield return "the baseline is from an earlier release, which expanded 'upgrade-study' differently; whether "
+                + "the study was also edited is unknown";
+        if (parted.Any(run => OldPlanning.HadOtherDefaults(run.Before!.Release)))
+            yield return "some defaults have changed since the baseline's release; the changelog lists them";
+        foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NewlyWrong)))
+            yield return Wrong(word, count) + (changed.All(run => run.Before is null) ? "" : ", not in the baseline");
+        foreach ((string word, int count) in Counted(changed.SelectMany(run => run.NoLongerWrong)))
+            yield return Invariant($"resolved in {Runs(count, "")}: {RunFailureCode.Text(word)}");
+        // Without a baseline every run is new, so do not repeat that for each set.
+        if (check.Baseline.Runs.Count > 0 && changed.Count(run => run.Before is null) is > 0 and { } added)
+            yield return Invariant($"{Runs(added)} new");
+        if (changed.Where(run => run.Now is null).ToArray() is [var dropped, ..] gone)
+            yield return $"{Runs(gone.Length)} no longer "
+                + (dropped.LostTag is { } tag ? $"checked: the scenario lost the tag '{tag}'" : "in the file");
+    }
+
+    /// <summary>Describes an edit of the scenario file by comparing the stored plans.</summary>
+    internal static string PlanChange(IReadOnlyList<string> before, IReadOnlyList<string> now)
+    {
+        string[] gone = [.. Words(before).Except(Words(now))];
+        string[] came = [.. Words(now).Except(Words(before))];
+        return (came.Length, gone.Length) switch
+        {
+            (0, 0) when !before.Any(IsHash) => "their inputs changed, in the file or in this release of FlowSim",
+            (0, 0) => "their inputs in the file changed",
+            (0, _) => $"removed from the file: {string.Join(", ", gone)}",
+            (_, 0) => $"added to the file: {string.Join(", ", came)}",
+            _ => $"the file has {string.Join(", ", came)} instead of {string.Join(", ", gone)}",
+        };
+
+        // Compare flags one by one. Skip calibration notes, which come from the profile and not from the file.
+        static IEnumerable<string> Words(IEnumerable<string> plan) => plan
+            .Where(line => !line.StartsWith("calibrated: ", StringComparison.Ordinal) && !IsHash(line)
+                && !line.StartsWith(CheckScope.Mark, StringComparison.Ordinal)
+                && !line.StartsWith(HostChange.Mark, StringComparison.Ordinal)
+                && !line.StartsWith(CountedWindow.Mark, StringComparison.Ordinal))
+            .SelectMany(line => line.StartsWith("--", StringComparison.Ordinal) ? line.Split(' ') : [line]);
+
+        static bool IsHash(string line) => line.StartsWith(BaselineRun.WrittenMark, StringComparison.Ordinal);
+    }
+
+    /// <summary>A failure and the number of runs that have it.</summary>
+    internal static string Wrong(string word, int runs) =>
+        Invariant($"{RunFailureCode.Text(word)} in {Runs(runs, "")}");
+
+    private static IEnumerable<(string Word, int Count)> Counted(IEnumerable<string> words) =>
+        words.CountBy(word => word).Select(word => (word.Key, word.Value));
+
+    private static string[] RowOf(ChangedMetric moved)
+    {
+        int decimals = moved.Metric.Decimals;
+        (Estimate before, Estimate now) = moved.Compared;
+        return
+        [
+            moved.Scenario, moved.Set, (moved.Absolute is null ? "" : "absolute ") + moved.Metric.Heading,
+            before.ToValueText(decimals), now.ToValueText(decimals),
+            moved.Metric.Reported(moved.Difference).ToSignedText(decimals),
+            moved.Verdict + (moved.MoreSeeds is { } more ? Invariant($" +{more}") : ""),
+        ];
+    }
+
+    private static string Runs(int count, string verb = "are") =>
+        Invariant($"{count} {(count == 1 ? "run" : "runs")} {(count == 1 && verb is "are" ? "is" : verb)}").TrimEnd();
+}

@@ -1,0 +1,89 @@
+using System.Text;
+using System.Xml;
+using System.Xml.Linq;
+using FlowSim.Analysis.Result;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>Writes a check as JUnit XML for GitHub Actions, GitLab and Jenkins: one test case per parameter set.
+/// </summary>
+internal static class CheckXml
+{
+    public static void Write(Stream stream, Check check)
+    {
+        string file = Path.GetFileName(check.File);
+        XElement[] suites =
+        [
+            .. check.Unjudged is { } why ? [Suite(file, [Case(file, "all runs", "error",
+                [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)])])] : (XElement[])[],
+            .. CheckedSet.List(check).GroupBy(set => set.Scenario).Select(scenario =>
+                Suite(scenario.Key, [.. scenario.Select(set => SetCase(check, set))])),
+            .. check.Found.Select(note => (note.Run.Scenario, Test: Case(note.Run.Scenario,
+                    FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}"), "failure", [note.Line])))
+                .Concat(check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
+                    .Select(run => (run.Scenario, run.Set))
+                    .Union(HaltSummary.Pooled(check).Select(halts => (halts.Scenario, halts.Set)))
+                    .Select(run => (run.Scenario, Test: NewSeedCase(check, run.Scenario, run.Set))))
+                .GroupBy(entry => entry.Scenario, entry => entry.Test)
+                .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario])),
+        ];
+        using var xml = XmlWriter.Create(stream, new XmlWriterSettings
+        {
+            Indent = true,
+            NewLineChars = "\n",
+            Encoding = new UTF8Encoding(false),
+        });
+        new XElement("testsuites", new XAttribute("name", Clean(file)), Counts(suites), suites).Save(xml);
+    }
+
+    private static XElement Suite(string name, XElement[] cases) =>
+        new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
+
+    /// <summary>
+    /// A JUnit test case. GitLab shows a failure's text but not its message attribute, so the text has every line.
+    /// </summary>
+    private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
+        "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
+        new XAttribute("time", 0),
+        lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
+            Clean(string.Join('\n', lines))));
+
+    /// <summary>The test case of a set, with its findings and the verdict on each bound as output.</summary>
+    private static XElement SetCase(Check check, CheckedSet set)
+    {
+        XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
+        string[] findings = [.. check.Findings.Where(entry => Matches(entry.Scenario, entry.Finding.Scope))
+            .Select(entry => CheckText.Line(entry.Finding)),
+            .. check.Bounds.Where(bound => bound.Matches(set.Scenario, set.Set)).Select(bound => bound.Text)];
+        if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
+        return test;
+
+        bool Matches(string scenario, FindingScope scope) =>
+            (scope.Condition is null ? scenario : $"{scenario}@{scope.Condition}", scope.Set ?? set.Set)
+                == (set.Scenario, set.Set);
+    }
+
+    /// <summary>A test case that always passes. Its output has the findings and pooled rates of a set's new seeds.
+    /// </summary>
+    private static XElement NewSeedCase(Check check, string scenario, string set)
+    {
+        XElement test = Case(scenario, $"{set}, new seeds", "failure", []);
+        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, scenario, set)))));
+        return test;
+    }
+
+    /// <summary>
+    /// The totals of the given tests. Some JUnit parsers require a time; it is 0, because records store no wall-clock
+    /// duration.
+    /// </summary>
+    private static XAttribute[] Counts(XElement[] within) =>
+    [
+        new("tests", within.Sum(element => element.DescendantsAndSelf("testcase").Count())),
+        new("failures", within.Sum(element => element.Descendants("failure").Count())),
+        new("errors", within.Sum(element => element.Descendants("error").Count())), new("time", 0),
+    ];
+
+    /// <summary>Replaces characters that XML forbids, which file names may contain, with spaces.</summary>
+    private static string Clean(string text) =>
+        string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : ' '));
+}

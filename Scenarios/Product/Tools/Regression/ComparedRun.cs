@@ -1,0 +1,112 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>One run, compared with the baseline.</summary>
+/// <param name="Before">The accepted result; null for a new run.</param>
+/// <param name="Now">The current result; null for a run that is no longer in the file, or lost the check's tag.</param>
+/// <param name="Recounted">Metrics whose values differ.</param>
+/// <param name="HasOtherInputs">Whether the run's inputs (parameters or scenario) were edited.</param>
+internal sealed record ComparedRun(
+    BaselineRun? Before, BaselineRun? Now, IReadOnlyList<string> Recounted, bool HasOtherInputs)
+{
+    /// <summary>
+    /// True if it is unknown whether an edit of the scenario file or a new FlowSim release changed the run. Releases
+    /// can expand the same <c>upgrade-study</c> into different runs, and old baselines have no hash of the YAML to
+    /// reveal an edit.
+    /// </summary>
+    internal bool IsCauseUnknown { get; init; }
+
+    /// <summary>The change in the code of the run's own rules; null for none.</summary>
+    internal HostChange? HostChange { get; init; }
+
+    /// <summary>The tag that selects the check's runs, if this run's scenario no longer has it.</summary>
+    internal string? LostTag { get; init; }
+
+    public RunKey Key => (Now ?? Before)!.Key;
+
+    /// <summary>Whether the trace digest differs from the baseline's.</summary>
+    public bool HasParted => Before is { IsDigestOld: false } && Now is not null && Before.Digest != Now.Digest;
+
+    /// <summary>Failures of this run that the baseline does not have.</summary>
+    public IEnumerable<string> NewlyWrong => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
+
+    /// <summary>Failures in the baseline that no longer occur.</summary>
+    public IEnumerable<string> NoLongerWrong =>
+        Before is null || Now is null ? [] : Before.Wrong.Where(word => !Now.Is(word));
+
+    /// <summary>Whether the run's failures differ from the accepted ones.</summary>
+    public bool IsOtherwiseWrong => NewlyWrong.Concat(NoLongerWrong).Any();
+
+    public bool IsUnchanged => Before is not null && Now is not null
+        && !HasParted && !IsOtherwiseWrong && Recounted.Count == 0;
+
+    /// <summary>The first checkpoint at which the traces differ; null if they agree at all checkpoints.</summary>
+    public View? PartedBefore => Before!.Checkpoints.Zip(Now!.Checkpoints)
+        .Where(pair => pair.First != pair.Second).Select(pair => (View?)pair.First.View).FirstOrDefault();
+
+    /// <summary>Pairs the current runs with the baseline's.</summary>
+    /// <remarks>
+    /// Runs are matched by name, even if their inputs changed. A run with a new name is matched against the removed
+    /// runs by its inputs or, since another build may hash inputs differently, by its digest.
+    /// </remarks>
+    /// <param name="current">The current results.</param>
+    /// <param name="requested">The keys of all planned runs, including those without a result.</param>
+    /// <param name="isMeant">Whether a scenario is selected. Runs of other scenarios do not count as removed.</param>
+    public static IReadOnlyList<ComparedRun> Pair(
+        Baseline baseline, Baseline current, IReadOnlySet<RunKey> requested, Predicate<string> isMeant)
+    {
+        Dictionary<RunKey, BaselineRun> byKey = baseline.Runs.ToDictionary(run => run.Key);
+        List<BaselineRun> gone = [.. baseline.Runs.Where(run => isMeant(run.Key.Scenario) && !requested.Contains(run.Key))];
+        HashSet<string> known = [.. baseline.Metrics];
+        bool isSameFile = baseline.Files == current.Files;
+        List<ComparedRun> compared = [];
+        foreach (BaselineRun now in current.Runs)
+        {
+            if (!byKey.TryGetValue(now.Key, out BaselineRun? before))
+            {
+                before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy && IsSameArm(run.Key, now.Key));
+                if (before is not null) gone.Remove(before);
+            }
+
+            string[] differing = before is null ? [] : Differing(before, now, known);
+            // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
+            // depends on the probabilities and runs of the scenario's conditions.
+            bool mayBeEdited = before is not null && !isSameFile
+                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name))
+                && !(before.Written is { } written && written == (now.Written ?? ""));
+            bool isUnknown = mayBeEdited && before!.Written is null && now.BelongsToStudy;
+            compared.Add(new ComparedRun(before, now, differing, mayBeEdited && !isUnknown)
+            {
+                IsCauseUnknown = isUnknown,
+                HostChange = HostChange.Between(before, now, mayBeEdited),
+            });
+        }
+
+        return [.. compared, .. gone.Select(run => new ComparedRun(run, null, [], HasOtherInputs: false))];
+    }
+
+    /// <summary>
+    /// Whether two sets of an upgrade study have the same strategy. Ignores the share of affected chunks at the end of
+    /// their names, which an edit may change.
+    /// </summary>
+    private static bool IsSameArm(RunKey key, RunKey other) => key.Scenario == other.Scenario
+        && ScenarioGrid.StoredStrategy(key.Set) is { } strategy
+        && strategy == ScenarioGrid.StoredStrategy(other.Set);
+
+    private static string[] Differing(BaselineRun before, BaselineRun now, HashSet<string> known) =>
+    [
+        .. before.Figures.Keys.Union(now.Figures.Keys.Where(known.Contains))
+            .Where(metric => before.Figures.TryGetValue(metric, out CensoredValue was)
+                != now.Figures.TryGetValue(metric, out CensoredValue value) || was != value)
+            // Naming a period, or no longer naming it, changes no run.
+            .Where(metric => !RunPeriods.Has(metric)
+                || (before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric)))
+            .Where(metric => !RedefinedMetrics.Has(metric, before, now)),
+    ];
+}

@@ -1,0 +1,41 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The counts behind a run's rate in a baseline or history: <c>2/5</c>, or <c>2/5+1?</c> if one more of the
+/// five cases may still have diverged.</summary>
+internal static class CountToken
+{
+    /// <summary>Follows the rate's name in the name of its counts.</summary>
+    public const string Suffix = "-counts";
+
+    private static readonly Regex Form = new(@"^([0-9]{1,6})/([0-9]{1,6})(?:\+([0-9]{1,6})\?)?$");
+
+    /// <summary>The rate whose counts have this name; null for any other name.</summary>
+    public static string? RateOf(string name) =>
+        name.EndsWith(Suffix, StringComparison.Ordinal) && RateMetrics.Has(name[..^Suffix.Length])
+            ? name[..^Suffix.Length]
+            : null;
+
+    public static string Format(RateCount? count) => count switch
+    {
+        null => MetricToken.None,
+        { Censored: 0 } exact => FormattableString.Invariant($"{exact.Events}/{exact.Total}"),
+        { } bound => FormattableString.Invariant($"{bound.Events}/{bound.Total}+{bound.Censored}?"),
+    };
+
+    /// <summary>Parses counts; null if they were not measured.</summary>
+    /// <exception cref="FormatException">The text is no count, or has more events than cases.</exception>
+    public static RateCount? Parse(string word)
+    {
+        if (word is MetricToken.None) return null;
+        Match match = Form.Match(word);
+        RateCount count = new(Number(1), Number(2), Number(3));
+        return match.Success && count.AtWorst.Events <= count.Total ? count : throw new FormatException();
+
+        int Number(int group) =>
+            match.Groups[group].Success ? int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture) : 0;
+    }
+}

@@ -1,0 +1,322 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The current results of a scenario file, which a check compares with the baseline.</summary>
+/// <param name="output">Receives progress.</param>
+/// <param name="error">Receives errors; must be synchronized.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
+internal sealed class CurrentResults(
+    ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
+{
+    private readonly Dictionary<RunKey, BaselineRun> made = [];
+    private readonly List<RunNote> missed = [];
+    private readonly List<CheckedBound> bounds = [];
+    private readonly List<(string Scenario, string Key, string Line)> turned = [];
+    private readonly List<string> searches = [];
+    private readonly Dictionary<string, string> written = [];
+    private readonly string files = HashOf(file.Files.Pack());
+    private IReadOnlyList<PlannedRun> plan = [];
+    private IReadOnlyList<PlannedRun> requested = [];
+    private CheckSnapshots? dates;
+
+    /// <summary>The HTML report; null before <see cref="Make"/>.</summary>
+    public PageReport? Page { get; private set; }
+
+    /// <summary>Runs that have no result.</summary>
+    public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
+
+    /// <summary>
+    /// The runs that the command line selects, without the extra runs for conditions and model variants.
+    /// </summary>
+    public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
+
+    /// <summary>The current results in baseline form.</summary>
+    public Baseline AsBaseline => new([], files, [.. turned.Select(entry => entry.Key)],
+        [.. requested.Where(planned => made.ContainsKey(planned.Key)).Select(planned => made[planned.Key])],
+        [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name)
+            .Where(metric => !Baseline.IsOnRequest(metric)
+                || made.Values.Any(run => run.Figures.ContainsKey(metric)))]);
+
+    /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
+    public IEnumerable<string> Notes => files == baseline.Files ? [] :
+        from scenario in requested.Where(planned => planned.Scenario.Variant is null).GroupBy(planned => planned.Scenario)
+        from note in PlanNotes.Describe(scenario)
+        select $"{scenario.Key.Name}: note: {note}";
+
+    /// <summary>
+    /// Warnings about commas in the scenario file that may be decimal commas. Unlike <c>Notes</c>, they are shown even
+    /// if the file is unchanged since the last acceptance.
+    /// </summary>
+    public IEnumerable<string> CommaNotes =>
+        from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
+        from note in scenario.CommaNotes
+        select $"{scenario.Name}: note: {note}";
+
+    /// <summary>The scenarios of a baseline that this check answers for.</summary>
+    public CheckScope ScopeIn(Baseline accepted) => new(run.Selection, plan, accepted);
+
+    public PlannedRun Planned(RunKey key) => requested.First(planned => planned.Key == key);
+
+    /// <summary>Simulates the runs that are not cached.</summary>
+    /// <returns>An <see cref="ExitCode"/>, which ignores halts and missed expectations of individual runs.</returns>
+    public int Make(CancellationToken cancel)
+    {
+        BaselineRun[] broken = [.. baseline.Runs.Where(line => line.Is(RunFailureCode.Broken))];
+        Batch batch = new(file, run, output, error, columns)
+        {
+            IsContinued = true,
+            PublishesFailures = true,
+            IsKnownToBreak = planned => broken.Any(line => line.Matches(planned)),
+        };
+        Page = batch.NewPage();
+        plan = batch.Plan;
+        Chosen = run.Selection.Filter(plan);
+        requested = [.. Chosen, .. ScenarioVariants.FindAll(Chosen, plan)];
+        foreach (ScenarioRuns on in batch.Simulate(Chosen, cancel))
+        {
+            dates = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
+            ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
+            foreach (ScenarioRuns runs in on.Others.Prepend(on)) Take(runs.OnlyRequested, unmet);
+            foreach (ScenarioRuns challenge in on.In([.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
+                KeepAcceptedMisses(challenge.Scenario);
+            if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
+            {
+                string name = on.Scenario.Name;
+                turned.AddRange(on.Judged.Challenged.Where(answer => answer.IsReversed).Select(answer =>
+                    (name, ReversalKey.Format(name, answer), SensitivityText.Turns(name, [answer]).Single())));
+            }
+
+            if (SavedSearch.Find(run.Out, file, on.Scenario) is { } search
+                && search.Runs.Any(planned => batch.Folder.Records.Has(planned.Id)))
+            {
+                Page.Add(Evaluator.Evaluate(search.In(batch.Folder.Records)), search);
+                searches.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
+                    + "the last 'tune' search");
+                continue;
+            }
+
+            Page.Add(Evaluator.Evaluate(on));
+            if (on.Scenario.Tune is not null) searches.Add(SavedSearch.Missing(run.Out, file, on.Scenario));
+        }
+
+        int code = batch.Finish();
+        Failed = batch.Failed;
+        foreach (FinishedRun done in batch.Broken)
+            made[done.Run.Key] = BaselineRun.OfBroken(done.Run, done.Failure!, PlanOf(done.Run));
+        return code;
+    }
+
+    /// <summary>Compares the current results with a baseline. Runs without a result are omitted.</summary>
+    public Check Compared(DateOnly date, Baseline accepted)
+    {
+        Baseline current = AsBaseline;
+        CheckScope scope = ScopeIn(accepted);
+        ComparedRun[] runs =
+        [
+            .. ComparedRun.Pair(accepted, current, requested.Select(planned => planned.Key).ToHashSet(), scope.Includes)
+                .Select(comparedRun => comparedRun.Now is null ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
+        ];
+        // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
+        ILookup<bool, string> turnedNow = turned
+            .Where(entry => !accepted.Turned.Contains(entry.Key))
+            .ToLookup(entry => IsUnchanged(entry.Scenario), entry => entry.Line);
+        BaselineRun[] parted = [.. runs.Where(comparedRun => comparedRun.HasParted).Select(comparedRun => comparedRun.Now!)];
+        HashSet<string> screened = new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
+        ChangeTests tests = new([.. runs.Where(comparedRun => !screened.Contains(comparedRun.Key.Scenario))],
+            requested.Select(planned => planned.Scenario).Distinct()
+                .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
+        ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
+        var check = new Check(run.File, date, accepted, runs, tests.Moved,
+            [.. runs.Where(comparedRun => comparedRun.NewlyWrong.Any()).SelectMany(comparedRun => notes[comparedRun.Key])
+                .DistinctBy(note => (note.Run.Scenario, note.Line))])
+        {
+            Bounds = bounds,
+            Since = dates?.Since(parted, date) ?? new Dictionary<RunKey, DateOnly>(),
+            Safety = SafetyChange.FindAll(runs, tests, screened),
+            Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
+                (result, finding) => (result.Scenario, finding))],
+            Searches = searches,
+            HasScreenedChanges = runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
+            Options = CommandHint.Options(run.Selection, run.Out),
+            Turned = [.. turnedNow[false]],
+            TurnedByScenario = turned.IntersectBy(turnedNow[false], entry => entry.Line)
+                .ToLookup(entry => entry.Scenario, entry => entry.Line),
+            Rejudged = [.. turnedNow[true]],
+        };
+        return check;
+
+        bool IsUnchanged(string scenario) => accepted.Files == current.Files
+            && runs.All(comparedRun => comparedRun.IsUnchanged || comparedRun.Key.Origin.InFile != scenario);
+    }
+
+    /// <summary>Saves the results for later checks. Partial results are not saved, since they would look complete.
+    /// </summary>
+    public void Keep(DateOnly date)
+    {
+        if (made.Count == requested.Count && run.Selection.HasAllScenarios) dates?.Keep(date, AsBaseline);
+    }
+
+    internal static string HashOf(PackedFiles files)
+    {
+        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(files.Root);
+        foreach ((string name, byte[] content) in files.Included.OrderBy(file => file.Key, StringComparer.Ordinal))
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(name));
+            hash.AppendData(content);
+        }
+
+        return Build.ShortOf(Convert.ToHexStringLower(hash.GetHashAndReset()));
+    }
+
+    /// <summary>
+    /// A run's plan lines, with a hash of its scenario's YAML. The hash distinguishes an edit of the scenario from a
+    /// build that plans it differently. It ignores comments and other scenarios.
+    /// </summary>
+    private IReadOnlyList<string> PlanOf(PlannedRun planned)
+    {
+        string name = planned.Scenario.NameInFile;
+        if (!written.TryGetValue(name, out string? hash))
+            written.Add(name, hash = HashOf(file.Files.Pack() with
+            {
+                Root = Encoding.UTF8.GetBytes(BlockText.Format(LoneScenario.Read(file.Files.Root, name))),
+            }));
+        return [.. PlanText.Describe(planned.Scenario.In(planned.Set), planned.Set), BaselineRun.WrittenMark + hash,
+            CheckScope.Line(planned), .. HostChange.Lines(planned)];
+    }
+
+    /// <summary>Adds the verdicts on a scenario's bounds, and returns the expectations that each run fails.</summary>
+    private ILookup<RunKey, Expectation> JudgeBounds(ScenarioRuns on)
+    {
+        List<(RunKey Run, Expectation Expectation)> unmet = [];
+        foreach (BoundResult bound in new BoundEvaluation(on).All)
+        {
+            Scenario variant = on.In([bound.Condition]).FirstOrDefault(on).Scenario;
+            bounds.Add(new CheckedBound(variant.Name, bound));
+            if (bound.Key is not BoundKey.Expect) continue;
+            Expectation expectation = variant.Expectations[bound.Entry];
+            unmet.AddRange(bound.Check.Failing.Select(check => (check.Key, expectation)));
+            missed.AddRange(
+                Expected.Lines(variant, bound).SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
+        }
+
+        return unmet.ToLookup(entry => entry.Run, entry => entry.Expectation);
+    }
+
+    /// <summary>Bounds judge a variant under <c>challenge</c> only if the command selects it. Any other check leaves
+    /// its accepted misses as they are, so that both can share a baseline.</summary>
+    private void KeepAcceptedMisses(Scenario challenge)
+    {
+        foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))
+        {
+            if (made.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
+                made[now.Key] = now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(RunFailureCode.IsMissed))] };
+        }
+    }
+
+    /// <summary>
+    /// Adds a scenario's runs to the current results. Every run with an upgrade gets the divergence-window metrics,
+    /// whether or not its scenario names one.
+    /// </summary>
+    private void Take(ScenarioRuns on, ILookup<RunKey, Expectation> unmet)
+    {
+        Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
+        RunCompletion completion = new(on.EvaluationPlan);
+        DivergenceWindow? window = on.EvaluationPlan.HasUpgrade ? on.EvaluationPlan.Window : null;
+        foreach ((PlannedRun planned, RunRecord record) in on.Completed.Select(completion.AddBaselineMetrics))
+        {
+            if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
+            {
+                string[] counted = window is null ? [] : [CountedWindow.Of(window, planned.EffectiveScenario).Line];
+                plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
+            }
+
+            made[planned.Key] = BaselineRun.Of(planned, record, lines, [.. unmet[planned.Key]]);
+        }
+    }
+}
+
+/// <summary>
+/// Snapshots of past checks, stored as baselines in the results folder. They show when each run last changed.
+/// </summary>
+/// <remarks>No file is written if the results equal the previous snapshot.</remarks>
+internal sealed class CheckSnapshots(string folder)
+{
+    private const string DateFormat = "yyyy-MM-dd";
+    private const string Ending = ".baseline";
+
+    public void Keep(DateOnly date, Baseline current)
+    {
+        using StringWriter text = new();
+        BaselineText.Write(text, current);
+        string written = text.ToString();
+        Directory.CreateDirectory(folder);
+        (DateOnly Night, string Path)[] kept = Until(date);
+        if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == written)
+            return;
+        NewFile.ReplaceText(PathOf(date), written);
+    }
+
+    /// <summary>For each run, the date since which it has had its current digest.</summary>
+    /// <param name="current">The date of the current check.</param>
+    public IReadOnlyDictionary<RunKey, DateOnly> Since(IEnumerable<BaselineRun> runs, DateOnly current)
+    {
+        Dictionary<RunKey, BaselineRun> open = runs.ToDictionary(run => run.Key);
+        Dictionary<RunKey, DateOnly> since = [];
+        foreach ((DateOnly date, string path) in Until(current).Reverse())
+        {
+            if (open.Count == 0) break;
+            foreach (BaselineRun then in RunsOf(path))
+            {
+                // If this snapshot lacks a run, keep looking for that run in older snapshots.
+                if (!open.TryGetValue(then.Key, out BaselineRun? now)) continue;
+                if (then.Digest == now.Digest) since[then.Key] = date;
+                else open.Remove(then.Key);
+            }
+        }
+
+        return since;
+    }
+
+    /// <summary>
+    /// The runs of a snapshot; empty if it is damaged or in an older format, which loses only change dates.
+    /// </summary>
+    public static IReadOnlyList<BaselineRun> RunsOf(string path)
+    {
+        try
+        {
+            return BaselineText.Read(InputFile.Read(path, path, said => new ScenarioException(said))).Runs;
+        }
+        catch (ScenarioException)
+        {
+            return [];
+        }
+    }
+
+    private (DateOnly Night, string Path)[] Until(DateOnly last) => !Directory.Exists(folder) ? [] :
+    [
+        .. Directory.EnumerateFiles(folder, $"*{Ending}").Select(path => (IsNight: DateOnly.TryParseExact(
+                Path.GetFileNameWithoutExtension(path), DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None,
+                out DateOnly date), Night: date, Path: path))
+            .Where(file => file.IsNight && file.Night <= last)
+            .Select(file => (file.Night, file.Path)).OrderBy(file => file.Night),
+    ];
+
+    private string PathOf(DateOnly date) =>
+        Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + Ending);
+}

@@ -1,0 +1,73 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>How many of a set's pooled runs halted.</summary>
+internal sealed record PooledHalts(string Scenario, string Set, int Count, int Runs)
+{
+    public string Text => Invariant($"{Count} of {Words.Count(Runs, "pooled run")} halted");
+}
+
+/// <summary>The halts with which a check's verdict opens, in every format.</summary>
+internal static class HaltSummary
+{
+    private const int MaxSets = 3;
+
+    /// <summary>The clauses on halts, each followed by a semicolon; empty without any.</summary>
+    public static string Opening(Check check) =>
+        string.Concat(WithFileSeeds(check).Concat(WithNewSeeds(check)).Select(clause => $"{clause}; "));
+
+    /// <summary>The sets whose pools have halts, the largest share first.</summary>
+    public static IEnumerable<PooledHalts> Pooled(Check check)
+    {
+        IEnumerable<PooledHalts> sets = check.History.SelectMany(scenario => scenario.Halts,
+            (scenario, rate) => new PooledHalts(scenario.Name, rate.Set, rate.Count, rate.Runs));
+        // If the history could not be saved, only the runs of this check are known.
+        if (check.History.Count == 0)
+        {
+            sets = check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set), run => run.Stored).Select(set =>
+                new PooledHalts(set.Key.Scenario, set.Key.Set, set.Count(run => run.Has(RunEvent.Halt)), set.Count()));
+        }
+
+        return sets.Where(set => set.Count > 0).OrderByDescending(set => (double)set.Count / set.Runs);
+    }
+
+    /// <summary>A clause for each of the first sets. Sets share their seeds, so their counts are never summed.
+    /// </summary>
+    private static IEnumerable<string> WithNewSeeds(Check check)
+    {
+        PooledHalts[] sets = [.. Pooled(check)];
+        RunKey[] all = [.. check.Runs.Where(run => run.Now is not null).Select(run => run.Key with { Seed = 0 })
+            .Distinct()];
+        bool isOneScenario = all.DistinctBy(set => set.Origin.InFile).Count() == 1;
+        foreach (PooledHalts set in sets.Take(MaxSets))
+        {
+            if (all.Length == 1) yield return set.Text;
+            else yield return $"{set.Text} in {(isOneScenario ? "" : $"{set.Scenario}, ")}set {set.Set}";
+        }
+
+        if (sets.Length > MaxSets)
+            yield return $"pooled runs halted in {Words.Count(sets.Length - MaxSets, "more set")}";
+    }
+
+    /// <summary>The count of halted runs, if any of them is new or cannot be accepted.</summary>
+    private static IEnumerable<string> WithFileSeeds(Check check)
+    {
+        // The comparison with the baseline then opens with these halts itself.
+        if (check.Safety is [{ IsRise: true, Measure.Metric: var first }, ..]
+            && (first == WindowMetrics.Halted || first == SafetyMeasure.HaltedAtEnd)) yield break;
+        ComparedRun[] runs = [.. check.Runs.Where(run => run.Now is not null)];
+        ComparedRun[] halted = [.. runs.Where(run => run.Now!.EndsHalted is true || HasUnexpectedHalt(run))];
+        if (halted.Any(run => HasUnexpectedHalt(run) || IsNew(run)))
+            yield return Invariant($"{halted.Length} of {Words.Count(runs.Length, "run")} ")
+                + "with the file's seeds halted";
+
+        static bool HasUnexpectedHalt(ComparedRun run) => run.Now!.Unexpected.Any(symptom => symptom.Kind is SymptomKind.Halt);
+
+        static bool IsNew(ComparedRun run) => !run.IsUnchanged && run.Before?.EndsHalted is not true;
+    }
+}

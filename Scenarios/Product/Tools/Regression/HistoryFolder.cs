@@ -1,0 +1,161 @@
+using System.Text.Encodings.Web;
+using System.Text.Json.Serialization;
+using System.Threading;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The history of a scenario file on disk. Each date has its own file, so a damaged file loses only one date.
+/// </summary>
+internal sealed partial class HistoryFolder(string folder)
+{
+    public const string Name = "history";
+
+    private const string DateFormat = "yyyy-MM-dd";
+
+    private static readonly EntryJson Json = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        NewLine = "\n",
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        AllowDuplicateProperties = false,
+    });
+
+    private readonly List<string> notes = [];
+
+    /// <summary>A line for each file that was skipped or replaced.</summary>
+    public IReadOnlyList<string> Notes => notes;
+
+    /// <summary>Whether <see cref="Add"/> found no history files.</summary>
+    public bool IsNew { get; private set; }
+
+    /// <summary>Adds scenarios to the entry of a date. An unreadable file is never overwritten.</summary>
+    /// <returns>All entries, by date.</returns>
+    /// <exception cref="IOException">The entry was not written; the previous content remains.</exception>
+    public IReadOnlyList<HistoryEntry> Add(DateOnly night, IReadOnlyList<HistoryEntry.Checked> scenarios)
+    {
+        Directory.CreateDirectory(folder);
+        using FileStream held = Lock();
+        NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
+        SortedDictionary<DateOnly, HistoryEntry> all = [];
+        bool mayWrite = true;
+        foreach (string path in Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal))
+        {
+            if (!DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
+                CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date)) continue;
+            (HistoryEntry? read, string? newer) = Read(path, date);
+            if (read is not null)
+            {
+                all.Add(date, read);
+            }
+            else if (newer is not null)
+            {
+                mayWrite &= date != night;
+                notes.Add($"{path} has the format {newer}, and this build reads {HistoryEntry.Current}: that night is "
+                    + $"left out{(date == night ? ", and this check is not saved" : "")}. Update FlowSim");
+            }
+            else
+            {
+                string restore = "repeat the check with --new-seeds and --night "
+                    + Path.GetFileNameWithoutExtension(path);
+                notes.Add(date != night ? $"{path} is damaged: its runs are left out. To restore them, {restore}"
+                    : $"{path} was damaged and was set aside as {SetAside(path)}; that night was simulated again"
+                        + (scenarios.Any(scenario => scenario.HasNewSeeds) ? ", and has the new seeds of this check"
+                            : $" without new seeds. To restore those, {restore}"));
+            }
+        }
+
+        IsNew = all.Count + notes.Count == 0;
+        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(entry => entry.AllChecks())
+            .OrderBy(scenario => scenario.Order).ToLookup(entry => entry.Scenario);
+        long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order).DefaultIfEmpty().Max() + 1;
+        all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
+        foreach (HistoryEntry.Checked entry in scenarios)
+            all[night] = all[night].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
+        if (mayWrite)
+            NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
+                stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));
+        return [.. all.Values];
+    }
+
+    /// <summary>Reads one date's history file.</summary>
+    /// <returns>The entry, or the format's name if that is newer than this build; neither if the file is damaged.
+    /// </returns>
+    private static (HistoryEntry? Entry, string? Newer) Read(string path, DateOnly date)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(
+                InputFile.Read(path, path, said => new ScenarioException(said), InputFile.MaxData).Text);
+            if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
+                return (null, format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
+                    && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None,
+                        CultureInfo.InvariantCulture, out uint version) && version > 1 ? format : null);
+            HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
+            return (entry.Night == date && IsValid(entry) ? entry : null, null);
+        }
+        catch (Exception wrong) when (wrong is ScenarioException or JsonException or InvalidOperationException
+            or KeyNotFoundException or FormatException)
+        {
+            return (null, null);
+        }
+    }
+
+    /// <summary>
+    /// Whether an entry is well formed. It may have only the seeds derived from its date, each once per set, so that
+    /// pooled seeds are distinct.
+    /// </summary>
+    /// <exception cref="FormatException">A value is not a number.</exception>
+    private static bool IsValid(HistoryEntry entry)
+    {
+        return Each(entry.Scenarios, candidate => candidate.Scenario, IsValidCheck)
+            && Each(entry.Superseded ?? [], candidate => (candidate.Scenario, candidate.Order), IsValidCheck);
+
+        bool IsValidCheck(HistoryEntry.Checked scenario) => scenario.Order is > 0 and < long.MaxValue - 1
+            && Each(scenario.Sets, set => set.Set, set => AreNumbers(set.Values)
+                && Each(set.NewSeeds, run => run.Seed, run =>
+                    AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count)
+                && Each([.. set.NewSeeds.Select(run => run.Seed), .. set.Unfinished ?? []], seed => seed,
+                    (ulong seed) => NewSeeds.IsDerivedFrom(entry.Night, seed)));
+
+        static bool Each<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
+            all.All(item => item is not null && isValid(item)) && all.DistinctBy(key).Count() == all.Count;
+
+        static bool AreNumbers(IReadOnlyDictionary<string, string> values) => values.All(value =>
+            value.Value is { } word && (CountToken.RateOf(value.Key) is not null ? CountToken.Parse(word) is not null
+                : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value)));
+    }
+
+    /// <summary>Renames a damaged file and returns its new name.</summary>
+    private static string SetAside(string path)
+    {
+        string aside = $"{path}.damaged";
+        while (Path.Exists(aside)) aside += "~";
+        File.Move(path, aside);
+        return Path.GetFileName(aside);
+    }
+
+    /// <summary>Waits for exclusive access to the folder. The lock is released if the process exits.</summary>
+    private FileStream Lock()
+    {
+        const int MostTries = 600;
+        string path = Path.Combine(folder, ".lock");
+        for (int tries = 1; ; tries++)
+        {
+            try
+            {
+                return new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            }
+            catch (IOException) when (tries < MostTries && File.Exists(path))
+            {
+                Thread.Sleep(100);
+            }
+        }
+    }
+
+    [JsonSerializable(typeof(HistoryEntry))]
+    private sealed partial class EntryJson : JsonSerializerContext;
+}

@@ -1,0 +1,262 @@
+using System.Threading;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>Simulates every set with seeds derived from the date.</summary>
+/// <remarks>These runs have no baseline. A seed is the date followed by a counter, so each run is reproducible.
+/// </remarks>
+/// <param name="current">
+/// The results with the file's seeds. A failure that occurs with all of those seeds is known, and does not fail the
+/// check again.
+/// </param>
+/// <param name="output">Receives progress.</param>
+/// <param name="error">Receives errors; must be synchronized.</param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
+internal sealed class NewSeeds(
+    ScenarioFile file, RunOptions run, Baseline current, TextWriter output, TextWriter error, int? columns)
+{
+    private const ulong PerCheck = 1000;
+
+    private readonly List<RunNote> found = [];
+    private readonly List<NewRun> runs = [];
+    private readonly List<RunKey> unfinished = [];
+
+    /// <summary>A line for each run that fails the check.</summary>
+    public IReadOnlyList<RunNote> Found => found;
+
+    /// <summary>The runs with new seeds.</summary>
+    public IReadOnlyList<PlannedRun> Planned { get; private set; } = [];
+
+    /// <summary>Runs that have a result, in the order of the plan.</summary>
+    public IReadOnlyList<NewRun> Runs => runs;
+
+    /// <summary>Runs without a result: they failed, were stopped or never began.</summary>
+    public IReadOnlyList<RunKey> Unfinished => unfinished;
+
+    /// <summary>Runs that lost their worker or had an internal error.</summary>
+    public IReadOnlyList<FinishedRun> Failed { get; private set; } = [];
+
+    public static IReadOnlyList<ulong> Derive(DateOnly date, int count) =>
+        [.. Enumerable.Range(1, count).Select(number => Number(date) * PerCheck + (ulong)number)];
+
+    /// <summary>Whether a seed was derived from the given date.</summary>
+    public static bool IsDerivedFrom(DateOnly date, ulong seed) => seed / PerCheck == Number(date);
+
+    /// <summary>The smallest <c>--new-seeds</c> that includes the given seed.</summary>
+    public static int CountFor(ulong seed) => (int)(seed % PerCheck);
+
+    /// <summary>Simulates the date's new seeds.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Try(DateOnly date, int count, CancellationToken cancel)
+    {
+        IReadOnlyList<ulong> seeds = Derive(date, count);
+        Batch batch = new(file.With(seeds), run, output, error, columns)
+        {
+            IsContinued = true,
+            Variants = [],
+            IsKnownToBreak = planned => IsKnown(planned, RunFailureCode.Broken),
+        };
+        PlannedRun[] chosen = [.. run.Selection.Filter(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
+        Planned = chosen;
+        batch.Simulate(chosen, cancel);
+        int code = batch.Finish();
+        // Collect the finished runs even if time ran out: checks on later dates use other seeds.
+        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), line => error.Write(line + "\n"));
+        HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
+        foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray()))
+        {
+            Dictionary<RunKey, RunRecord> completed = Complete(batch, all, records);
+            foreach (PlannedRun planned in all)
+            {
+                if (completed.TryGetValue(planned.Key, out RunRecord? record))
+                {
+                    bool drifts = record.Measurement.SetDrifts is true;
+                    runs.Add(NewRun.Of(planned, record, batch.TimelineLine(planned), drifts) with
+                    {
+                        Hint = CommandHint.OnRun("explain", run, planned.Key),
+                    });
+                    if ((NewHarm(planned, record) ?? NewDivergence(planned, record)) is { } text) Add(planned, text);
+                }
+                else if (broken.Contains(planned.Key))
+                {
+                    runs.Add(NewRun.OfViolation(planned, batch.TimelineLine(planned)));
+                }
+                else
+                {
+                    unfinished.Add(planned.Key);
+                }
+            }
+        }
+
+        foreach (FinishedRun done in batch.Broken.Where(finishedRun => !IsKnown(finishedRun.Run, RunFailureCode.Broken)))
+            Add(done.Run, RunFailureCode.Text(RunFailureCode.Broken));
+        Failed = batch.Failed;
+        return code;
+
+        void Add(PlannedRun planned, string text) =>
+            found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
+    }
+
+    /// <summary>A scenario's cached runs as <c>run</c> would judge them, together with those of the file's seeds.
+    /// </summary>
+    private static Dictionary<RunKey, RunRecord> Complete(Batch batch, PlannedRun[] chosen, RecordStore records)
+    {
+        IEnumerable<Scenario> variants = batch.FindVariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
+        var on = ScenarioRuns.LoadWithVariants(
+            chosen[0].Scenario, variants, batch.Plan, records.Find, finished: [], requested: null);
+        return on.Completed.Select(new RunCompletion(on.EvaluationPlan).AddBaselineMetrics)
+            .ToDictionary(completed => completed.Run.Key, completed => completed.Record);
+    }
+
+    /// <summary>A broken chain or a capped symptom that the file's seeds do not all have; null for none.</summary>
+    private string? NewHarm(PlannedRun planned, RunRecord record)
+    {
+        if (RunFailureCode.OfChain(planned, record).ToArray() is [_, ..] words)
+            return words.Where(word => !IsKnown(planned, word)).Select(RunFailureCode.Text).FirstOrDefault();
+        IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), 1);
+        // A miss that the file's seeds have without a symptom excuses no symptom.
+        bool isNew = symptoms.Count > 0 && LinesOf(planned).Any(line => line.Unexpected.Count == 0);
+        foreach ((Expectation cap, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        {
+            if (check.AwaitsRollout || !cap.Limit.IsFailedBySymptom(record.Measurement)) continue;
+            if (!isNew && IsKnown(planned, RunFailureCode.CodeOf(cap))) continue;
+            return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : MissOf(cap, check);
+        }
+
+        return null;
+    }
+
+    /// <summary>A miss of a cap of 0 on divergence that all of the file's seeds meet; null for none.</summary>
+    private string? NewDivergence(PlannedRun planned, RunRecord record)
+    {
+        foreach ((Expectation cap, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        {
+            if (check.Verdict is not BoundVerdict.Missed || !cap.Limit.ForbidsDivergence()) continue;
+            if (!LinesOf(planned).Any(line => line.Is(RunFailureCode.CodeOf(cap)))) return MissOf(cap, check);
+        }
+
+        return null;
+    }
+
+    private static string MissOf(Expectation cap, RunCheck check) => $"{cap.Metric} {Expected.Miss(cap, check)}";
+
+    private static ulong Number(DateOnly date) => (ulong)(date.Year * 10_000 + date.Month * 100 + date.Day);
+
+    /// <summary>
+    /// Whether the run's set has this failure with every seed of the file, so that it is not a new finding.
+    /// </summary>
+    private bool IsKnown(PlannedRun planned, string word) => LinesOf(planned).All(line => line.Is(word));
+
+    private IEnumerable<BaselineRun> LinesOf(PlannedRun planned) =>
+        current.Runs.Where(line => (line.Key with { Seed = 0 }) == (planned.Key with { Seed = 0 }));
+}
+
+/// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>
+/// <param name="Name">The stored name, which is also the finding's code.</param>
+/// <param name="Verb">The phrase that follows "3 of 10 runs" in reports.</param>
+internal sealed record RunEvent(string Name, string Verb)
+{
+    public static readonly RunEvent Violation = new("violation", "violated an invariant");
+    public static readonly RunEvent Fork = Of(SymptomKind.Fork);
+    public static readonly RunEvent Halt = Of(SymptomKind.Halt);
+    public static readonly RunEvent IncorrectSeal = Of(SymptomKind.IncorrectSeal);
+    public static readonly RunEvent CalledOff = Of(SymptomKind.CalledOff);
+    public static readonly RunEvent OffSchedule = Of(SymptomKind.OffSchedule);
+    public static readonly RunEvent Keyless = new(BeaconKeyFindings.Code, "left nodes without a beacon key");
+    public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
+    public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
+    public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
+
+    private static readonly RunEvent[] MostSevere =
+    [
+        Violation, Fork, Halt, IncorrectSeal, Of(SymptomKind.SealingStall), Of(SymptomKind.CollectionStall), CalledOff,
+        OffSchedule, Divergence, Of(SymptomKind.UnverifiedSeals), Miss, EarlyEnd,
+    ];
+
+    /// <summary>All event kinds, the most severe first.</summary>
+    public static readonly IReadOnlyList<RunEvent> All =
+        [.. MostSevere.Union(SymptomKinds.All.Select(row => Of(row.Kind))), Keyless];
+
+    private static RunEvent Of(SymptomKind kind) => new(kind.Row().Code, kind.Row().Past);
+}
+
+/// <summary>A run with a new seed.</summary>
+/// <param name="Stored">The run's entry in the history.</param>
+/// <param name="Finding">What went wrong, as a line; null if nothing did.</param>
+/// <param name="Replay">The command that replays the run.</param>
+internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
+{
+    /// <summary>The command that reports suggest for the run.</summary>
+    public string Hint { get; init; } = Replay;
+
+    /// <summary>Summarizes a finished run.</summary>
+    /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
+    /// <param name="replay">The command that replays the run.</param>
+    /// <param name="driftCounts">False if the set's other runs make up any drift of this one.</param>
+    public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true) => Of(run,
+        [.. EventsOf(run, record).Where(entry => entry.Event != RunEvent.OffSchedule || driftCounts
+            || record.Measurement.Health is { HasWrongClocks: true })],
+        HistoryEntry.ValuesOf(run, record.Measurement), replay);
+
+    public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
+        [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.Broken))], HistoryEntry.ValuesOf(run, _ => null), replay);
+
+    private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
+        IReadOnlyDictionary<string, string> values, string replay) => new(run.Key,
+        new HistoryEntry.Run(run.Spec.Seed,
+            [.. events.Select(entry => entry.Event.Name).Distinct()], values),
+        events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(entry => entry.Text))}", replay);
+
+    private static string TextOf(RunStall halt) => halt switch
+    {
+        { Ending: StallEnding.Repaired } => "halted until a repair",
+        { Stage: StalledStage.Sealing } => "sealing halted",
+        _ => RunFailureCode.Text(RunFailureCode.ChainStopped),
+    };
+
+    /// <summary>
+    /// A run's adverse events. A halt counts even if the scenario allows it, as scenarios with <c>upgrade-study</c>,
+    /// <c>map</c> or <c>grid</c> do.
+    /// </summary>
+    private static IEnumerable<(RunEvent Event, string Text)> EventsOf(PlannedRun run, RunRecord record)
+    {
+        Measurement measured = record.Measurement;
+        if (measured.ForkedSince is not null)
+        {
+            // After a fork, the other metrics mix two chains.
+            yield return (RunEvent.Fork, RunFailureCode.Text(RunFailureCode.Forked));
+            yield break;
+        }
+
+        if (RunStalls.HaltOf(measured) is { } halt) yield return (RunEvent.Halt, TextOf(halt));
+        if (Harm.IncorrectSeal.IsIn(measured))
+            yield return (RunEvent.IncorrectSeal, RunFailureCode.Text(RunFailureCode.IncorrectSeal));
+        if (Harm.CalledOff.IsIn(measured)) yield return (RunEvent.CalledOff, "the upgrade was called off");
+        if ((measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name])
+            is > 0 and var nodes) yield return (RunEvent.Divergence, $"{Words.Count((int)nodes, "node")} diverged");
+        foreach ((Expectation missed, RunCheck check) in RunFailureCode.Unmet(run, record))
+            yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, check)}");
+        if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, RunFailureCode.Text("cut-short"));
+        List<string> reported = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
+        if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } loop) reported.Add(loop.Kind.Row().Code);
+        foreach (ResultFinding finding in RunFindings.Detect(measured)
+            .Where(resultFinding => !reported.Contains(resultFinding.Code)))
+        {
+            // A warning such as lost transactions, which most restarts have, is no adverse event.
+            if (RunEvent.All.FirstOrDefault(runEvent => runEvent.Name == finding.Code) is { } adverse)
+                yield return (adverse, finding.Message.TrimEnd('.'));
+        }
+    }
+}

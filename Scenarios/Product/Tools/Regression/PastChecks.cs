@@ -1,0 +1,115 @@
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>One check of a scenario in the history.</summary>
+internal sealed record PastCheck(DateOnly Date, HistoryEntry.Checked Stored);
+
+/// <summary>One set in such a check.</summary>
+internal sealed record PastSet(PastCheck Check, HistoryEntry.OfSet Stored);
+
+/// <summary>Finds the checks of a history that share a set's inputs, whatever their names and dates.</summary>
+internal sealed class PastChecks
+{
+    /// <summary>The checks by scenario. Like the sets, they are in the order in which they ran, which differs from
+    /// that of their dates if an old date was checked again.</summary>
+    private readonly ILookup<string, PastCheck> byName;
+
+    private readonly ILookup<string?, PastSet> byInputs;
+
+    public PastChecks(IReadOnlyList<HistoryEntry> entries)
+    {
+        PastCheck[] all = HistoryMigration.Migrate([.. entries
+            .SelectMany(entry => entry.AllChecks(), (entry, check) => new PastCheck(entry.Night, check))
+            .OrderBy(check => check.Stored.Order)]);
+        byName = all.ToLookup(check => check.Stored.Scenario);
+        byInputs = all.SelectMany(check => check.Stored.Sets, (check, set) => new PastSet(check, set))
+            .ToLookup(set => set.Stored.RunInputs);
+    }
+
+    /// <summary>The stored word for what changed between two checks; null for nothing.</summary>
+    public static string? NameChange(bool scenarioDiffers, bool simulatorDiffers) =>
+        (scenarioDiffers, simulatorDiffers) switch
+        {
+            (true, true) => "scenario and simulator",
+            (true, false) => "scenario",
+            (false, true) => "simulator",
+            _ => null,
+        };
+
+    /// <summary>The checks of a scenario, in the order in which they ran.</summary>
+    public IEnumerable<PastCheck> Named(string scenario) => byName[scenario];
+
+    /// <summary>The new seeds of all nights with a set's inputs and simulator.</summary>
+    public SetPool PoolFor(PastSet now) => Pool(now, _ => true);
+
+    /// <summary>The part of a set's pool that its expectations judged.</summary>
+    public SetPool PoolUnderSameExpectations(PastSet now) =>
+        Pool(now, set => set.Expectations == now.Stored.Expectations);
+
+    /// <summary>The pooled runs of a set's date, which several checks of that date may have added.</summary>
+    public IReadOnlyList<HistoryEntry.Run> RunsOnItsDate(PastSet set) =>
+        new SetPool([.. Alike(set).Where(pastSet => pastSet.Check.Date == set.Check.Date)], null).Runs;
+
+    /// <summary>For each date, a scenario's last check and the current sets in it. A renamed scenario or set is
+    /// recognized by its inputs.</summary>
+    /// <param name="current">The sets of the scenario's current check.</param>
+    public IEnumerable<(PastCheck Check, PastSet?[] Sets)> CourseFor(PastSet[] current)
+    {
+        string name = current[0].Check.Stored.Scenario;
+        IEnumerable<PastCheck> related =
+            current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, set) => set.Check);
+        return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
+            .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
+            .Select(check => (check, Array.ConvertAll(current, set => Counterpart(check, set.Stored))));
+
+        PastSet? Counterpart(PastCheck check, HistoryEntry.OfSet set)
+        {
+            // In another scenario, the same name may stand for an unrelated set.
+            HistoryEntry.OfSet? found = (check.Stored.Scenario == name ? check.Stored.Find(set.Set) : null)
+                ?? check.Stored.Sets.FirstOrDefault(ofSet => ofSet.RunInputs == set.RunInputs);
+            return found is null ? null : new PastSet(check, found);
+        }
+    }
+
+    private IEnumerable<PastSet> Alike(PastSet set) =>
+        byInputs[set.Stored.RunInputs].Where(pastSet => pastSet.Check.Stored.Simulator == set.Check.Stored.Simulator);
+
+    private SetPool Pool(PastSet now, Func<HistoryEntry.OfSet, bool> counts)
+    {
+        PastSet[] members = [.. Alike(now).Where(set => counts(set.Stored))];
+        HistoryEntry.Checked start = members.FirstOrDefault(set => set.Stored.HasNewSeeds, now).Check.Stored;
+        HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
+            .Select(check => check.Stored)
+            .Where(check => check.Order < start.Order && ChangeSince(check) is not null).MaxBy(check => check.Order);
+        // If a replaced check is not stored, its successor still says what had changed.
+        return new SetPool(members, excluded is null ? members[0].Check.Stored.Replaces : ChangeSince(excluded));
+
+        string? ChangeSince(HistoryEntry.Checked check) => NameChange(
+            !check.Sets.Any(set => set.RunInputs == now.Stored.RunInputs && counts(set)),
+            check.Simulator != start.Simulator);
+    }
+}
+
+/// <summary>The runs with new seeds that some checks made of the same inputs.</summary>
+/// <param name="members">The pooled sets, in the order in which they ran.</param>
+internal sealed class SetPool(PastSet[] members, string? change)
+{
+    /// <summary>What changed (scenario, simulator or both) before the first pooled seed; null if nothing did.
+    /// </summary>
+    public string? Change => change;
+
+    /// <summary>The dates that added new seeds, in order.</summary>
+    public IReadOnlyList<DateOnly> Dates { get; } =
+        [.. members.Where(set => set.Stored.HasNewSeeds).Select(set => set.Check.Date).Distinct().Order()];
+
+    /// <summary>The finished runs. A seed counts once, by its latest result, however many checks or sets ran it.
+    /// </summary>
+    public IReadOnlyList<HistoryEntry.Run> Runs { get; } =
+        [.. Enumerable.Reverse(members).SelectMany(set => set.Stored.NewSeeds).DistinctBy(run => run.Seed)];
+
+    /// <summary>The seeds that no check finished.</summary>
+    public IReadOnlyList<(DateOnly Night, ulong Seed)> Unfinished => field ??=
+    [
+        .. members.SelectMany(set => set.Stored.Unfinished ?? [], (set, seed) => (set.Check.Date, Seed: seed))
+            .ExceptBy(Runs.Select(run => run.Seed), run => run.Seed),
+    ];
+}

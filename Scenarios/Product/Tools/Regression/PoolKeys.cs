@@ -1,0 +1,45 @@
+using System.Security.Cryptography;
+using System.Text;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The hashes that decide which nights of a set are pooled.</summary>
+internal static class PoolKeys
+{
+    /// <summary>Hashes a set's inputs for every seed, and what else decides the adverse events of its runs.</summary>
+    /// <param name="set">Any run of the set.</param>
+    public static string HashInputs(PlannedRun set)
+    {
+        Scenario scenario = set.Scenario;
+        // Compression can give two studies the same runs, whose stalls still differ in real time.
+        RealClock? clock = scenario.Clocks?.GetValueOrDefault(set.Set.Name);
+        return Hash(
+        [
+            .. SetInputs.Describe(scenario, set.Set),
+            Invariant($"{scenario.Compression?.Factor} {clock?.Downtime.Value:R} {clock?.SwapDelay.Value:R}"),
+            set.HasSchedule ? "scheduled" : "unscheduled",
+        ]);
+    }
+
+    /// <summary>Hashes the expectations on a set's single runs, in any order, and the rules that judge them.</summary>
+    /// <param name="window">The scenario's divergence window; null without an upgrade.</param>
+    public static string HashExpectations(PlannedRun set, string? window) => Hash(
+    [
+        .. ExpectationsFor(set)
+            .Select(expectation => RunFailureCode.CodeOf(expectation) + (expectation.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
+            .Distinct().Order(StringComparer.Ordinal),
+        // Stored hashes include the first word.
+        $"False {set.Scenario.MayHalt}",
+    ]);
+
+    /// <summary>The expectations that judge a set's runs with new seeds. Those with <c>than</c> do not.</summary>
+    public static IEnumerable<Expectation> ExpectationsFor(PlannedRun set) => set.Scenario.Expectations
+        .Where(expectation => expectation.Than is null && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
+
+    private static string Hash(string[] lines) =>
+        Build.ShortOf(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)))));
+}

@@ -1,0 +1,178 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>A count of halts, incorrect seals or diverged nodes that a baseline can hold.</summary>
+/// <param name="Noun">What is counted.</param>
+/// <param name="Among">The denominator in one run if the metric is a fraction; null if it is a count.</param>
+internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<BaselineRun, int?>? Among)
+{
+    /// <summary>
+    /// A metric that is 1 if a halt lasted to the end of a run. Baselines without window metrics have it too.
+    /// </summary>
+    public static readonly MetricDefinition HaltedAtEnd =
+        WindowMetrics.Halted with { Name = CensoredValues.HaltedAtEnd };
+
+    /// <summary>
+    /// The measures of harms and divergence, in order of severity. <c>InWindow</c> metrics cover the
+    /// divergence window. <c>InRun</c> metrics cover the whole run; the first available one is used.
+    /// </summary>
+    public static readonly IReadOnlyList<(SafetyMeasure[] InWindow, SafetyMeasure[] InRun)> Concerns =
+    [
+        ([new(WindowMetrics.Halted, "halted runs", _ => 1)],
+            [new(HaltedAtEnd, "runs that ended halted or stalled", _ => 1)]),
+        ([new(WindowMetrics.IncorrectSeal, "runs with an incorrect seal", _ => 1)],
+            [
+                new(MetricCatalogue.Named(ConsistentButWrong.Kind.Name), "undetected incorrect seals", null),
+                new(IncorrectSeals.Count, "incorrect seals", null),
+            ]),
+        (
+            [
+                new(RateMetrics.DivergedRun, "runs with a divergence", _ => 1),
+                new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),
+                new(WindowMetrics.Verifiers, "diverged verification nodes", run => CountedWindow.Of(run)?.Verifiers),
+            ],
+            [
+                new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs", null),
+                new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence", null),
+            ]),
+        ([], [new(CollectionWatch.Longest, "seconds of collection outage", null)]),
+        ([], [new(RecoveryMetrics.CalledOff, "called-off upgrades", _ => 1)]),
+        ([], [new(ScheduleDrift.OffSchedule, "runs off schedule", _ => 1)]),
+    ];
+
+    /// <summary>Adds <see cref="HaltedAtEnd"/> to one side of a comparison, measured in the same way on both.</summary>
+    public static BaselineRun WithHalt(BaselineRun run, ComparedRun pair)
+    {
+        bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
+        return isHalted is null ? run : run with
+        {
+            Figures = new Dictionary<string, CensoredValue>(run.Figures)
+            {
+                [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
+            },
+        };
+    }
+
+    /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
+    public SafetyTally? In(BaselineRun run) => !run.Figures.TryGetValue(Metric.Name, out CensoredValue value) ? null
+        : value is { Value: 0, Censoring: not CensoringKind.None } && UnobservedZeros.Concern(Metric.Name) ? null
+        : Among is null ? new SafetyTally((int)value.Value, null)
+        : Among(run) is { } among ? new SafetyTally((int)Math.Round(value.Value * among), among)
+        : null;
+}
+
+/// <summary>A count, with its denominator if it has one.</summary>
+internal readonly record struct SafetyTally(int Count, int? Total)
+{
+    public double Rate => (double)Count / (Total ?? 1);
+
+    public static SafetyTally operator +(SafetyTally tally, SafetyTally other) =>
+        new(tally.Count + other.Count, tally.Total + other.Total);
+
+    public override string ToString() => Total is null ? Invariant($"{Count}") : Invariant($"{Count} of {Total}");
+}
+
+/// <summary>A change in halts, incorrect seals or divergence of one set, significant or not.</summary>
+/// <param name="Run">A run of the set.</param>
+/// <param name="Measure">What is counted.</param>
+/// <param name="Before">The baseline's total over the seeds that have the metric in both checks.</param>
+/// <param name="Now">The current total over the same seeds.</param>
+internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTally Before, SafetyTally Now)
+{
+    /// <summary>The paired test; null if the change is within the margin or was not tested.</summary>
+    public ChangedMetric? Test { get; init; }
+
+    /// <summary>
+    /// Whether the seeds are the stratified sample of a <c>rare-cause</c> study, which invalidates the test.
+    /// </summary>
+    public bool IsScreened { get; init; }
+
+    public bool IsRise => Now.Rate > Before.Rate;
+
+    public bool IsSignificant => Test?.VerdictKind is VerdictKind.Worse or VerdictKind.Better;
+
+    public string Significance => Test switch
+    {
+        _ when IsScreened => "screened seeds, not tested",
+        null => "not significant",
+        _ when IsSignificant => "significant",
+        { MoreSeeds: { } more } => Invariant($"{Test.Verdict}; about {more} more seeds needed"),
+        _ => Test.Verdict,
+    };
+
+    /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
+    public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
+
+    /// <summary>Whether it only gives the nodes behind a significant change in the runs with a divergence.</summary>
+    public bool IsDetail { get; private init; }
+
+    /// <summary>The significance in parentheses; empty if the verdict on the runs has settled it.</summary>
+    public string Verdict => IsDetail && !IsSignificant ? "" : $" ({Significance})";
+
+    public string Text => What + Verdict;
+
+    private bool CountsDivergedNodes =>
+        Measure.Metric == WindowMetrics.Diverged || Measure.Metric == WindowMetrics.Verifiers;
+
+    private VerdictKind Direction => IsRise ? VerdictKind.Worse : VerdictKind.Better;
+
+    /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
+    /// <param name="runs">The runs, compared with the baseline.</param>
+    /// <param name="tests">The paired tests of those runs.</param>
+    /// <param name="screened">The names of the <c>rare-cause</c> studies.</param>
+    public static IReadOnlyList<SafetyChange> FindAll(
+        IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
+    {
+        List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(entry => entry.InWindow.Concat(entry.InRun))];
+        return
+        [
+            .. ChangeTests.ChangedSets(runs).SelectMany(In)
+                .Select(change => change with
+                {
+                    Test = tests.Find(change.Run, change.Measure.Metric),
+                    IsScreened = screened.Contains(change.Run.Scenario),
+                    IsDetail = change.CountsDivergedNodes && !screened.Contains(change.Run.Scenario)
+                        && tests.Find(change.Run, RateMetrics.DivergedRun)?.VerdictKind == change.Direction,
+                })
+                .OrderByDescending(change => change.IsRise).ThenBy(change => order.IndexOf(change.Measure))
+                .ThenByDescending(change => Math.Abs(change.Now.Rate - change.Before.Rate)),
+        ];
+    }
+
+    /// <summary>
+    /// One set's safety changes. Uses whole-run metrics if the baseline has no divergence-window metrics, or if those
+    /// miss a change.
+    /// </summary>
+    private static IEnumerable<SafetyChange> In(ComparedRun[] set)
+    {
+        // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
+        if (set.All(run => CountedWindow.Of(run.Now!) is null)
+            && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped))) yield break;
+        (BaselineRun Before, BaselineRun Now)[] pairs =
+            [.. set.Select(run => (Completed(run.Before!, run), Completed(run.Now!, run)))];
+        foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)
+        {
+            SafetyChange[] changes = [.. inWindow.Select(Totals).OfType<SafetyChange>().Where(Differs)];
+            foreach (SafetyChange change in changes) yield return change;
+            if (inRun.Select(Totals).OfType<SafetyChange>().FirstOrDefault() is { } whole && Differs(whole)
+                && !changes.Any(change => change.IsRise == whole.IsRise)) yield return whole;
+        }
+
+        static BaselineRun Completed(BaselineRun run, ComparedRun pair) =>
+            DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
+
+        static bool Differs(SafetyChange change) => change.Before.Rate != change.Now.Rate;
+
+        SafetyChange? Totals(SafetyMeasure measure) => pairs
+            .Select(pair => measure.In(pair.Before) is { } before && measure.In(pair.Now) is { } now
+                ? new SafetyChange(set[0].Key, measure, before, now)
+                : null).OfType<SafetyChange>().DefaultIfEmpty()
+            .Aggregate((sum, change) => sum! with { Before = sum.Before + change!.Before, Now = sum.Now + change.Now });
+    }
+}

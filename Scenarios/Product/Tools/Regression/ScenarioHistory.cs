@@ -1,0 +1,220 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Regression;
+
+/// <summary>The past checks of a scenario: pooled runs with new seeds, and metrics over time.</summary>
+internal sealed class ScenarioHistory
+{
+    private const int MaxChecks = 90;
+
+    /// <summary>The maximum number of parameter sets per chart, for legibility.</summary>
+    private const int MaxSets = 6;
+
+    private readonly PlannedRun[] sets;
+
+    private readonly PastChecks past;
+
+    /// <summary>The pool of each set.</summary>
+    private readonly SetPool[] pools;
+
+    /// <summary>The dates on which the scenario was checked, in order, each with what it has of the current sets.
+    /// </summary>
+    private readonly (PastCheck Check, PastSet?[] Sets)[] course;
+
+    /// <summary>Collects a scenario's checks from the history.</summary>
+    /// <param name="planned">The current runs of a scenario.</param>
+    /// <param name="past">The history; the current check must be the most recently added.</param>
+    public ScenarioHistory(IEnumerable<PlannedRun> planned, PastChecks past)
+    {
+        sets = [.. planned.DistinctBy(run => run.Set)];
+        this.past = past;
+        PastCheck now = past.Named(Name).Last();
+        PastSet[] current = [.. sets.Select(run => new PastSet(now, now.Stored.Find(run.Set.Name)!))];
+        pools = [.. current.Select(past.PoolFor)];
+        course = [.. past.CourseFor(current)];
+        Dates = [.. pools.SelectMany(pool => pool.Dates).Distinct().Order()];
+        Rates = [.. sets.Index().SelectMany(set =>
+            RatesOf(set.Item, pools[set.Index], past.PoolUnderSameExpectations(current[set.Index])))];
+    }
+
+    public string Name => sets[0].Scenario.Name;
+
+    /// <summary>The dates whose new seeds are in the pool of any set.</summary>
+    public IReadOnlyList<DateOnly> Dates { get; }
+
+    /// <summary>The pooled event rates of each set. Sets share their seeds, so their counts are never summed.</summary>
+    public IReadOnlyList<PooledRate> Rates { get; }
+
+    /// <summary>The rates of halts in the sets that had any.</summary>
+    public IEnumerable<PooledRate> Halts => Rates.Where(rate => rate.Event == RunEvent.Halt && rate.Count > 0);
+
+    /// <summary>Whether any check had new seeds.</summary>
+    public bool HasPool => Dates.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
+
+    /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
+    public bool HasCourse => course.Length > 1 || HasPool;
+
+    /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
+    public string Heading => Dates switch
+    {
+        [] when Change is null => $"{Name}: no new seeds with the current scenario and simulator",
+        [] => $"{Name}: no new seeds since the {Change} changed",
+        var dates => $"{Name}: new seeds of {Words.Count(dates.Count, "night")} pooled ("
+            + (dates.Count == 1 ? "" : Invariant($"{dates[0]:yyyy-MM-dd} to ")) + Invariant($"{dates[^1]:yyyy-MM-dd})")
+            + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
+    };
+
+    /// <summary>Instructions for completing any unfinished runs of the pooled checks.</summary>
+    public IEnumerable<string> Notes
+    {
+        get
+        {
+            (DateOnly Night, ulong Seed)[] runs = [.. pools.SelectMany(pool => pool.Unfinished)];
+            if (runs.Length == 0) yield break;
+            (DateOnly date, ulong last) = runs.Max();
+            int others = runs.DistinctBy(run => run.Night).Count() - 1;
+            yield return $"{Name}: {Words.Count(runs.Length, "run")} with new seeds did not finish. The pool's upper "
+                + "limits count unfinished runs as failures. To finish them, repeat the check with "
+                + Invariant($"--night {date:yyyy-MM-dd} --new-seeds {NewSeeds.CountFor(last)}")
+                + (others == 0 ? "" : $", and then for {Words.Count(others, "earlier night")}");
+        }
+    }
+
+    /// <summary>What changed before the pools of all sets began; null if nothing did, or if they differ in that.
+    /// </summary>
+    private string? Change => pools.Select(pool => pool.Change).Distinct().ToArray() is [var shared] ? shared : null;
+
+    /// <summary>A rate as a line under the <see cref="Heading"/>, which may have nights that this rate lacks.</summary>
+    public string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}"
+        + (rate.Dates.Count < Dates.Count ? Invariant($"; from {rate.Dates.Count} of these nights") : "");
+
+    /// <summary>A chart for each metric that is primary or has an expectation.</summary>
+    public IEnumerable<MetricHistory> Charts()
+    {
+        (PastCheck Check, PastSet?[] Sets)[] shown = [.. course.TakeLast(MaxChecks)];
+        return
+            from metric in sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
+            from places in Enumerable.Range(0, sets.Length).Chunk(MaxSets)
+            let some = Array.ConvertAll(places, place => sets[place].Set.Name)
+            let chart = MetricHistory.Of(
+                sets.Length <= MaxSets ? Name : $"{Name}, {some[0]}{(some.Length > 1 ? $" to {some[^1]}" : "")}",
+                metric, some,
+                [
+                    .. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
+                        [.. places.Index().SelectMany(place => Marks(metric, place.Index, entry.Sets[place.Item]))])),
+                ])
+            where chart.Nights.Any(night => night.Marks.Count > 0)
+            select chart;
+
+        string? ChangeBefore(int night) => PastChecks.NameChange(
+            !InputsOn(night).SequenceEqual(InputsOn(night - 1)),
+            shown[night].Check.Stored.Simulator != shown[night - 1].Check.Stored.Simulator);
+
+        IEnumerable<string?> InputsOn(int night) => shown[night].Sets.Select(set => set?.Stored.RunInputs);
+    }
+
+    /// <summary>
+    /// A parameter set's rates of adverse events over the pooled checks. A run that forked or violated an invariant
+    /// counts as unknown for events that it did not have.
+    /// </summary>
+    /// <param name="judgedAlike">The part of the pool that had the current expectations.</param>
+    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool whole, SetPool judgedAlike)
+    {
+        bool expects = PoolKeys.ExpectationsFor(set).Any();
+        return
+            from kind in RunEvent.All
+            let pool = kind == RunEvent.Miss ? judgedAlike : whole
+            let without = pool.Runs.Where(run => !run.Has(kind)).ToArray()
+            let unreported = without.Count(IsBroken)
+            let unjudged = without.Count(run =>
+                kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !IsBroken(run))
+            let rate = new PooledRate(
+                set.Set.Name, kind, pool.Runs.Count - without.Length, pool.Runs.Count - unreported - unjudged)
+            {
+                Unfinished = pool.Unfinished.Count,
+                Broken = unreported,
+                Unjudged = unjudged,
+                Dates = pool.Dates,
+                Change = pool.Change,
+            }
+            where rate.Runs > 0 && (rate.Count > 0 || kind == RunEvent.Halt || (kind == RunEvent.Miss && expects)
+                || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null))
+            select rate;
+
+        static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
+    }
+
+    private IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, PastSet? set)
+    {
+        if (set is null) yield break;
+        if (Find(set.Stored.Values) is { } value) yield return HistoryMark.Of(metric, place, value, [], "");
+        IReadOnlyList<HistoryEntry.Run> newSeeds = past.RunsOnItsDate(set);
+        CensoredValue[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<CensoredValue>()];
+        CensoredValue? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
+            : HistoryEntry.Pooled(newSeeds.Select(run =>
+                CountToken.Parse(run.Values.GetValueOrDefault(metric.Name + CountToken.Suffix, MetricToken.None))));
+        if (runs.Length > 0 && all is { } centre)
+            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(newSeeds));
+
+        CensoredValue? Find(IReadOnlyDictionary<string, string> values) =>
+            values.TryGetValue(metric.Name, out string? word) ? MetricToken.Parse(word) : null;
+    }
+}
+
+/// <summary>How many of a set's pooled runs had an event.</summary>
+/// <remarks>The sampling unit is the run, because node failures within a run are correlated.</remarks>
+internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Runs)
+{
+    /// <summary>Unfinished runs, not counted in <see cref="Runs"/>.</summary>
+    public int Unfinished { get; init; }
+
+    /// <summary>Runs whose outcome a fork or violation left unknown, not counted in <see cref="Runs"/>.</summary>
+    public int Broken { get; init; }
+
+    /// <summary>Runs that could not show the event, not counted in <see cref="Runs"/>.</summary>
+    public int Unjudged { get; init; }
+
+    /// <inheritdoc cref="SetPool.Dates"/>
+    public IReadOnlyList<DateOnly> Dates { get; init; } = [];
+
+    /// <inheritdoc cref="SetPool.Change"/>
+    public string? Change { get; init; }
+
+    public int Unknown => Unfinished + Broken + Unjudged;
+
+    /// <summary>The rate with an anytime-valid confidence interval, which holds across all checks at once.</summary>
+    public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
+
+    /// <summary>The rate in words, as in <c>0 of 900 runs halted: below 0.78% (anytime-valid 95% CI)</c>.</summary>
+    public string Text
+    {
+        get
+        {
+            Estimate share = Share;
+            string level = Invariant($"anytime-valid {100 * Estimate.Confidence:0}% CI");
+            string low = Percent(share.Low, Math.Floor), high = Percent(share.High, Math.Ceiling);
+            return Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}")
+                + (Unfinished == 0 ? "" : Invariant($", {Unfinished} more did not finish"))
+                + (Unjudged == 0 ? "" : Invariant($", {Unjudged} more could not be judged"))
+                + (Broken == 0 ? "" : Invariant($", {Broken} more forked or violated an invariant")) + ": "
+                + (Count == 0 ? $"below {high} ({level})"
+                    : Count == Runs ? $"above {low} ({level})"
+                    : $"{Percent(share.Value, Math.Round)} ({level} {low} to {high})");
+        }
+    }
+
+    /// <summary>
+    /// Formats a share with two significant digits, more near 100%. Callers round bounds outwards to preserve coverage.
+    /// </summary>
+    private static string Percent(double share, Func<double, double> round)
+    {
+        double scale = 1;
+        while (share is > 0 and < 1 && (100 * share * scale < 10 || 100 * (1 - share) * scale < 1)) scale *= 10;
+        return Invariant($"{round(100 * share * scale) / scale:0.########}%");
+    }
+}

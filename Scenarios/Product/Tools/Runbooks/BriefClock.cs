@@ -1,0 +1,51 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Applies the studies' time compression (<see cref="StudyClock"/>) to a runbook's schedule. The scenarios
+/// declare it, so their results come back in real time.</summary>
+/// <param name="Factor">Real seconds of the schedule per simulated second.</param>
+internal sealed record BriefClock(int Factor)
+{
+    public static readonly BriefClock RealTime = new(1);
+
+    /// <summary>The longest schedule that is always simulated in real time.</summary>
+    public static readonly SimDuration LongestReal = SimDuration.FromSeconds(4 * 3_600);
+
+    private static readonly SimDuration MinDowntime = InputPath.FindByName("downtime")!.Field.CompressedDownTo!.Value;
+
+    /// <summary>The largest compression at which an interval stays long against detection and a restart.</summary>
+    /// <param name="length">The whole schedule.</param>
+    /// <param name="interval">Its shortest wave or soak.</param>
+    public static BriefClock Of(SimDuration length, SimDuration interval, RestartTimes restarts)
+    {
+        if (length <= LongestReal) return RealTime;
+        SimDuration slowest = SimDuration.Max(DivergenceWindow.FollowUp, restarts.Offline(MinDowntime));
+        return new(CompressionLimit.Of(("a wave", interval), StudyClock.Separation, ("a restart", slowest)).Factor);
+    }
+
+    public SimDuration Simulated(SimDuration real) => real.Times(1, Factor);
+
+    /// <summary>The simulated median of a downtime. The usual one has the studies' floor, and others stay to scale.
+    /// </summary>
+    public SimDuration Downtime(SimDuration real)
+    {
+        SimDuration floor = real.Times(MinDowntime.Nanoseconds, RestartTimes.DefaultDowntime.Nanoseconds);
+        return StudySchedule.Seconds(SimDuration.Max(Simulated(real), floor));
+    }
+
+    /// <summary>Gives a scenario its median downtime, and declares the compression.</summary>
+    public RunbookScenario WithDowntime(RunbookScenario scenario, SimDuration real)
+    {
+        if (Factor == 1 && real == RestartTimes.DefaultDowntime) return scenario;
+        YamlMapping operators = Yaml.Mapping(("downtime", RestartTimes.Distribution(Downtime(real))));
+        return scenario with
+        {
+            Upgrade = scenario.Upgrade.With("operators", operators),
+            Compression = Factor == 1 ? null : new(Factor) { ShortensDowntimes = true, RealDowntime = real },
+        };
+    }
+}

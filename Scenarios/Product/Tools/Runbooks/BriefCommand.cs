@@ -1,0 +1,207 @@
+using System.Text;
+using System.Threading;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The <c>brief</c> command: generates an upgrade runbook for node operators.</summary>
+/// <remarks>The command writes an ordinary scenario file and simulates it as <c>run</c> does.</remarks>
+/// <param name="request">The upgrade.</param>
+/// <param name="options">The run options; their file is the node list.</param>
+/// <param name="output">Receives the verdict and the files, and progress unless the options redirect it.
+/// </param>
+/// <param name="columns">The terminal width; null if output is redirected.</param>
+internal sealed class BriefCommand(
+    RunbookRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
+{
+    private const string Page = "brief";
+
+    /// <summary>Where an unfinished runbook goes if it would replace a finished one.</summary>
+    private const string DraftPage = "brief-draft";
+
+    private readonly TextWriter error = TextWriter.Synchronized(error);
+    private readonly TextWriter progress = options.ProgressOutput?.Writer ?? output;
+    private readonly RunbookRequest requested = request.Checked();
+
+    /// <summary>Simulates the uncached runs and writes the runbook.</summary>
+    /// <param name="command">The command line, for the scenario file's header.</param>
+    /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    public int Run(string command, CancellationToken cancel)
+    {
+        RunbookRequest order = requested;
+        string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{order.Strategy.Name}.yaml";
+        string file = Path.Combine(options.Out, name);
+        // Open the results folder first, so that its problems are reported before anything is written.
+        ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
+        string[] scripts = [.. NodeScripts.CalledBy(order).Append(NodeScripts.Compare)];
+        NewFile.Reserve([file, StudyOf(file), ProceduresOf(file)]);
+        folder.Reserve(file,
+            [.. scripts, .. ((string[])[Page, DraftPage, EvidenceSheet.Page]).SelectMany(ResultsFolder.FilesOf)]);
+        foreach (string script in scripts)
+            folder.Write(file, script, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(script))));
+        if (new BriefSheet(order, []) is { NeedsNoRuns: true } settled)
+        {
+            Remove(file, DraftPage);
+            Remove(file, EvidenceSheet.Page);
+            Publish(order, settled.Make(), folder, file, Page);
+            return ExitCode.Ok;
+        }
+
+        bool compares = order is { Strategy: ByHeight, Chosen: null };
+        string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
+        Sheet draft = new BriefSheet(order with { IsTimingOpen = compares }, []).Make();
+        progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, unfinished)}\n");
+        string? study = WriteStudy(order, file, command);
+        Made? compared = null;
+        if (order.Strategy is ByHeight)
+        {
+            progress.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
+            order = order with
+            {
+                Comparison = new ProcedureStudy(order).Run(scenarios =>
+                    (compared = Study(ProceduresOf(file), command, scenarios, cancel))
+                        is { Code: ExitCode.Ok } ? compared.Scenarios : null),
+            };
+            if (order.Comparison is null) return compared!.Code;
+            progress.Write($"Simulating the chosen procedure, {order.Comparison.Best.Name}, with all nodes.\n");
+        }
+
+        IReadOnlyList<RunbookScenario> rehearsals = order.Strategy.Rehearsals(order.Rehearsed);
+        RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(order.Rehearsed)];
+        Made made = Rehearse(order, file, command, all, isContinued: false, cancel);
+        if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
+        RunbookResult[] outcomes = [.. rehearsals.Select(scenario => made.Outcomes.GetValueOrDefault(scenario.Name)).OfType<RunbookResult>()];
+        RunbookScenario[] trials =
+            [.. FailureCause.FindAll(order, outcomes).Select(cause => cause.Trial(order)).OfType<RunbookScenario>()];
+        if (made.Code == ExitCode.Ok && trials.Length > 0)
+        {
+            progress.Write("Simulating the runbook's recovery steps.\n");
+            made = Rehearse(order, file, command, [.. all, .. trials], isContinued: true, cancel);
+            if (made.Folder is null) return made.Code;
+        }
+
+        string page = made.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
+        if (page is Page) Remove(file, DraftPage);
+        progress.Write("\n");
+        Publish(order, new BriefSheet(order, outcomes).Make(), made.Folder, file, page);
+        if (page is Page)
+        {
+            Sheet evidence = new EvidenceSheet(order, outcomes, made.Outcomes).Make();
+            output.Write($"Results and assumptions: {made.Folder.Write(file, evidence, EvidenceSheet.Page)}\n");
+        }
+
+        output.Write($"Simulation report: {made.Page}\nScenarios: {file}\n");
+        if (compared is not null)
+            output.Write($"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n");
+        if (study is not null) output.Write($"The execution nodes' plan as a study: {study}\n");
+        return made.Code;
+    }
+
+    private static string StudyOf(string file) => $"{Path.ChangeExtension(file, null)}-study.yaml";
+
+    private static string ProceduresOf(string file) => $"{Path.ChangeExtension(file, null)}-procedures.yaml";
+
+    private void Remove(string file, string page) =>
+        ResultsFolder.Remove(options.Out, file, ResultsFolder.FilesOf(page));
+
+    /// <summary>Saves the runbook, and prints its verdict and its path.</summary>
+    private void Publish(RunbookRequest request, Sheet sheet, ResultsFolder folder, string file, string page)
+    {
+        SheetText.WriteOpening(output, sheet with { Summary = [.. sheet.Summary, .. Remarks(request, sheet)] }, columns);
+        output.Write($"Runbook: {folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
+            + (sheet.Parts.Count == 0 ? "\n" : $"; send {Words.List(NodeScripts.CalledBy(request))} with it\n"));
+    }
+
+    /// <summary>What the runbook's author should know besides its opening.</summary>
+    private static IEnumerable<(string, string)> Remarks(RunbookRequest request, Sheet sheet)
+    {
+        foreach (string note in request.Epoch?.Notes ?? []) yield return ("Note", note);
+        if (sheet.Parts.Count == 0) yield break;
+        if (request.Strategy is ByHeight) yield return ("Release", EvidenceSheet.AssumedShare(request));
+        if (request.Plan.InTurns is not null) yield return ("Restarts", EvidenceSheet.AssumedLoading(request));
+        if (request is { Strategy.HasDeadline: true, Plan.Steps.Count: > 0 })
+            yield return ("Activation", $"{LateNodes.MaySet} {new LateNodes(request, request.Clusters).Verdict}");
+        string[] blanks = [.. ((string?[])
+        [
+            request.Announced is null ? "--announced" : null, request.Contact is null ? "--call" : null,
+            request is { Plan.Boundary: not null, Height: null } ? "--height" : null,
+            request is { Strategy: ByProtocolVersion, ProtocolVersion: null } ? "--protocol-version" : null,
+        ]).OfType<string>()];
+        if (blanks.Length > 0) yield return ("Blanks to fill in", $"Use {Words.List(blanks)}.");
+    }
+
+    /// <summary>Saves a rolling upgrade's plan as a study, and returns its path; null for other plans.</summary>
+    private static string? WriteStudy(RunbookRequest request, string file, string command)
+    {
+        if (NodeByNode.TimesOf(request) is not { } times) return null;
+        string study = StudyOf(file), text = RollingStudy.FileOf(request, times, command);
+        NewFile.ReplaceText(study, text);
+        return study;
+    }
+
+    private static bool HasFinishedPage(ResultsFolder folder, string file) =>
+        Path.Combine(folder.FolderOf(file), $"{Page}.html") is var path && File.Exists(path)
+        && !File.ReadAllText(path).Contains(BriefSheet.Draft);
+
+    private Made Rehearse(RunbookRequest request, string file, string command, IReadOnlyList<RunbookScenario> scenarios,
+        bool isContinued, CancellationToken cancel)
+    {
+        string nodes = Path.GetRelativePath(options.Out, options.File).Replace('\\', '/');
+        Made made = Make(options with { File = file }, RunbookScenario.FileOf(request, command, nodes, scenarios),
+            isContinued, cancel);
+        return made with
+        {
+            Outcomes = made.Scenarios.ToDictionary(done => done.Result.Scenario, done => new RunbookResult(
+                    scenarios.First(scenario => scenario.Name == done.Result.Scenario),
+                    done.Runs)),
+        };
+    }
+
+    /// <summary>
+    /// Writes and simulates the scenarios that compare HCU procedures. Notes on the run plan are suppressed: they
+    /// advise edits, and the user did not write this file.
+    /// </summary>
+    private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
+        Make(options with { File = file, PrintsCost = false },
+            BlockText.OfCommand(command, RunbookScenario.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade", "images",
+                "rollouts"), isContinued: true, cancel);
+
+    /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
+    private Made Make(RunOptions options, string text, bool isContinued, CancellationToken cancel)
+    {
+        NewFile.ReplaceText(options.File, text);
+        List<ScenarioOutcome> results = [];
+        Batch batch = new(ScenarioFile.Load(options.File), options, progress, error, columns)
+        {
+            // The HTML report is secondary to the runbook, so its path is printed later.
+            PrintsPage = false,
+            IsContinued = isContinued,
+        };
+        foreach (ScenarioOutcome outcome in batch.Simulate(batch.Plan, cancel).Select(on => Evaluator.Evaluate(on)))
+        {
+            results.Add(outcome);
+            batch.Page.Add(outcome);
+        }
+
+        return new Made(batch.Finish(), results, results.Count > 0 ? batch.Folder : null, batch.PageFile);
+    }
+
+    /// <summary>The results of a scenario file.</summary>
+    /// <param name="Code">One of <see cref="ExitCode"/>.</param>
+    /// <param name="Scenarios">The scenarios that have runs.</param>
+    /// <param name="Folder">Where results go; null if there are none.</param>
+    /// <param name="Page">The path of the HTML report.</param>
+    private sealed record Made(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
+        string? Page)
+    {
+        /// <summary>The runs of each simulated scenario, by scenario name.</summary>
+        public Dictionary<string, RunbookResult> Outcomes { get; init; } = [];
+    }
+}

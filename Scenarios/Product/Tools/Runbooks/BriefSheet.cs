@@ -1,0 +1,150 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Builds the operators' runbook: the verdict, and then checklists.</summary>
+/// <param name="request">The upgrade.</param>
+/// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
+internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
+{
+    /// <summary>A blank to fill in by hand.</summary>
+    public const string Blank = "________________";
+
+    public const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook.";
+
+    /// <summary>How much text the operators' rows may have to precede the steps.</summary>
+    private const int MaxRows = 8, MaxPerRow = 120;
+
+    private readonly FleetSchedule plan = request.Plan;
+    private readonly Preparations checks = new(request, request.Clusters);
+    private readonly BriefVerdict verdict = new(request, outcomes);
+
+    /// <summary>Whether there is nothing to simulate: no node is outdated, or nobody should begin.</summary>
+    public bool NeedsNoRuns => plan.Steps.Count == 0 || verdict.IsBlocked;
+
+    public Sheet Make()
+    {
+        Sheet sheet = new(TitleOf(request), verdict.Text, [], [.. Fleet(plan), .. request.Epoch?.Notes ?? []])
+        {
+            Caution = NodeScripts.Caution,
+        };
+        if (verdict.IsBlocked) return sheet;
+        sheet = sheet with { Facts = [.. Facts()] };
+        if (plan.Steps.Count == 0)
+            return sheet with { Summary = [.. StopText.OfRepairs(request)], Parts = [.. PartsOfLastDay()] };
+        string source = outcomes.Count == 0
+            ? "If the simulation was interrupted, repeat the command; finished runs are kept."
+            : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.Page}.html.";
+        return sheet with { Summary = [.. Summary()], Parts = [.. Parts()], Small = [source, .. sheet.Small] };
+    }
+
+    public static string TitleOf(RunbookRequest request) =>
+        $"{(request.Plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {request.Inventory.To}"
+            + (request.At is { } at ? FormattableString.Invariant($" on {at:yyyy-MM-dd HH:mm} UTC") : "");
+
+    /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
+    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest request) =>
+        RestartText.Overrun(request)
+            .Concat(NodeByNode.TimesOf(request) is { } times ? RollingText.Reach(request, times) : []);
+
+    /// <summary>Summarizes the versions that were read from the node list.</summary>
+    private static IEnumerable<string> Fleet(FleetSchedule plan)
+    {
+        Inventory inventory = plan.Inventory;
+        yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
+            .GroupBy(version => version.ToString())
+            .Select(same => $"{Words.Count(same.Count(), "node")} on {same.Key}")) + ".";
+        if (inventory.Flavours.Count > 0)
+            yield return $"Build suffixes ({string.Join(", ", inventory.Flavours.Values
+                .Distinct().Order(StringComparer.Ordinal))}) mark builds of the same release; "
+                + "each node keeps its suffix.";
+        string[] kept = [.. plan.KeptNewer.Select(entry => entry.Node.Name)];
+        if (kept.Length > 0)
+            yield return $"Newer than {inventory.To}, and assumed compatible with it: {Words.List(kept)}. The plan "
+                + "does not change them." + (inventory.IsDone ? " To downgrade them, use --strategy rolling." : "");
+    }
+
+    private IEnumerable<(string, string)> Summary()
+    {
+        yield return ("Plan", request.Strategy.Introduce(request));
+        foreach ((string, string) line in Reach(request)) yield return line;
+        if (outcomes.Count > 0)
+            yield return (Headlines.Downtime, Headlines.DowntimeOf(request, outcomes, verdict.Risk?.Chance ?? 0));
+        if (new RunSections(request, outcomes).UnderBugs is { Length: > 0 } bugs) yield return ("With a bug", bugs);
+        foreach ((string, string) line in StopText.OfRepairs(request)) yield return line;
+        if (request.Drains) yield return (Headlines.Bug, Headlines.DrainTrade);
+        if ((checks.RepairInDkg ?? checks.RestartsInDkg) is { } warning) yield return ("Timing", warning);
+        foreach ((string, string) line in Headlines.Upgraded(plan)) yield return line;
+    }
+
+    private IEnumerable<(string, string)> Facts()
+    {
+        yield return ("Announced in", request.Announced ?? Blank);
+        yield return ("If something goes wrong, call", request.Contact ?? Blank);
+        if (plan.Boundary is { } boundary)
+        {
+            yield return ("Upgrade height", request.Height?.ToString(CultureInfo.InvariantCulture) ?? Blank);
+            yield return ("Version boundary", boundary.ToString());
+        }
+
+        if (request.Versions is { } versions) yield return ("In the snapshot", versions.Summary);
+        if (request.Strategy is ByProtocolVersion)
+            yield return ("New protocol version",
+                request.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? Blank);
+        if (plan.Steps.Count > 0) yield return ("Cancel", request.Strategy.CallOff(request));
+    }
+
+    private List<SheetPart> Parts()
+    {
+        List<SheetPart> parts = [];
+        if (plan.IsDowngrade) parts.Add(RollingSteps.BeforeDowngrade(request));
+        else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(request));
+        SheetPart[] duties = DutyTables();
+        parts.Add(duties[0]);
+        if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
+        if (!request.HasNodeSteps)
+        {
+            // A downgrade still runs the script, to choose the root state.
+            if (plan.IsDowngrade) parts.Insert(1, NodeScripts.Answers);
+            return [.. parts, BySpork.Referral, .. duties[1..], .. Activation()];
+        }
+
+        parts.AddRange([CommonSteps.Preparation(request), CommonSteps.AfterRestart(request), NodeScripts.Answers]);
+        if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(request, plan, turns));
+        HeightSteps? height = request.Strategy is ByHeight ? new(request) : null;
+        parts.AddRange(height is null ? RestartText.Part(plan, request.RestartRule) : [height.Upgrade]);
+        parts.AddRange([.. duties[1..], .. Activation()]);
+        parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(request, outcomes)]);
+        return parts;
+    }
+
+    /// <summary>The sections once no node is left to upgrade. A repair still needs its tool, and restarts nodes.
+    /// </summary>
+    private SheetPart[] PartsOfLastDay() => !request.HasNodeSteps ? Activation() :
+    [
+        CommonSteps.Preparation(request), .. Activation(), CommonSteps.AfterRestart(request), NodeScripts.Answers,
+        .. StallSteps.Parts(request, outcomes),
+    ];
+
+    /// <summary>The table of duties. Many operators' rows get a second one.</summary>
+    private SheetPart[] DutyTables()
+    {
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request), ownTable = [.. table.Skip(Duties.Heads)];
+        SheetPart whole = new("Who does what?", "") { Table = table, Heads = Duties.Heads };
+        if (ownTable.Count <= MaxRows && ownTable.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
+            return [whole];
+        return
+        [
+            whole with { Table = [["", .. table[0].Skip(1)], .. table.Take(1..Duties.Heads)] },
+            new("Which nodes are yours?", "") { Table = [table[0], .. ownTable], IsOnNewSheet = true },
+        ];
+    }
+
+    private SheetPart[] Activation()
+    {
+        if (request.Strategy.Needed.Count == 0 && plan.Steps.Count > 0) return [];
+        SheetPart late = new LateNodes(request, request.Clusters).Part;
+        return request.Strategy is ByProtocolVersion ? [ByProtocolVersion.Activation(request), late] : [late];
+    }
+}

@@ -1,0 +1,350 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>A height-coordinated upgrade (HCU): execution nodes stop at a height and resume with the new version.
+/// </summary>
+/// <remarks>As in flow-go, operators restart verification nodes; <see cref="ProcedureStudy"/> finds the best timing.
+/// </remarks>
+internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
+{
+    /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>
+    /// <remarks>ASSUMPTION: it depends on the release. Mainnet's record is consistent with it (<c>hcu-record</c> in
+    /// VALIDATION.md).</remarks>
+    public const double Sensitivity = 0.0001;
+
+    /// <summary>The downtime of a restart by script.</summary>
+    private static readonly SimDuration Quick = SimDuration.FromSeconds(10);
+
+    /// <summary>The <c>operators</c> section for restarts by script.</summary>
+    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", Quick));
+
+    /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
+    private static readonly SimDuration Late = SimDuration.FromSeconds(20);
+
+    /// <summary>
+    /// How many blocks before the height governance must send a change: the version beacon contract's usual freeze
+    /// period, plus 100 for the transaction to reach a block.
+    /// </summary>
+    internal const long Frozen = (long)Contracts.ContractsSpec.DefaultFreezePeriod + 100;
+
+    /// <summary>The earliest simulated time at which a node reverts to the previous version.</summary>
+    private static readonly SimDuration Now = SimDuration.FromSeconds(10);
+
+    /// <summary>When governance changes the boundary in the variants that do so: once it is sealed.</summary>
+    private static readonly SimDuration Changed = SimDuration.FromSeconds(35);
+
+    private static readonly SimDuration Postponement = SimDuration.FromSeconds(60);
+
+    public override IReadOnlyList<string> Assumed =>
+    [
+        "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
+            + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
+        "Assumed: a verification or access node is offline for 10 s when it restarts. In a drain, reports and the "
+            + "coordinator's signal take no time; each delay adds to the pause.",
+        "Assumed: a rollback reaches any height. The times of recoveries exclude restoring a backup.",
+    ];
+
+    public override string WithManyExecutionNodes => "Start none of them with the new version before the height.";
+
+    public override string Introduce(RunbookRequest request) =>
+        (request.Timing.Drains ? "Execution nodes stop executing at " : "Execution nodes stop automatically at ")
+        + (request.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
+        + $", and resume with {request.Inventory.To}{(request.Timing.Drains ? " after the verification nodes" : "")}. "
+        + "Consensus and collection nodes keep their version.";
+
+    public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
+
+    public override double ChunksRefused => Sensitivity;
+
+    public override SimDuration MomentIn(RunbookRequest request) =>
+        SimDuration.Max(Start + Half(request), Now - PlanFor(request).Steps[0].From);
+
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
+    [
+        new RestartWindow(Role.Execution, SimDuration.Zero, SimDuration.Zero),
+        new RestartWindow(Role.Verification, SimDuration.Zero - request.Timing.Before, request.Timing.After),
+        new RestartWindow(Role.Access, SimDuration.Zero, Half(request)),
+    ];
+
+    internal override StrategyRunbook For(Inventory inventory) =>
+        PreviousOf(inventory, Role.Execution, Role.Verification) is null && !inventory.IsDowngrade
+            ? new AfterHeight()
+            : this;
+
+    /// <summary>The HCU's restart schedule.</summary>
+    /// <remarks>Execution and verification nodes cannot follow the <see cref="RestartRule"/> at the height, because a
+    /// node that waits has the wrong version.</remarks>
+    internal override FleetSchedule PlanFor(RunbookRequest request)
+    {
+        Inventory inventory = request.Inventory;
+        if (inventory.IsDowngrade && PreviousOf(inventory, Role.Execution) is null)
+            throw new ScenarioException($"{inventory.File}: {inventory.To} is a downgrade from {inventory.Replaced}, "
+                + "and a version boundary stops only nodes that are too old; use --strategy rolling or spork");
+        SemanticVersion previous = PreviousOf(inventory, Role.Execution, Role.Verification) ?? inventory.CommonVersion;
+        PlanStep[] reverts = EarlyNodes.Reverts(request, previous, SimDuration.Zero - Half(request));
+        IEnumerable<NodeSpec> early = reverts.SelectMany(step => step.Nodes);
+        return new FleetSchedule(inventory, previous,
+        [
+            .. reverts,
+            new(StepKind.AtHeight, [.. inventory.NodesOf(Role.Execution)], inventory.To, SimDuration.Zero, SimDuration.Zero),
+            .. Restarts(request, inventory.NodesOf(Role.Verification).Intersect([.. inventory.Older, .. early]),
+                    SimDuration.Zero - request.Timing.Before, request.Timing.After)
+                .Select(step => request.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
+            .. InBatches(request, inventory.Older.Where(node => node.Role == Role.Access), Half(request), Quick),
+        ])
+        {
+            Boundary = BoundaryOf(inventory, previous),
+            Downtime = Quick,
+        };
+    }
+
+    /// <summary>
+    /// The most common outdated version in the first of the given roles that has outdated nodes. Callers omit roles
+    /// that are not upgraded in HCUs, as their versions may be too old to execute current blocks.
+    /// </summary>
+    private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
+        .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.NodesOf(role)).Select(inventory.Current)))
+        .FirstOrDefault(version => version is not null);
+
+    /// <summary>
+    /// The version that the version boundary requires. It is above every execution node's old build and not above its
+    /// new one, build suffix included. If possible it also admits the access nodes' new builds, as they check the
+    /// boundary too.
+    /// </summary>
+    private static SemanticVersion BoundaryOf(Inventory inventory, SemanticVersion previous)
+    {
+        NodeSpec[] executors = [.. inventory.NodesOf(Role.Execution)];
+        SemanticVersion newestOld = executors.SelectMany(IEnumerable<SemanticVersion> (node) =>
+        {
+            SemanticVersion before = inventory.Current(node) is var version && version.CompareTo(inventory.To) < 0
+                ? version
+                : previous;
+            return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
+        }).Max()!;
+        SemanticVersion needed = OldestNew(executors), wide = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
+        return wide.CompareTo(newestOld) > 0 ? wide
+            : needed.CompareTo(newestOld) > 0 ? needed
+            : throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
+                + $"{needed}, because flow-go compares a build suffix as a pre-release; upgrade to a higher patch "
+                + "version");
+
+        SemanticVersion OldestNew(NodeSpec[] nodes) => nodes
+            .Select(node => NodeImage.Reported(inventory.To, inventory.FlavourOf(node))).Prepend(inventory.To).Min()!;
+    }
+
+    public override IReadOnlyList<OperatorTask> Day(RunbookRequest request)
+    {
+        const string Open = "To be determined by the simulation";
+        IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
+        string height = request.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
+        int batches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
+        string old = batches > 0 ? "the old version" : "the current version";
+        return [.. steps.Select((step, i) => (step.Kind, step.Roles[0]) switch
+        {
+            (StepKind.Revert, var role) => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert"
+                    + (batches > 1 && i < batches ? FormattableString.Invariant($", batch {i + 1}") : ""),
+                $"Restart with {step.Version}.{RestartText.Limits(step)}",
+                (i >= batches ? "Now" : i == 0 ? "Now, after the comparison" : "Once the previous batch has caught up")
+                    + (request.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
+                        : $", at the latest {request.Clock.Text(step.From)}"),
+                NodeScripts.Passed),
+            (StepKind.AtHeight, _) when request.Timing.Drains => OperatorTask.Of(step, "Execution nodes",
+                $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
+                $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.Passed),
+            (StepKind.AtHeight, _) => OperatorTask.Of(step, "Execution nodes",
+                $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
+                request.IsTimingOpen ? Open : $"At {height}{Expected(step)}", NodeScripts.Passed),
+            (_, var role) => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes",
+                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
+                role == Role.Verification && request.IsTimingOpen ? Open
+                    : step.IsScripted ? $"Within {Words.Time(step.Until - step.From)} after "
+                        + (request.Timing.Drains ? $"the block before {height} is sealed"
+                            : $"the node finalizes {Trigger(request)}") + Expected(step)
+                    : Sentence(request.Clock.Text(step.From, step.Until)),
+                NodeScripts.Passed),
+        })];
+
+        string Expected(PlanStep step) => request.At is null ? "" : $", expected {request.Clock.Text(step.From)}";
+    }
+
+    /// <summary>How many blocks before the upgrade height verification nodes begin to restart.</summary>
+    internal static long Lead(RunbookRequest request) => ViewAt(request, request.Timing.Before);
+
+    /// <summary>The fault that leaves a backlog at the upgrade height: execution pauses from 40 s before it.</summary>
+    internal static YamlMapping Backlog(SimDuration height) => Mapping(("pause", Mapping(("role", "execution"))),
+        ("during", FormattableString.Invariant($"{height.TotalSeconds - 40:0}s..{height.TotalSeconds + 15:0}s")));
+
+    /// <summary>The height at which a scripted restart begins, as text for the runbook.</summary>
+    private static string Trigger(RunbookRequest request)
+    {
+        long lead = Lead(request);
+        return request.Height is { } known ? FormattableString.Invariant($"height {Math.Max(1, known - lead)}")
+            : lead == 0 ? "the height"
+            : FormattableString.Invariant($"the height minus {lead}");
+    }
+
+    /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
+    public override string CallOff(RunbookRequest request)
+    {
+        var lead = SimDuration.FromSeconds((long)request.Lengths.SecondsOf(Frozen));
+        string deadline = request.Height is { } known
+            ? FormattableString.Invariant($"height {Math.Max(1, known - Frozen)}")
+            : FormattableString.Invariant($"{Frozen:N0} blocks before the height");
+        string time = request is { At: null, Height: null } ? Words.Time(lead)
+            : request.Clock.Time(SimDuration.Zero - lead);
+        return $"Governance only, until {deadline} (about {time}). Do not cancel during a sealing stall.";
+    }
+
+    public override string InsteadOfFaulty(RunbookRequest request) =>
+        $"Wait for a fixed release: {PlanFor(request).Previous} cannot execute beyond the height.";
+
+    public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
+    {
+        FleetSchedule plan = PlanFor(request);
+        SimDuration height = MomentIn(request);
+        PlannedChange change = ChangeOf(request, height, request.ChunkShare) with { Version = plan.Boundary!.ToString() };
+        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
+        {
+            // Set no strategy options: the runbook is for today's flow-go, which lacks them.
+            Options = Mapping(),
+            Rollouts = RolloutsOf(request, height),
+            // Publish the release after nodes have reverted: a node ignores a release that is older than its last
+            // rollout.
+            ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - Half(request) : SimDuration.Zero,
+        };
+        if (request.Timing.Drains) upgrade = Drained();
+        // Spread restarts have begun before this backlog forms, so it is too late for a drain.
+        bool switches = request.Timing is { IsScripted: true, Drains: false };
+        var planned = RunbookScenario.AsPlanned(upgrade,
+            height + SimDuration.Max(Half(request), plan.End) + plan.Overrun + Rest);
+        IGrouping<string, NodeSpec> largest = request.Inventory.NodesOf(Role.Execution)
+            .GroupBy(node => node.Operator).OrderByDescending(group => group.Count())
+            .ThenBy(group => group.Key, StringComparer.Ordinal).First();
+        return
+        [
+            planned with
+            {
+                Choice = "If the execution nodes have a ledger service, and a script restarts them "
+                    + (request.Timing.Drains ? "on an instant signal" : "at once"),
+            },
+            (planned with { Choice = "If they have the script but no ledger service", HasLedgerService = false })
+                .Variant("no-ledger-service", "If execution nodes have no ledger service", upgrade, Rest.Times(3)),
+            // The 13 min swap delay matches mainnet's HCU pauses up to 2026-02-13 (hcu-backtest in VALIDATION.md).
+            (planned with { Choice = "If restarts take as long as on mainnet until February 2026" }).Variant("by-hand",
+                "If execution nodes are restarted manually and load their state, as until February 2026",
+                upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
+            .. WithoutThoseBehind(request, planned, height),
+            SlowBlocks(planned),
+            planned.Variant("too-early",
+                $"If {largest.Key} upgrades its execution nodes {Words.Time(Half(request))} too early",
+                TooEarly(request, upgrade, largest)),
+            .. request.Timing.Drains ? (RunbookScenario[])
+            [
+                (planned with { Length = height + Rest }).Variant("shared-bug",
+                    $"If {request.Inventory.To} has a bug that all nodes share, in 1 chunk of 50",
+                    upgrade.WithBug("slip", 0.02)),
+            ] : [],
+            // Keep the run short: unsealed blocks make each further minute slower to simulate.
+            (planned with { Length = height + Rest }).Variant("bug",
+                $"If {request.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
+                upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
+            (planned with { Faults = List(Backlog(height)) }).Variant("backlog", "If execution is 40 s behind at the "
+                    + (switches ? "height, and the coordinator orders a drain in time" : "height"),
+                switches ? Drained(("lost-stops", request.Inventory.NodesOf(Role.Execution).Count())) : upgrade),
+            .. request.Timing.Drains ?
+            [
+                planned.Variant("lost-stop", "If a restart erases an execution node's stop, and every chunk changes",
+                    Drained(("lost-stops", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                planned.Variant("auto-upgrade", "If an execution node upgrades automatically, and every chunk changes",
+                    Drained(("auto-upgrades", 1)) with { New = ChangeOf(request, height, 1).Rules() }),
+                .. WithChangedBoundary(request, planned, height),
+            ] : request.Timing.IsScripted ? (RunbookScenario[])
+            [
+                planned.Variant("late-scripts", $"If the scripts stop verification nodes {Words.Time(Late)} late",
+                    upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] }),
+            ] : [],
+            planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
+                upgrade.With("operators", Scripts.With(Slow("downtime", "2m", 0.5)))),
+        ];
+
+        UpgradePlan Drained(params IReadOnlyList<(string, object?)> hazards) => upgrade with
+        {
+            Drain = Mapping([("window", VerifierTiming.Drain.After), .. hazards]),
+            Rollouts = RolloutsOf(request with { Timing = VerifierTiming.Drain }, height),
+        };
+
+        PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBefore is { } block
+            ? rollout with { From = rollout.From + Late, NotBefore = block + ViewAt(request, Late) }
+            : rollout;
+    }
+
+    /// <summary>The variants of a drain in which governance postpones it, and cancels it.</summary>
+    private IEnumerable<RunbookScenario> WithChangedBoundary(RunbookRequest request, RunbookScenario planned, SimDuration height)
+    {
+        (UpgradePlan upgrade, SimDuration later) = (planned.Upgrade, height + Postponement);
+        YamlNode[] deleted =
+            [.. upgrade.Governance, Mapping(("at", Changed), ("delete-boundary", ViewAt(request, height)))];
+        YamlMapping set = Mapping(("at", Changed), ("version-boundary",
+            Mapping(("height", ViewAt(request, later)), ("version", PlanFor(request).Boundary!.ToString()))));
+        yield return planned.Variant("postponed", $"If the upgrade is postponed by {Words.Time(Postponement)}",
+            upgrade with { Governance = [.. deleted, set], Rollouts = RolloutsOf(request, later) }, Postponement);
+        string release = RunbookScenario.ImageOf(request.Inventory.To);
+        yield return (planned with { Length = height + Rest }).Variant("cancelled", "If the upgrade is cancelled",
+            upgrade with
+            {
+                Governance = deleted,
+                Rollouts = [.. upgrade.Rollouts.Where(rollout => rollout.Image != release)],
+            });
+    }
+
+    /// <summary>The plan in which some nodes start the release half a window before the height.</summary>
+    internal static UpgradePlan TooEarly(RunbookRequest request, UpgradePlan upgrade, IEnumerable<NodeSpec> nodes) =>
+        upgrade.With("mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))),
+            ("at", RunbookScenario.Text(request.Strategy.MomentIn(request) - Half(request))),
+            ("image", RunbookScenario.ImageOf(request.Inventory.To)))));
+
+    /// <summary>
+    /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for both their scheduled time
+    /// and the height expected by then, in case the chain is late.
+    /// </summary>
+    private PlannedRollout[] RolloutsOf(RunbookRequest request, SimDuration height, params NodeSpec[] without)
+    {
+        FleetSchedule plan = PlanFor(request);
+        if (request.Timing.Drains) plan = plan with { Steps = [.. plan.Steps.Where(step => !step.IsScripted)] };
+        return [.. plan.Rollouts(height, without).Select(rollout => rollout.From < height - request.Timing.Before
+            ? rollout
+            : rollout with { NotBefore = ViewAt(request, height) - ViewAt(request, height - rollout.From) })];
+    }
+
+    /// <summary>
+    /// A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1% of chunks
+    /// change, so that a run of minutes shows the effect of days.
+    /// </summary>
+    private IEnumerable<RunbookScenario> WithoutThoseBehind(RunbookRequest request, RunbookScenario planned, SimDuration height)
+    {
+        NodeSpec[] behind = [.. request.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];
+        if (behind.Length == 0) yield break;
+        double share = Math.Max(0.01, request.ChunkShare);
+        YamlMapping rules = ChangeOf(request, height, share).Rules();
+        yield return (planned with { Absent = behind }).Variant("left-behind",
+            $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
+                + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
+            planned.Upgrade with { New = rules, Rollouts = RolloutsOf(request, height, behind) },
+            request.Timing.Drains && behind.Length >= Preparations.PerChunk
+                ? VerifierTiming.DrainTimes.LongestWait
+                : SimDuration.Zero);
+    }
+
+    /// <summary>The part of the window that an HCU uses. Its restarts belong near the height, however much time
+    /// operators have.</summary>
+    internal static SimDuration Period(RunbookRequest request) =>
+        request.IsShort ? request.Window : SimDuration.FromSeconds(1_800);
+
+    internal override BriefClock ClockFor(RunbookRequest request) => BriefClock.RealTime;
+
+    private static SimDuration Half(RunbookRequest request) => new(Period(request).Nanoseconds / 2);
+}

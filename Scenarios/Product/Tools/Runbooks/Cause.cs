@@ -1,0 +1,167 @@
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>
+/// A cause of a halt or of a diverged node, with its symptom and remedy. To add one, derive a class and list it in
+/// <see cref="All"/>.
+/// </summary>
+/// <param name="name">Names the scenario in which its remedy is tried.</param>
+internal abstract class Cause(string name)
+{
+    /// <summary>All causes, most severe first. A run is attributed to the first that matches.</summary>
+    public static IReadOnlyList<Cause> All { get; } =
+        [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes(), DivergedNode.Only];
+
+    public string Name => name;
+
+    /// <summary>The first cause that matches a run; null if none matches.</summary>
+    public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.Guilty(run).Count > 0);
+
+    /// <summary>Whether this cause can occur under the given strategy.</summary>
+    public virtual bool Threatens(StrategyRunbook strategy) => true;
+
+    /// <summary>
+    /// The node processes that are responsible for this cause in a run; empty if the cause did not occur.
+    /// </summary>
+    public abstract IReadOnlyList<ProcessStart> Guilty(Measurement run);
+
+    /// <summary>The symptom that operators see.</summary>
+    public abstract string Seen(RunbookRequest request);
+
+    /// <summary>The recovery steps, in order.</summary>
+    public abstract string Remedy(RunbookRequest request);
+
+    /// <summary>The simulated operators' diagnosis, which determines their steps.</summary>
+    internal virtual IncidentCause Diagnosis => IncidentCause.Unknown;
+}
+
+/// <summary>Execution nodes run the new version on blocks before the upgrade height.</summary>
+internal sealed class EarlyExecution() : Cause("early-execution")
+{
+    public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
+
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+        [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
+
+    public override string Seen(RunbookRequest request) =>
+        $"Sealing has stalled, and execution nodes ran {request.Inventory.To} before the height.";
+
+    internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
+
+    public override string Remedy(RunbookRequest request) =>
+        $"Revert these nodes to {request.Plan.Previous} for the blocks before the height.{RepairSteps.Then(Diagnosis)}";
+}
+
+/// <summary>A release has a bug: it computes incorrect results for blocks that it should support.</summary>
+internal sealed class FaultyVersion() : Cause("faulty-version")
+{
+    /// <summary>Nodes that computed incorrect results although they always ran the right version for each block.
+    /// </summary>
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+    [
+        .. run.Starts.GroupBy(start => start.Node)
+            .Where(node => node.Any(start => start.IsManifest) && !node.Any(start => start.IsExposed))
+            .Select(node => node.First(start => start.IsManifest)),
+    ];
+
+    public override string Seen(RunbookRequest request) =>
+        (request.Strategy is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
+            + ", but a node prints DIVERGED or DISAGREES, or keeps crashing. Consensus nodes may exit with "
+            + $"'{RepairSteps.Fork}'.";
+
+    internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
+
+    public override string Remedy(RunbookRequest request) =>
+        $"{request.Suspicion.Faulty} has a bug. {request.Strategy.InsteadOfFaulty(request)} While sealing is live: "
+            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}.";
+}
+
+/// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
+internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
+{
+    public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight or (NodeByNode and not AfterHeight);
+
+    /// <summary>
+    /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without
+    /// such a block, all verifiers with an incorrect result.
+    /// </summary>
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run)
+    {
+        if (run[MissingApproval.Kind.Name] is not > 0) return [];
+        ProcessStart[] wrong = [.. run.Starts.Where(start => start is { IsManifest: true, Role: Role.Verification })];
+        ProcessStart[][] blocks = [.. wrong.SelectMany(start => start.Wrong).Select(blocks => blocks.First)
+            .Distinct().Order().Select(height => wrong.Where(start =>
+                start.Wrong.Any(blocks => blocks.First <= height && blocks.Last >= height)).ToArray())];
+        return blocks.FirstOrDefault(refusing => refusing.Length >= Preparations.PerChunk) ?? wrong;
+    }
+
+    public override string Seen(RunbookRequest request) => (RepairSteps.IsRolling(request)
+        ? "The execution nodes' results agree."
+        : "Sealing has stalled, no execution node upgraded early, and their results agree.")
+        + $" Verification nodes report a chunk fault: their logs have {NodeScripts.FaultLines}.";
+
+    internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
+
+    public override string Remedy(RunbookRequest request) =>
+        RepairSteps.IsRolling(request) ? InRollout(request) : AtHeight(request);
+
+    private string InRollout(RunbookRequest request) =>
+        $"Stop the rollout. If only nodes on {request.Suspicion.Faulty} reject chunks, it has a bug: give the "
+            + $"verification nodes {request.AfterRepair}. While sealing is live: "
+            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}. If other "
+            + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
+
+    private string AtHeight(RunbookRequest request) => "Do not roll back the upgrade. A block needs "
+        + $"{request.Inventory.To} from the height on, and {request.Plan.Previous} before it."
+        + (!RepairSteps.OffersEmergency(request) ? RepairSteps.Then(Diagnosis)
+            : $" Steps: {RepairSteps.Emergency}. If that "
+            + $"fails, or no block may go unverified: {RepairSteps.Names(Diagnosis)}.");
+}
+
+/// <summary>Too many nodes have stopped because their version is too old.</summary>
+internal sealed class OutdatedNodes() : Cause("outdated-nodes")
+{
+    public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight or ByProtocolVersion;
+
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+    [
+        .. run.Starts.GroupBy(start => start.Node).Select(node => node.Last())
+            .Where(last => last.EndedBy == StopCause.Outdated),
+    ];
+
+    public override string Seen(RunbookRequest request) =>
+        "Nodes that stopped because their version is too old are still offline.";
+
+    internal override IncidentCause Diagnosis => IncidentCause.OfflineNodes;
+
+    public override string Remedy(RunbookRequest request) => (request switch
+    {
+        { Drains: true } => $"{HeightSteps.UntilSignal(request.Plan)} After the signal, start it with "
+            + $"{request.Inventory.To}, without that flag. Start access nodes with {request.Inventory.To} at once.",
+        { Strategy: ByHeight } => $"Start them with {request.Inventory.To}, and also any that stop later. If the "
+            + "coordinator has ordered a drain, execution nodes get it only with the signal.",
+        _ => $"Start them with {request.Inventory.To}, and also any that stop later.",
+    }) + RepairSteps.Then(Diagnosis);
+}
+
+/// <summary>An execution node ran the wrong version and diverged, while the network stays live.</summary>
+internal sealed class DivergedNode() : Cause("diverged-node")
+{
+    public static readonly DivergedNode Only = new();
+
+    internal override IncidentCause Diagnosis => IncidentCause.DivergedNode;
+
+    public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
+
+    public override IReadOnlyList<ProcessStart> Guilty(Measurement run) =>
+        RunbookResult.IsStuck(run) ? [] : [.. RunbookResult.WrongOf(run).Where(start => start.IsExposed)];
+
+    public override string Seen(RunbookRequest request) =>
+        "Sealing is live, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
+
+    public override string Remedy(RunbookRequest request) =>
+        $"Leave all other nodes running.{RepairSteps.Then(Diagnosis)} If "
+        + $"that would stop an execution node that sealing needs: {RepairSteps.NamesWhileSealing(Diagnosis)}.";
+}

@@ -1,0 +1,49 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The runbook's table: a column per step of the plan, and a row per operator.</summary>
+internal static class Duties
+{
+    /// <summary>The number of header rows in the runbook's task table.</summary>
+    public const int Heads = 4;
+
+    public static IReadOnlyList<IReadOnlyList<string>> List(RunbookRequest request)
+    {
+        IReadOnlyList<OperatorTask> tasks = request.Strategy.Day(request);
+        NodeSpec[][] members = [.. tasks.Select(task => MembersOf(task, request))];
+        return
+        [
+            ["Operator", .. tasks.Select(task => task.Nodes)],
+            ["Action", .. tasks.Select(task => task.What)],
+            [request.At is null ? "When" : "When (UTC)", .. tasks.Select(task => task.When)],
+            ["Success check", .. tasks.Select(task => task.Worked)],
+            .. members.SelectMany(nodes => nodes).Select(node => node.Operator).Distinct()
+                .Order(StringComparer.OrdinalIgnoreCase).Select(IReadOnlyList<string> (name) =>
+                [
+                    name,
+                    .. tasks.Zip(members, (task, nodes) => Cell(task, request.Inventory,
+                        [.. nodes.Where(node => node.Operator == name)])),
+                ]),
+        ];
+    }
+
+    /// <summary>
+    /// A task's nodes. Tasks of a user-defined <c>StrategyRunbook</c> list none, so they get all outdated nodes of their
+    /// roles.
+    /// </summary>
+    private static NodeSpec[] MembersOf(OperatorTask task, RunbookRequest request) =>
+        [.. task.Step?.Nodes ?? request.Inventory.Older.Where(node => task.Roles.Contains(node.Role))];
+
+    private static string Cell(OperatorTask task, Inventory inventory, NodeSpec[] ownNodes) => string.Join("; ",
+        from role in task.Roles
+        let nodes = ownNodes.Where(node => node.Role == role).ToArray()
+        where nodes.Length > 0
+        let limit = task.Step?.Limits.FirstOrDefault(operatorLimit => operatorLimit.Nodes.Contains(nodes[0]))
+        select string.Join(", ", nodes.GroupBy(inventory.FlavourOf)
+                .OrderBy(build => build.Key, StringComparer.Ordinal)
+                .Select(build => Words.Nodes(build) + (build.Key.Length == 0 ? ""
+                    : $" (tag v{task.Step?.Version ?? inventory.To}{build.Key})")))
+            + (limit is null ? ""
+                : FormattableString.Invariant($" (at most {limit.MaxOffline} offline at a time)")));
+}

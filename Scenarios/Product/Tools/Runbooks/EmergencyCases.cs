@@ -1,0 +1,85 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static System.FormattableString;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>What emergency sealing prevents in an HCU, and its price.</summary>
+internal static class EmergencyCases
+{
+    /// <summary>The value of the switch. One node is enough, as the others accept seals without approvals.</summary>
+    public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
+
+    private const string Planned = "as-planned", Everything = "every-chunk", Early = "all-early", On = "-emergency";
+
+    private static readonly (string Name, string If)[] Cases =
+    [
+        (Planned, "If all goes as planned"), (Everything, "If the release changes every chunk"),
+        (Early, "If it changes every chunk, and all execution nodes start it too early"),
+    ];
+
+    /// <summary>How the runs seal, and how to find out whether the network does too.</summary>
+    public static string Note(RunbookRequest request) =>
+        $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
+            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
+            + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
+
+    /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
+    public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
+    {
+        if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
+        RunbookScenario worst = request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
+        RunbookScenario[] all =
+        [
+            request.Strategy.Rehearsals(request)[0], worst,
+            worst with { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
+        ];
+        // The extreme cases get one run each, as unsealed blocks are slow to simulate.
+        all = [.. all.Zip(Cases, (scenario, called) =>
+            scenario with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
+        return all.Skip(1).Concat(all.Where(_ => request.EmergencySealing is null).Select(scenario =>
+            scenario with { Name = scenario.Name + On, If = $"{scenario.If}, with emergency sealing", HasEmergencySealing = true }));
+    }
+
+    /// <summary>The runbook's section; empty without runs.</summary>
+    /// <param name="outcomes">All simulated scenarios, by name.</param>
+    public static IEnumerable<SheetPart> Part(RunbookRequest request, IReadOnlyDictionary<string, RunbookResult> outcomes)
+    {
+        bool isOn = request.EmergencySealing is true;
+        if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned
+            || outcomes.GetValueOrDefault(isOn ? Early : Early + On) is not { } early) yield break;
+        string unknown = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
+        yield return new SheetPart("What does emergency sealing change?", unknown
+            + $"With it on one consensus node, the plan halted in {HaltRisk.Runs(planned.Halts)}. It seals rejected "
+            + "blocks unverified" + (early.Runs.Any(Harm.IncorrectSeal.IsIn)
+                ? ", and sealed incorrect results when the execution nodes upgraded too early." : "."))
+        {
+            Table =
+            [
+                ["Case", "Emergency sealing", "Runs that halted", "Sealing down for (median)",
+                    "Unverified seals (most in a run)", "Runs with an incorrect seal"],
+                .. from entry in Cases
+                   from ending in (string[])["", On]
+                   let outcome = outcomes.GetValueOrDefault(entry.Name + ending)
+                   where outcome is not null
+                   select (string[])
+                   [
+                       entry.If, isOn || ending is On ? "on" : "off",
+                       Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
+                       outcome.HalfText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
+                       Invariant($"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
+                   ],
+            ],
+            IsSimulated = true,
+        };
+    }
+
+    /// <summary>The most blocks that any run sealed without approvals.</summary>
+    public static int Unverified(RunbookResult outcome) =>
+        (int)outcome.Runs.Max(run => run[PipelineMetrics.EmergencySeals.Name] ?? 0);
+}

@@ -1,0 +1,103 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
+/// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
+/// <param name="trials">The outcomes of all scenarios by name, which for a recovery trial is its cause's.</param>
+internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes,
+    IReadOnlyDictionary<string, RunbookResult> trials)
+{
+    public const string Page = "brief-evidence";
+
+    public Sheet Make() => new($"{BriefSheet.TitleOf(request)}: the evidence", new BriefVerdict(request, outcomes).Text,
+    [
+        .. new RunSections(request, outcomes).All, .. request.HasNodeSteps ? [Repairs()] : (SheetPart[])[],
+        .. EmergencyCases.Part(request, trials),
+        .. request is { Comparison: { } compared, Chosen: null } ? [compared.Part] : (SheetPart[])[],
+    ], Assumptions());
+
+    private SheetPart Repairs() => new("Do the runbook's repairs work?", "")
+    {
+        Table =
+        [
+            ["Symptom", "Seen in the simulation"],
+            .. FailureCause.FindAll(request, outcomes).Select(failureCause => failureCause.Row(request, trials.GetValueOrDefault(failureCause.Cause.Name))),
+            [
+                "Anything else",
+                FailureCause.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}."
+                    : "In no run.",
+            ],
+        ],
+        IsSimulated = true,
+    };
+
+    private string[] Assumptions() =>
+    [
+        $"Simulated with {Build.Name} and the profile {request.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} of "
+            + $"the plan, and {request.FewerSeeds} of each variant. Node list: {Path.GetFileName(request.Inventory.File)}.",
+        .. TimeNotes(),
+        .. request.HasDefaultKeys ? (string[])[] :
+        [
+            "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from that of "
+                + $"the profile {request.Profile}.",
+        ],
+        .. request.Plan.Nodes(StepKind.Revert).Any() ? (string[])
+        [
+            "Assumed: nodes that were upgraded too early revert "
+                + (request.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
+                + ", and have not diverged by then.",
+        ] : [],
+        .. request.Strategy.Assumed,
+        .. request.Strategy is ByHeight ? (string[])
+        [
+            AssumedShare(request),
+            $"Assumed: {request.TransactionRate} transactions per second. A higher load makes more chunks, and so "
+                + "more halts.",
+        ] : [],
+        EmergencyCases.Note(request),
+        "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; restarting "
+            + "them in batches takes longer.",
+        .. request is { Strategy: ByHeight, Chosen.Name: var chosen }
+            ? [$"The procedure '{chosen}' was set with --procedure, and not compared with others."]
+            : (string[])[],
+        .. request.Comparison is { } compared ? [compared.Assumptions] : (string[])[],
+    ];
+
+    public static string AssumedShare(RunbookRequest request) =>
+        request.Replay is { } measured ? $"{measured} Simulated: {request.Change}."
+            : $"Assumed: the release changes the result of {request.Change}. Measure it, and use --replay-log.";
+
+    /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
+    private IEnumerable<string> TimeNotes()
+    {
+        if (request.Factor > 1)
+        {
+            yield return FormattableString.Invariant($"Time is compressed {request.Factor} times, so restarts follow ")
+                + "each other more closely than in reality, and no DKG is simulated.";
+        }
+
+        if (request is { Factor: > 1, Strategy: ByProtocolVersion })
+            yield return "The wait for the activation view is not compressed, so the report dates it too late.";
+        if (request.Strategy is ByHeight)
+        {
+            if (request.IsShort) yield break;
+            yield return $"The plan uses {Words.Time(ByHeight.Period(request))} of the window of "
+                + $"{Words.Time(request.Window)}, because an HCU's restarts belong near the height.";
+            yield break;
+        }
+
+        yield return AssumedLoading(request);
+        if (NodeByNode.TimesOf(request) is not { } times) yield break;
+        yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
+            + $"{request.TransactionRate} transactions per second and one cluster. A block has one chunk per collection, "
+            + "and one more. With half as many chunks, soak twice as long.";
+        if (request.Strategy is ByProtocolVersion) yield break;
+        yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
+    }
+
+    public static string AssumedLoading(RunbookRequest request) => request.LoadState is { } time
+        ? $"Assumed: an execution node loads its state for {Words.Time(time)} at each start."
+        : "Assumed: a ledger service keeps each execution node's state. If nodes load it, use --load-state.";
+}

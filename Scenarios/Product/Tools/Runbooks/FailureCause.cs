@@ -1,0 +1,124 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>A cause of failure, with the runs in which it halted the network or made a node diverge.</summary>
+/// <param name="Stopped">The affected runs, each with its rehearsal.</param>
+internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario Rehearsal, Measurement Run)> Stopped)
+{
+    /// <summary>
+    /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
+    /// before operators act.
+    /// </summary>
+    public static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
+
+    /// <summary>
+    /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
+    /// </summary>
+    public static IReadOnlyList<FailureCause> FindAll(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
+    {
+        ILookup<Cause?, (RunbookScenario, Measurement)> stopped = outcomes
+            .SelectMany(outcome => outcome.Runs, (outcome, run) => (outcome.Scenario, Run: run))
+            .ToLookup(entry => CauseOf(entry.Run, request));
+        return
+        [
+            .. Cause.All.Reverse().Where(cause => cause.Threatens(request.Strategy) || stopped.Contains(cause))
+                .Select(cause => new FailureCause(cause, [.. stopped[cause]])),
+        ];
+    }
+
+    /// <summary>The number of halted runs that match no known cause.</summary>
+    public static int Unexplained(IReadOnlyList<RunbookResult> outcomes) => outcomes.Sum(outcome =>
+        outcome.Runs.Count(run => RunbookResult.IsStuck(run) && Cause.Of(run) is null));
+
+    /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
+    /// none.</summary>
+    public RunbookScenario? Trial(RunbookRequest request) => Repeated(request) is { } scenario
+        ? scenario.Variant(Cause.Name,
+            (scenario.If.Length == 0 ? "If" : $"{scenario.If}, and") + " operators follow the recovery steps",
+            scenario.Upgrade.With(RunbookFormat.Key,
+                Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
+                    ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(request)))))
+        : null;
+
+    /// <summary>A table row: the symptom, and what the simulation showed of it and its remedy.</summary>
+    /// <param name="trial">The outcome of the recovery trial; null if there was none.</param>
+    public IReadOnlyList<string> Row(RunbookRequest request, RunbookResult? trial) =>
+        [Cause.Seen(request), $"{Found()} {Tried(request, trial)}".Trim()];
+
+    /// <summary>What operators have to repair after a run; null for nothing, or for an unknown cause.</summary>
+    private static Cause? CauseOf(Measurement run, RunbookRequest request)
+    {
+        // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
+        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
+        return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
+    }
+
+    /// <remarks>Users select <c>faulty-version</c> by name, so a rolling plan has it even if its bug never struck.
+    /// </remarks>
+    private RunbookScenario? Repeated(RunbookRequest request)
+    {
+        if (Stopped is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
+        if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
+        return request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.Bug) with { Seed = 1 };
+    }
+
+    /// <summary>Describes the runs in which this cause occurred.</summary>
+    private string Found()
+    {
+        if (Stopped.Count == 0) return "In no run.";
+        string[] when = [.. Stopped.GroupBy(entry => entry.Rehearsal.If).Select(alike =>
+            $"{Words.Count(alike.Count(), "run")} "
+                + (alike.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(alike.Key[0])}{alike.Key[1..]}"))];
+        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
+            + $"{Words.Nodes(Cause.Guilty(Stopped[0].Run).Select(start => start.Node))}.";
+    }
+
+    private static string Down(RunbookResult trial) => trial.Scenario.Compression is null
+        ? trial.HalfText(DivergenceMetrics.SealingLost)
+        : trial.LongestSealingStall;
+
+    private string Tried(RunbookRequest request, RunbookResult? trial)
+    {
+        if (trial is not { Runs: [var tried] }) return "";
+        string harm = Harm.IncorrectSeal.IsIn(tried) ? " An incorrect result was sealed." : "";
+        if (RunbookResult.IsStuck(tried)
+            || tried[RecoveryMetrics.Outages.Name] + tried[RecoveryMetrics.RepairedNodes.Name] != 0)
+        {
+            string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
+            return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {Ending(trial)}"
+                + Reloading(request, tried) + harm;
+        }
+
+        // Simulated operators always replace an outdated image, and that counts as no recovery.
+        if (Cause is OutdatedNodes)
+            return $"In a longer run, the network resumed once operators had started these nodes.{harm}";
+        return Stopped is [var (_, run), ..] && RunbookResult.IsStuck(run)
+            ? $"In a longer run, the network resumed without the repair.{harm}"
+            : $"No alert led to the repair.{harm}";
+    }
+
+    private static string Ending(RunbookResult trial) => trial.Runs[0] switch
+    {
+        var run when RunbookResult.IsStuck(run) => "the network did not recover.",
+        var run when run[RecoveryMetrics.Sporks.Name] > 0 => "the network needed a spork.",
+        var run when run[RecoveryMetrics.Outages.Name] > 0 => $"sealing was down for {Down(trial)}"
+            + (EmergencyCases.Unverified(trial) is > 0 and var blocks
+                ? $", and {Words.Count(blocks, "block")} went unverified." : "."),
+        var run when run[DivergenceMetrics.NotBack.Name] > 0 => "a node did not recover.",
+        _ => "all nodes recovered without a halt.",
+    };
+
+    private static string Reloading(RunbookRequest request, Measurement tried)
+    {
+        if (tried[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
+        SimDuration time = request.LoadState ?? StudyClock.Median(request.Processing.LoadState);
+        return $" Each rolled-back node loaded its state for {Words.Time(time)}.";
+    }
+}

@@ -1,0 +1,197 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>How the nodes in one step of an upgrade plan change their version.</summary>
+internal enum StepKind : byte
+{
+    /// <summary>Each node restarts in the window: in its turn, in its batch, or at a random time.</summary>
+    Restart,
+
+    /// <summary>Nodes that were upgraded before the upgrade height restart with the previous version.</summary>
+    Revert,
+
+    /// <summary>Each node stops at the version boundary and is then started with the new version.</summary>
+    AtHeight,
+
+    /// <summary>All nodes stop when the window begins, and start from the new root snapshot when it ends.</summary>
+    Spork,
+}
+
+/// <summary>One step of an upgrade plan: a column of the runbook's table, simulated as rollouts.</summary>
+/// <param name="Nodes">The nodes; never empty.</param>
+/// <param name="Version">The version that they start.</param>
+/// <param name="From">The window's start, relative to the playbook's reference time.</param>
+/// <param name="Until">The window's end.</param>
+internal sealed record PlanStep(
+    StepKind Kind, IReadOnlyList<NodeSpec> Nodes, SemanticVersion Version, SimDuration From, SimDuration Until)
+{
+    public IReadOnlyList<Role> Roles =>
+        [.. NodesFormat.Roles.Select(entry => entry.Role).Where(role => Nodes.Any(node => node.Role == role))];
+
+    /// <summary>The roles that restart batch by batch, across all operators.</summary>
+    public IReadOnlyList<RestartBatches> Batches { get; init; } = [];
+
+    /// <summary>Operators who must not restart all their nodes of a role at once, if no coordinator calls them.
+    /// </summary>
+    public IReadOnlyList<OperatorLimit> Limits { get; init; } = [];
+
+    /// <summary>Whether scripts restart all of this step's nodes at once, at a block height.</summary>
+    public bool IsScripted { get; init; }
+
+    /// <summary>How execution nodes follow each other; null for other steps.</summary>
+    public ExecutionTurns? Turns { get; init; }
+
+    /// <summary>Whether the step waits until the one before has finished.</summary>
+    public bool AwaitsPrevious { get; init; }
+}
+
+/// <summary>An operator's nodes of one role, of which only some may be offline at a time.</summary>
+internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MaxOffline)
+{
+    /// <summary>The time for all batches. Each gets a little more than the mean downtime.</summary>
+    public SimDuration LengthWith(SimDuration medianDowntime) =>
+        medianDowntime.Times(5, 4).Times((Nodes.Count + MaxOffline - 1) / MaxOffline);
+}
+
+/// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
+/// schedule.</summary>
+/// <param name="Inventory">The nodes with their current versions.</param>
+/// <param name="Previous">The version to return to if the change is cancelled.</param>
+/// <param name="Steps">The steps, in the order of the table's columns. A node in no step keeps its version.</param>
+internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
+{
+    private const long Million = 1_000_000;
+
+    /// <summary>Whether nodes move back from a newer version.</summary>
+    public bool IsDowngrade { get; init; }
+
+    /// <summary>The median downtime of a restart.</summary>
+    public SimDuration Downtime { get; init; } = RestartTimes.DefaultDowntime;
+
+    /// <summary>The version that the boundary of an HCU must name; null under other strategies.</summary>
+    public SemanticVersion? Boundary { get; init; }
+
+    /// <summary>
+    /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
+    /// </summary>
+    public SimDuration Overrun => Steps.SelectMany(step => step.Limits,
+            (step, limit) => limit.LengthWith(RestartTimes.DefaultDowntime) - (step.Until - step.From).Times(1, 2))
+        .Aggregate(SimDuration.Zero, SimDuration.Max);
+
+    /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
+    public string Abandoned => string.Join(" or ", Inventory.Newer.Select(entry => entry.Version).Order()
+        .Select(version => version.ToString()).Distinct());
+
+    /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
+    public bool RevertsExecutors => Nodes(StepKind.Revert).Any(node => node.Role == Role.Execution);
+
+    /// <summary>When the last step ends.</summary>
+    public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
+
+    /// <summary>The step in which execution nodes take turns; null for none.</summary>
+    public PlanStep? InTurns => Steps.FirstOrDefault(step => step.Turns is not null);
+
+    /// <summary>The schedule in simulated time.</summary>
+    public FleetSchedule Compressed(BriefClock clock) => this with
+    {
+        Steps = [.. Steps.Select(step => step with
+        {
+            From = clock.Simulated(step.From),
+            Until = clock.Simulated(step.Until),
+            Turns = step.Turns?.Compressed(clock),
+        })],
+    };
+
+    /// <summary>The time until all nodes are back, even if the downtime is not the one that the steps allow for.
+    /// </summary>
+    public SimDuration LengthWith(RestartTimes restarts)
+    {
+        (SimDuration previous, SimDuration last) = (SimDuration.Zero, End);
+        foreach (PlanStep step in Steps)
+        {
+            SimDuration from = step.AwaitsPrevious ? SimDuration.Max(step.From, previous) : step.From;
+            previous = from + Needed(step);
+            last = SimDuration.Max(last, previous);
+        }
+
+        return last + Downtime.Times(2);
+
+        SimDuration Needed(PlanStep step)
+        {
+            SimDuration period = step.Until - step.From;
+            if (step.Turns is not { } turns)
+                return step.Batches.Select(role => role.LengthWith(Downtime)).Aggregate(period, SimDuration.Max);
+            SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(Downtime) - turns.Restart);
+            return period + delayPerTurn.Times(turns.Split(step.Nodes).Length);
+        }
+    }
+
+    /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
+    public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
+        Inventory.Newer.Where(entry => !Steps.Any(step => step.Nodes.Contains(entry.Node)));
+
+    public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
+        Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
+
+    /// <summary>The nodes of a role that restart while the others stay online.</summary>
+    public IReadOnlyList<NodeSpec> Restarting(Role role) =>
+        [.. Nodes(StepKind.Restart).Where(node => node.Role == role)];
+
+    /// <summary>
+    /// Whether a version behaves like the target version. Newer versions do, unless this is a downgrade.
+    /// </summary>
+    public bool IsLikeTarget(SemanticVersion version) =>
+        version.CompareTo(Inventory.To) is var order && (order == 0 || (order > 0 && !IsDowngrade));
+
+    /// <summary>
+    /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
+    /// </summary>
+    /// <param name="moment">The playbook's reference time in the simulation.</param>
+    /// <param name="without">Nodes whose operators do nothing.</param>
+    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
+    [
+        .. Steps.Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
+            .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
+    ];
+
+    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
+    {
+        if (step.Turns is { } turns) return turns.Rollouts(RunbookScenario.ImageOf(step.Version), nodes, moment + step.From);
+
+        // In a rolling upgrade, a failed check stops all roles.
+        RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
+        IEnumerable<PlannedRollout> inBatches =
+            from role in step.Batches
+            let present = role with { Nodes = [.. role.Nodes.Intersect(nodes)] }
+            where present.Count > 0
+            select present.Applied(Rollout([.. present.Nodes], null) with { Gate = gate }, Downtime);
+        IEnumerable<NodeSpec> free = nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
+            .Except(step.Batches.SelectMany(role => role.Nodes));
+        return inBatches.Concat(step.Roles
+            .Select(role => (Nodes: free.Where(node => node.Role == role), Limit: (long?)null))
+            .Concat(step.Limits.Select(limit => (Nodes: limit.Nodes.Intersect(nodes), Limit: (long?)ShareOf(limit))))
+            .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
+
+        PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
+            new(RunbookScenario.ImageOf(step.Version), Choice(selectedNodes), moment + step.From, step.Until - step.From, limit)
+            { AwaitsPrevious = step.AwaitsPrevious };
+    }
+
+    private YamlMapping Choice(NodeSpec[] nodes) => Inventory.NodesOf(nodes[0].Role).SequenceEqual(nodes)
+        ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
+        : UpgradePlan.Named(nodes.Select(node => node.Name));
+
+    /// <summary>
+    /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
+    /// The limit admits only <c>MostOffline</c> of the lightest nodes. A heavier node restarts alone.
+    /// </summary>
+    private long ShareOf(OperatorLimit limit)
+    {
+        NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];
+        ulong total = RestartRule.WeightOf(Inventory.NodesOf(byWeight[0].Role));
+        ulong weight = RestartRule.WeightOf(byWeight.Take(limit.MaxOffline)) + byWeight[limit.MaxOffline].Weight / 2;
+        return (long)(((UInt128)weight * Million + total - 1) / total);
+    }
+}

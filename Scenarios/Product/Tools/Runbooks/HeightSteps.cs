@@ -1,0 +1,160 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The steps of an HCU, in chronological order.</summary>
+/// <remarks>The log lines are in flow-go's stop_control.go. Flow's guide runs nodes at --loglevel ERROR, which hides
+/// them.</remarks>
+internal sealed class HeightSteps(RunbookRequest request)
+{
+    /// <summary>The sealing lag that counts as a backlog, in blocks. ASSUMPTION: about twice the usual.</summary>
+    private const int MaxLag = 25;
+
+    private const string Signal = "Give the signal", OldVerifiers = "Bypass old verifiers";
+
+    /// <summary>When a drain's stops are set, relative to the height. That leaves time to set the boundary, to check
+    /// it, and to cancel.</summary>
+    private static readonly SimDuration StopsSet = SimDuration.Zero - SimDuration.FromSeconds(3_600);
+
+    /// <summary>When they are checked for the last time. That leaves time to set a lost one.</summary>
+    private static readonly SimDuration StopsChecked = SimDuration.Zero - SimDuration.FromSeconds(600);
+
+    private readonly FleetSchedule plan = request.Plan;
+    private readonly SemanticVersion target = request.Inventory.To;
+    private readonly Upgrades.Drain waits = VerifierTiming.DrainTimes;
+    private readonly bool drains = request.Timing.Drains;
+
+    public SheetPart Upgrade => new("How to upgrade?",
+        $"RESTART is your command that stops the node and starts {target}.")
+    { Steps = [.. Announcement(), .. LastChecks(), .. AtHeight()] };
+
+    /// <summary>The sections for what may not happen.</summary>
+    public SheetPart[] Contingencies =>
+    [
+        new("What if the plan slips?", "Take these steps only if another step sends you here.")
+        { Steps = drains ? [Bypass] : [LateDrain, GiveSignal, Bypass] },
+        ChangeSteps.Part(request, plan),
+        new("How to restore or add a node?", "") { Steps = [.. Restores()] },
+    ];
+
+    /// <summary>What an execution node that has lost its stop does in a drain.</summary>
+    public static string UntilSignal(FleetSchedule plan) => "Before the coordinator's signal, start an execution node "
+        + $"that exits at the height only with {plan.Previous} and --pause-execution.";
+
+    private SheetStep GiveSignal => new(Signal, Actor.Coordinator,
+        "Once the verification operators have reported the following, tell the execution operators to upgrade."
+            + (drains ? "" : " Each node upgrades only after its exit at the height, and drops --pause-execution."),
+        null,
+        $"All old verification nodes are down. From {Words.Time(waits.Window + waits.Grace)} after the seal of the "
+            + "last old block, two may be old or offline.",
+        $"Call their operators. Go to '{OldVerifiers}' {Words.Time(waits.LongestWait)} after that seal, or at once if "
+            + $"a node has executed the height. If sealing stalls for {Words.Time(waits.Deadline)} before that block "
+            + "and you find no cause, have the verification nodes restart anyway.");
+
+    private SheetStep Bypass => new(OldVerifiers, Actor.Coordinator,
+        "Give the signal. " + (RepairSteps.OffersEmergency(request)
+            ? $"Wait until the last old block is sealed, and two execution nodes on {target} have executed the height. "
+                + $"Then have the consensus operator who stands by {RepairSteps.Emergency} (see the repairs)."
+            : "Emergency sealing then seals the blocks that old verifiers reject, unverified."),
+        NodeScripts.State, "Sealing resumes: LAGGING, and HEALTHY once the verifiers are upgraded.",
+        StallSteps.GoThere);
+
+    private SheetStep LateDrain => new("Drain the backlog", "all operators, on the coordinator's word",
+        $"Turn off all restart scripts and automatic upgrades. {UntilSignal(plan)} Restart each verification node "
+            + "with this command.",
+        NodeScripts.Watching($"sealed {Height(1)} && RESTART"),
+        $"They restart within {Words.Time(waits.Window)} after that seal. Go to '{Signal}'.", "Call.");
+
+    private IEnumerable<SheetStep> Announcement()
+    {
+        if (drains)
+        {
+            yield return new("Set the stop", Actor.Execution, $"Send this by {request.Clock.Time(StopsSet)}, and report.",
+                NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
+        }
+
+        yield return new("Raise the log level", Actor.Execution,
+            drains ? "Send this, and report that automatic upgrades are off." : "Send this, and report.",
+            NodeScripts.Admin("set-log-level", "\"info\""), "'ok'.", "Call.");
+        yield return new("Set the boundary", Actor.Governance, $"After those reports, set the version boundary to "
+                + $"{plan.Boundary} for the upgrade height.", null,
+            "It is sealed well before the deadline for cancelling.", "Move the upgrade.");
+        yield return new("Check the boundary", Actor.Execution, "Read the node's log once the boundary is sealed.", null,
+            "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
+                : " Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
+                    + $"stop@{Height(0)}[manual], and 'Cannot change stop boundary'."),
+            "Upgrade no node, start no script, and call.");
+    }
+
+    private IEnumerable<SheetStep> LastChecks()
+    {
+        if (plan.Steps.Any(step => step.IsScripted))
+        {
+            string trigger = drains ? $"sealed {Height(1)}" : $"finalized {Height(ByHeight.Lead(request))}";
+            yield return new("Start the restart script", Actor.Verification,
+                "Start it for each node in 'Who does what?', before the deadline for cancelling. Report when it runs, "
+                    + "when the old version is down, and when the new one is up.",
+                NodeScripts.Watching($"{trigger} && RESTART"),
+                "A rising height, and then the restart.", "Call. Do not restart by the clock.");
+        }
+
+        string lag = NodeScripts.Watching(Invariant($"lag {MaxLag}"));
+        yield return new("Decide", Actor.Coordinator, "Run this shortly before the deadline for cancelling."
+                + (RepairSteps.OffersEmergency(request) ? " Name a consensus operator who stands by." : ""), lag,
+            Invariant($"A lag of at most {MaxLag} blocks, and all reports."),
+            "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
+                + "lag, or if fewer than two execution nodes are ready."
+                + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
+        yield return drains
+            ? new("Check the stop", Actor.Execution, "A restart erases the stop. Unless this height was moved or "
+                    + "cancelled, send it again after any restart before the height, and as a last check "
+                    + $"{request.Clock.Text(StopsChecked)}.", NodeScripts.StopAt(Height(0)), "'ok'.",
+                $"Send it with {Height(1)}, and at once with {Height(0)}. Call unless both answer 'ok'. "
+                    + UntilSignal(plan))
+            : new("Watch the lag", Actor.Coordinator, "Repeat this until the height.", lag,
+                Invariant($"A lag of at most {MaxLag} blocks."),
+                $"Order '{LateDrain.Name}'. If three verification nodes have already restarted, it is too late: keep "
+                    + "to the plan, and expect a stall.");
+    }
+
+    private IEnumerable<SheetStep> AtHeight()
+    {
+        if (drains)
+        {
+            yield return GiveSignal;
+            yield return new("Upgrade the execution nodes", Actor.Execution,
+                "Run this only on the coordinator's signal: one earlier node can halt sealing. Leave out "
+                    + "--pause-execution.", NodeScripts.Watching($"executed {Height(1)} && RESTART"),
+                "The node restarts.", "Call.");
+        }
+
+        string nodes = drains ? "access nodes" : "the nodes that have no restart script";
+        yield return new("Finish the upgrade", Actor.All,
+            $"Restart {nodes} as 'Who does what?' says. Check every upgraded node.", NodeScripts.State,
+            $"HEALTHY, with {target}, once two execution nodes have loaded their state.",
+            RepairSteps.AfterLastCheck(request));
+    }
+
+    private IEnumerable<SheetStep> Restores()
+    {
+        yield return new("Restore an execution node", Actor.Owner,
+            $"Never start {target} on a backup from before the height, even days later. Start {plan.Previous}, wait "
+                + $"until it stops at the height, and then start {target}"
+                + (drains ? ", but not before the signal." : "."), NodeScripts.State,
+            "HEALTHY. Then take a new backup, when the coordinator calls it.",
+            "Repeat the check while it prints LAGGING, or else call.");
+        yield return new("Join, or restore a verification node", Actor.Owner,
+            $"Start {target} from a root snapshot or backup that was taken after the height was sealed.",
+            NodeScripts.State, "HEALTHY.", "Repeat the check while it prints LAGGING, or else call.");
+    }
+
+    /// <summary>A height before the upgrade height, or a blank that no command accepts.</summary>
+    private string Height(long lead) => (request.Height, lead) switch
+    {
+        ({ } known, _) => Invariant($"{Math.Max(1, known - lead)}"),
+        (_, 0) => "HEIGHT",
+        _ => Invariant($"HEIGHT_MINUS_{lead}"),
+    };
+}

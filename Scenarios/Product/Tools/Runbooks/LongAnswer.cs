@@ -1,0 +1,54 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Answers whether the network halts in a compressed window. It adds closed-form estimates, because
+/// restarts overlap more often in compressed runs.</summary>
+/// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
+/// <param name="checks">The closed-form estimates.</param>
+internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, Preparations checks)
+{
+    private const double Rare = 0.01;
+
+    private readonly string window = Words.Time(request.Window);
+
+    /// <summary>The answer to "Will the network halt?", conclusion first.</summary>
+    public string Text => string.Join(' ', ((string[])
+        [checks.Fatal ?? "", .. request.Strategy is BySpork ? (string[])[Stop()] : [Stuck(), Calculated()]])
+        .Where(sentence => sentence.Length > 0));
+
+    /// <summary>A sentence on a spork's downtime.</summary>
+    private string Stop()
+    {
+        if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
+        return FirstAnswer.Downtime(planned.Pauses) ?? $"Yes, as planned: no new blocks for more than {window}.";
+    }
+
+    private string Stuck() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
+        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");
+
+    private string Calculated()
+    {
+        if (request.Strategy is ByHeight) return Sealed();
+        return checks.LimitsConsensus ? $"{No}The limit on offline consensus nodes keeps their quorum." : Final();
+    }
+
+    /// <summary>
+    /// A sentence on the probability that an HCU halts sealing. Superseded by <see cref="HaltRisk"/>.
+    /// </summary>
+    private string Sealed() => $"The probability that sealing halts in {window} is "
+        + $"{Preparations.Percent(checks.Unsealed)}, if the new rules "
+        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
+
+    private string Final() => checks.Unfinal < Rare
+        ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
+            + "if the restarts are spread as planned."
+        : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
+            + $"probability is {Preparations.Percent(checks.Unfinal)}.";
+
+    /// <summary>
+    /// The opening sentence of <c>Text</c>, which calls a halt unlikely; empty if a DKG failure is expected or a run
+    /// halted.
+    /// </summary>
+    private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
+}

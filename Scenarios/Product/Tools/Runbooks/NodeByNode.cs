@@ -1,0 +1,238 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>A rolling upgrade or downgrade. Execution nodes restart in turns, in an upgrade by the
+/// <see cref="RollingPlan"/>. The other roles restart in batches, by the <see cref="RestartRule"/>.</summary>
+internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the start")
+{
+    /// <summary>The name of the scenario in which a bug changes the state.</summary>
+    public const string Bug = "bug";
+
+    /// <summary>The share of chunks that a simulated bug affects, unless a soak is meant to find another.</summary>
+    public const double DefaultBugShare = 0.002;
+
+    /// <summary>Without a soak, time compression counts the window as this many waves.</summary>
+    private const int Waves = 4;
+
+    private static readonly SimDuration SlowDowntime = SimDuration.FromSeconds(600);
+
+    /// <summary>The other roles get this much of the window, even if the execution nodes need less.</summary>
+    private static readonly SimDuration MinForOthers = SimDuration.FromSeconds(3_600);
+
+    public override IReadOnlyList<string> Assumed => [DefaultDowntime];
+
+    public override string WithManyExecutionNodes => "Restart each only in its turn.";
+
+    public override string Introduce(RunbookRequest request)
+    {
+        FleetSchedule plan = PlanFor(request);
+        if (plan.IsDowngrade)
+            return $"This runbook assumes that {plan.Abandoned} is faulty. First compare each execution node's result "
+                + $"with the seal, because reinstalling {request.Inventory.To} repairs no diverged node.";
+        string compatible = Release(request);
+        if (plan.InTurns?.Turns!.Plan is not { } rolling)
+            return $"{compatible} No execution node has to restart. Begin only once each has had its soak, and "
+                + $"{NodeScripts.Passed} on it.";
+        return $"{compatible} Execution nodes upgrade one at a time. Each catches up and runs for "
+            + $"{RollingText.Exact(rolling.Soak)} (the soak). The next node follows only if every node's own result "
+            + "then matches the seal.";
+    }
+
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request)
+    {
+        IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
+        return [.. Everybody(SimDuration.Zero, request.Window).Select(window =>
+            steps.FirstOrDefault(step => step.Roles.Contains(window.Role)) is { } planStep
+                ? new RestartWindow(window.Role, planStep.From, planStep.Until)
+                : window)];
+    }
+
+    public override SimDuration OpenFor(RunbookRequest request) => SimDuration.Max(request.Window, PlanFor(request).End);
+
+    public override IReadOnlyList<Role> Needed => [];
+
+    /// <summary>The times of the rolling plan; null unless execution nodes upgrade in turns.</summary>
+    internal static RollingTimes? TimesOf(RunbookRequest request)
+    {
+        if (request.Strategy is not NodeByNode || request.IsRollingDowngrade) return null;
+        int executors = Changing(request).Count(TakesTurn);
+        return executors == 0 ? null : new RollingTimes(request, executors, Verifiers(request)?.Until ?? SimDuration.Zero);
+    }
+
+    internal override FleetSchedule PlanFor(RunbookRequest request)
+    {
+        Inventory inventory = request.Inventory;
+        PlanStep[] ordered = [.. Ordered(request)];
+        SimDuration others = request.Window;
+        if (ordered.Length > 0 || request.IsRollingDowngrade)
+            others = SimDuration.Min(others, ordered.Select(step => step.Until).Append(MinForOthers).Max());
+        // Collection nodes take the longest, and must not stretch the consensus nodes' restarts into a DKG.
+        IEnumerable<PlanStep> rest = Changing(request).Except(ordered.SelectMany(step => step.Nodes))
+            .GroupBy(node => node.Role != Role.Collection).OrderBy(nodes => nodes.Key)
+            .SelectMany(nodes => InBatches(request, nodes, others, RestartTimes.DefaultDowntime));
+        var previous = request.IsRollingDowngrade ? inventory.Replaced : inventory.CommonVersion;
+        return new FleetSchedule(inventory, previous, [.. ordered, .. rest])
+        {
+            IsDowngrade = request.IsRollingDowngrade,
+        };
+    }
+
+    internal override BriefClock ClockFor(RunbookRequest request)
+    {
+        FleetSchedule plan = PlanFor(request);
+        if (plan.InTurns is { Turns.Plan: null }) return BriefClock.RealTime;
+        SimDuration interval = plan.InTurns?.Turns!.Plan!.Soak ?? plan.End.Times(1, Waves);
+        return BriefClock.Of(plan.End, interval, new RestartTimes(request));
+    }
+
+    public override IReadOnlyList<OperatorTask> Day(RunbookRequest request) =>
+        [.. PlanFor(request).Steps.Select(step => Describe(step, request))];
+
+    public override string CallOff(RunbookRequest request)
+    {
+        FleetSchedule plan = PlanFor(request);
+        if (plan.IsDowngrade)
+            return $"The coordinator pauses the downgrade if {request.Inventory.To} does not start, or if sealing stops. "
+                + $"Nodes that work do not return to {plan.Abandoned}.";
+        return "The coordinator stops the rollout if a result differs from the seal, an upgraded node exits, or "
+            + $"sealing stops. To return to {request.Replaced}, write a runbook for that downgrade.";
+    }
+
+    public override string InsteadOfFaulty(RunbookRequest request)
+    {
+        string faulty = request.Suspicion.Faulty;
+        return $"Stop the rollout. If only nodes on {faulty} match the seal, while the others print DIVERGED or keep "
+            + $"exiting, its results are sealed: repair the others with {faulty}. In any other case, repair with "
+            + $"{request.AfterRepair}. A node of another role that exits needs only that version.";
+    }
+
+    public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
+    {
+        FleetSchedule plan = Simulated(request, RestartTimes.DefaultDowntime);
+        RunbookScenario planned = Rollout(request, RestartTimes.DefaultDowntime);
+        return
+        [
+            planned,
+            .. plan.IsDowngrade ? RollingDowngrade.Variants(request, planned, plan, Start)
+                : Bugs(request, FirstTurns(planned, plan)),
+            Rollout(request, SlowDowntime) with { Name = "slow-starts", If = "If a restart takes 10 min instead of 2" },
+        ];
+    }
+
+    /// <summary>What the runbook requires of the release.</summary>
+    private protected virtual string Release(RunbookRequest request) => $"{request.Inventory.To} must be compatible with the "
+        + "current versions, and must not be meant to change any execution result.";
+
+    /// <summary>The scenario of the whole schedule, with the given median downtime.</summary>
+    /// <param name="slower">The additional time per block for which the run's length allows.</param>
+    private protected RunbookScenario Rollout(RunbookRequest request, SimDuration downtime, SimDuration slower = default)
+    {
+        FleetSchedule plan = Simulated(request, downtime);
+        UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };
+        SimDuration length = Start + plan.LengthWith(new RestartTimes(request, slower)) + Rest;
+        return ClockFor(request).WithDowntime(RunbookScenario.AsPlanned(upgrade, length), downtime);
+    }
+
+    /// <summary>The variants with the rarest bug that the soak should find.</summary>
+    private protected static IEnumerable<RunbookScenario> Bugs(RunbookRequest request, RunbookScenario planned)
+    {
+        if (TimesOf(request) is not { } times)
+        {
+            return [planned.Variant(Bug, $"If {request.Inventory.To} executes 1 chunk in 500 differently",
+                planned.Upgrade.WithBug("slip", DefaultBugShare))];
+        }
+
+        double share = times.Plan.ShareFound(times.ChunksPerSecond);
+        RunbookScenario Changes(string name, string what, string? difference) => planned.Variant(name,
+            $"If a bug of {request.Inventory.To} changes {what} of {RollingText.Share(share)} of chunks",
+            planned.Upgrade.WithBug("slip", share, ("difference", difference)));
+        return [Changes(Bug, "the state", null), Changes("events-bug", "only the events", "events")];
+    }
+
+    /// <summary>A scenario up to the end of the third turn, by when a bug has stopped the rollout or met two nodes.
+    /// </summary>
+    private static RunbookScenario FirstTurns(RunbookScenario planned, FleetSchedule plan)
+    {
+        if (plan.InTurns is not { Turns: { } turns }) return planned;
+        SimDuration end = SimDuration.Min(planned.Length, Start + turns.Length.Times(3));
+        PlannedRollout[] begun = [.. planned.Upgrade.Rollouts.Where(rollout => rollout.From + Start < end)];
+        return planned with { Length = end, Upgrade = planned.Upgrade with { Rollouts = begun } };
+    }
+
+    private FleetSchedule Simulated(RunbookRequest request, SimDuration downtime)
+    {
+        BriefClock clock = ClockFor(request);
+        return PlanFor(request).Compressed(clock) with { Downtime = clock.Downtime(downtime) };
+    }
+
+    private static IEnumerable<NodeSpec> Changing(RunbookRequest request) => request.IsRollingDowngrade
+        ? request.Inventory.Nodes.Where(node => request.Inventory.Current(node).CompareTo(request.Inventory.To) != 0)
+        : request.Inventory.Older;
+
+    private static bool TakesTurn(NodeSpec node) => node is { Role: Role.Execution, Weight: > 0 };
+
+    /// <summary>The steps of execution and verification nodes; empty if no execution node restarts.</summary>
+    /// <remarks>Verifiers keep the trusted version for as long as possible: they upgrade last, and downgrade at once.
+    /// </remarks>
+    private static IEnumerable<PlanStep> Ordered(RunbookRequest request)
+    {
+        NodeSpec[] executors = ExecutionTurns.InOrder(Changing(request).Where(TakesTurn));
+        if (request.IsRollingDowngrade) executors = [.. executors.OrderByDescending(request.Inventory.Current)];
+        if (executors.Length == 0) yield break;
+        RollingTimes? times = TimesOf(request);
+        ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(request, executors);
+        SimDuration end = turns.Length.Times(turns.Split(executors).Length);
+        yield return new(StepKind.Restart, executors, request.Inventory.To, SimDuration.Zero, end) { Turns = turns };
+        if (Verifiers(request) is not { } verifiers) yield break;
+        yield return times is null ? verifiers
+            : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsPrevious = true };
+    }
+
+    /// <summary>The verification nodes' step at its shortest; null if none restarts.</summary>
+    private static PlanStep? Verifiers(RunbookRequest request) => InBatches(request,
+        Changing(request).Where(node => node is { Role: Role.Verification, Weight: > 0 }), SimDuration.Zero,
+        RestartTimes.DefaultDowntime).SingleOrDefault();
+
+    private static OperatorTask Describe(PlanStep step, RunbookRequest request)
+    {
+        string period = Sentence(request.Clock.Text(step.From, step.Until));
+        if (!request.IsShort && step.Roles.Contains(Role.Consensus)) period += ", but not during a DKG";
+        if (step.Turns is not null)
+        {
+            return OperatorTask.Of(step, "Execution nodes", $"Restart with {step.Version}, each node only in its turn.",
+                period, $"{NodeScripts.Passed} at the end of the turn");
+        }
+
+        string action = $"Restart with {step.Version} on the coordinator's word.{RestartText.Limits(step)}";
+        string nodes = Sentence($"{Words.List([.. step.Roles.Select(NodesFormat.NameOf)])} nodes");
+        if (step.AwaitsPrevious) period += ", once the last execution node has passed";
+        return OperatorTask.Of(step, nodes, action, period, NodeScripts.Passed);
+    }
+}
+
+/// <summary>The rest of an HCU once all execution and verification nodes have the new version: access nodes restart.
+/// </summary>
+internal sealed class AfterHeight() : NodeByNode("hcu")
+{
+    public override string Introduce(RunbookRequest request) =>
+        $"All execution and verification nodes already run {request.Inventory.To} or newer, so the upgrade height is "
+            + $"taken to have passed. Only {Words.Count(PlanFor(request).Steps[0].Nodes.Count, "access node")} must "
+            + "restart.";
+
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
+        [new RestartWindow(Role.Access, SimDuration.Zero, OpenFor(request))];
+
+    internal override FleetSchedule PlanFor(RunbookRequest request)
+    {
+        NodeSpec[] nodes = [.. request.Inventory.Older.Where(node => node.Role == Role.Access)];
+        if (nodes.Length == 0 && !request.Inventory.IsDone)
+            throw new ScenarioException($"{request.Inventory.File}: all execution, verification and access nodes run "
+                + $"{request.Inventory.To} or newer, and an HCU restarts no others; upgrade the rest with --strategy "
+                + "rolling");
+        return new FleetSchedule(request.Inventory,
+            Inventory.MostCommon(nodes.Select(request.Inventory.Current)) ?? request.Inventory.To,
+            [.. InBatches(request, nodes, request.Window, RestartTimes.DefaultDowntime)]);
+    }
+}

@@ -1,0 +1,65 @@
+using FlowSim.Contracts;
+using FlowSim.Scenarios.Format;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>What the version beacon contract of a snapshot's chain makes of an HCU's boundary.</summary>
+/// <remarks>A snapshot does not have the freeze period, so the usual one is assumed. The transaction is taken to be in
+/// the next block, the earliest possible.</remarks>
+internal sealed class PlannedBoundary
+{
+    /// <summary>How far a height that follows from a time may be off: by a share of the distance, since views fail,
+    /// and by a quarter of an hour, since announced times are rounded.</summary>
+    private const double DriftShare = 0.05, RoundingSeconds = 900;
+
+    /// <param name="version">The version that the plan's boundary requires.</param>
+    /// <param name="head">The height of the snapshot's newest block.</param>
+    public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    {
+        IsEstimated = request.Height is null;
+        Height = request.Height is { } given ? new Height((ulong)given) : Estimate(request, snapshot, version, head);
+        Existing = snapshot.Boundaries.Where(boundary => boundary.Height == Height)
+            .Select(boundary => SemanticVersion.Parse(boundary.Version)).FirstOrDefault();
+
+        // Governance has set this very boundary already, so it need send nothing.
+        if (Existing?.CompareTo(version) == 0) return;
+
+        BoundaryCalls contract = new(VersionTable.Of(snapshot.Boundaries, head, ContractsSpec.DefaultFreezePeriod));
+        Rejection = contract.Execute(new ContractCall.SetBoundary(new(Height, version.ToString())), head.Next);
+        if (Rejection is not null) return;
+        Beacon = contract.Table.Heartbeat(head.Next)?.Beacon;
+        IsBeaconInvalid = Beacon is null;
+    }
+
+    public Height Height { get; }
+
+    /// <summary>Whether the user gave no height, so that it follows from the upgrade's time.</summary>
+    public bool IsEstimated { get; }
+
+    /// <summary>The version of the snapshot's boundary at the same height; null for none.</summary>
+    public SemanticVersion? Existing { get; }
+
+    /// <summary>The transaction, if the contract reverts it.</summary>
+    public RevertedCall? Rejection { get; }
+
+    public bool IsBeaconInvalid { get; }
+
+    /// <summary>The beacon that announces the boundary; null if nodes keep the snapshot's.</summary>
+    public ServiceEvent.VersionBeacon? Beacon { get; }
+
+    /// <summary>The height of a boundary with the plan's version at about the upgrade's time, which is taken to be the
+    /// plan's own. Otherwise the height of that time or, without a time, the first that governance can set.</summary>
+    private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    {
+        double? lead = snapshot.SecondsUntil(request.At);
+        foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > head))
+        {
+            double seconds = request.ChainLengths.SecondsOf(boundary.Height.Value - head.Value);
+            bool isOnTime = lead is null || Math.Abs(seconds - lead.Value) <= RoundingSeconds + (DriftShare * seconds);
+            if (isOnTime && version.CompareTo(SemanticVersion.Parse(boundary.Version)) == 0) return boundary.Height;
+        }
+
+        return new Height(head.Value
+            + (lead is null ? ByHeight.Frozen : request.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
+    }
+}

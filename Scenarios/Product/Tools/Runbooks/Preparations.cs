@@ -1,0 +1,248 @@
+using FlowSim.Scenarios.Planning;
+using MathNet.Numerics;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The runbook's pre-upgrade checks, computed from the node list and closed-form estimates.</summary>
+/// <param name="clusters">The number of collection clusters.</param>
+internal sealed class Preparations(RunbookRequest request, int clusters)
+{
+    /// <summary>The number of verification nodes assigned to each chunk (flow-go, model/flow/constants.go).</summary>
+    public const int PerChunk = 3;
+
+    /// <summary>The mean downtime of a restart, given the assumed median of 2 min.</summary>
+    private const double RestartSeconds = 136;
+
+    /// <summary>How operators see that the DKG is over. After its last phase, nodes still submit their results, and
+    /// wait for the seal.</summary>
+    private const string Committed = $"the epoch phase is 'committed' ({NodeScripts.Check} prints it)";
+
+    /// <summary>How long after the last phase that may be. ASSUMPTION: it allows for retries and slow sealing.
+    /// </summary>
+    private static readonly TimeSpan Commit = TimeSpan.FromHours(1);
+
+    private readonly Inventory inventory = request.Inventory;
+    private readonly FleetSchedule plan = request.Plan;
+    private readonly RestartRule rule = new(request.Inventory, clusters);
+    private readonly double chunksPerSecond = PerSecond(request, clusters);
+
+    /// <summary>The applicable checks, most urgent first.</summary>
+    public IReadOnlyList<(string Name, string Text)> All =>
+    [
+        .. VersionChecks.Select(request, plan), .. ExecutionByOne(), .. StoppedByMany(), .. StoppedByOne(), .. Hurry(),
+        .. Keys(),
+    ];
+
+    /// <summary>A warning if the restarts are expected to make the DKG fail; otherwise null.</summary>
+    public string? Fatal => Keyless >= request.Lengths.MayLackKeys * Consensus
+        ? FormattableString.Invariant($"The DKG fails: about {Keyless:0} of {Consensus} ")
+            + "consensus nodes restart during it. The network stays live in epoch fallback mode (EFM) until governance "
+            + "recovers it. Reschedule the upgrade."
+        : null;
+
+    /// <summary>A warning if a repair after the upgrade could fall into a DKG; otherwise null.</summary>
+    /// <remarks>It allows as long as mainnet's one outage in an HCU took. A long window spans DKGs in any case.
+    /// </remarks>
+    internal string? RepairInDkg =>
+        request is { At: { } at, Epoch: { IsFallback: false } epoch, IsShort: true, HasNodeSteps: true }
+        && Keyless == 0 && epoch.Until(at + AtRisk, request.Lengths)
+            .FirstOrDefault(ahead => ahead.KeysUntil + Commit > at) is { } near
+            ? FormattableString.Invariant($"The DKG runs from {near.KeysFrom:yyyy-MM-dd HH:mm} to ")
+                + FormattableString.Invariant($"{near.KeysUntil:HH:mm}, and on until its result is sealed. ")
+                + "A repair in that time can restart all consensus nodes, and so cause epoch fallback mode (EFM). "
+                + "Reschedule the upgrade to start before "
+                + FormattableString.Invariant($"{near.KeysFrom - AtRisk:yyyy-MM-dd HH:mm}, ") + $"or once {Committed}."
+            : null;
+
+    /// <summary>A warning if consensus nodes restart in a long window that includes a DKG; otherwise null.</summary>
+    internal string? RestartsInDkg => ConsensusRestarts is not null && DkgsInLongWindow is [_, ..] times
+        ? $"Restart no consensus node during the DKG, which runs from {Words.List(times)}, and on until {Committed}. "
+            + FormattableString.Invariant($"If {100 * request.Lengths.MayLackKeys:0} % of them restart during it, ")
+            + "the network enters epoch fallback mode (EFM)."
+        : null;
+
+    /// <summary>Whether the plan limits the offline consensus nodes across operators, and so keeps the quorum.
+    /// </summary>
+    internal bool LimitsConsensus => ConsensusRestarts is { Batches.Count: > 0 }
+        && plan.Restarting(Role.Consensus).All(node => node.Weight <= rule.WeightAboveQuorum());
+
+    /// <summary>Chunks executed per second: each block has one per cluster, plus the system chunk.</summary>
+    public static double PerSecond(RunbookRequest request, int clusters) =>
+        (clusters + 1) / request.Lengths.ViewTime.TotalSeconds;
+
+    /// <summary>How long after the start a repair may restart consensus nodes.</summary>
+    private TimeSpan AtRisk => TimeSpan.FromSeconds((Length + ProcedureStudy.RecordedOutage).TotalSeconds);
+
+    /// <summary>The window, or the schedule if that is longer.</summary>
+    private SimDuration Length => SimDuration.Max(request.Window, request.Strategy.OpenFor(request));
+
+    private string[] DkgsInLongWindow => request is { At: { } from, Epoch: { IsFallback: false } epoch, IsShort: false }
+        ? [.. epoch.Until(from.AddSeconds(Length.TotalSeconds), request.Lengths)
+            .Where(ahead => ahead.KeysUntil + Commit > from).Select(ahead => FormattableString.Invariant(
+                $"{ahead.KeysFrom:yyyy-MM-dd HH:mm} to {ahead.KeysUntil:HH:mm}"))]
+        : [];
+
+    private int Consensus => inventory.NodesOf(Role.Consensus).Count();
+
+    /// <summary>The expected number of consensus nodes that restart during the DKG.</summary>
+    private double Keyless
+    {
+        get
+        {
+            if (request is not { At: { } at, Epoch: { } epoch } || ConsensusRestarts is not { } duty) return 0;
+            DateTime first = at.AddSeconds(duty.From.TotalSeconds), last = at.AddSeconds(duty.Until.TotalSeconds);
+            return plan.Restarting(Role.Consensus).Count
+                * Math.Max(0, (Earlier(last, epoch.KeysUntil) - Later(first, epoch.KeysFrom)) / (last - first));
+        }
+    }
+
+    /// <summary>The step in which consensus nodes restart while the network runs; null if there is none.</summary>
+    private PlanStep? ConsensusRestarts =>
+        plan.Steps.FirstOrDefault(step => step.Kind == StepKind.Restart && step.Roles.Contains(Role.Consensus));
+
+    private IEnumerable<(string, string)> ExecutionByOne()
+    {
+        if (request.IsRollingDowngrade) yield break;
+        int all = inventory.NodesOf(Role.Execution).Count();
+        IEnumerable<NodeSpec> changing = plan.Steps.SelectMany(step => step.Nodes).Distinct();
+        foreach (IGrouping<string, NodeSpec> group in ByOperator(Role.Execution)
+            .Where(ownGroup => ownGroup.Intersect(changing).Count() > 1))
+            yield return ("One operator, several execution nodes", FormattableString.Invariant(
+                $"{group.Key} runs {group.Count()} of {all}. Two nodes on the wrong version can cause an execution fork, ")
+                + $"which halts the network. {request.Strategy.WithManyExecutionNodes}");
+    }
+
+    /// <summary>States the network's limit, which operators who each keep to their own can still exceed.</summary>
+    private IEnumerable<(string, string)> StoppedByMany()
+    {
+        int max = rule.MaxTogether(Role.Consensus);
+        if (ConsensusRestarts is { Batches: [] } && plan.Restarting(Role.Consensus).Count > max)
+            yield return ("Offline consensus nodes", FormattableString.Invariant(
+                $"In the whole network, at most {max} may be offline at a time, including any that already are. With ")
+                + "more, finalization can stall for minutes, so the coordinator says when each may restart.");
+    }
+
+    /// <summary>Warns of operators who could cause a stall by restarting all their nodes at once.</summary>
+    private IEnumerable<(string, string)> StoppedByOne() =>
+        from ownGroup in plan.Steps.SelectMany(step => step.Limits)
+            .GroupBy(limit => limit.Nodes[0].Operator)
+        let most = Words.List([.. ownGroup.Select(limit => RestartText.Nodes(limit.MaxOffline, limit.Nodes[0].Role))])
+        select ("Restart in batches",
+            $"{ownGroup.Key} may have at most {most} offline at a time, or the network may stall.");
+
+    /// <summary>
+    /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that
+    /// <see cref="ByHeight.Sensitivity"/> of the chunks change. Superseded by <see cref="HaltRisk"/>.
+    /// </summary>
+    public double Unsealed
+    {
+        get
+        {
+            int all = inventory.NodesOf(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+            int half = restarting / 2, early = all - restarting;
+            double off = restarting * Math.Min(0.5, RestartSeconds / request.Window.TotalSeconds);
+            double unverified = Enumerable.Range(0, half + 1)
+                .Average(changed => (AllAmong(early + changed + (int)off, all) + AllAmong(half - changed, all)) / 2);
+            return 1 - Math.Exp(-chunksPerSecond * request.Window.TotalSeconds * unverified * ByHeight.Sensitivity);
+        }
+    }
+
+    /// <summary>An upper bound on the probability that simultaneous restarts of consensus nodes stall finalization.
+    /// Each node restarts at a random time.</summary>
+    public double Unfinal
+    {
+        get
+        {
+            if (ConsensusRestarts is not { } duty) return 0;
+            NodeSpec[] late = [.. plan.Restarting(Role.Consensus).OrderByDescending(node => node.Weight)];
+            int restarting = late.Length;
+            int spare = Enumerable.Range(0, restarting + 1)
+                .Last(off => RestartRule.WeightOf(late.Take(off)) <= rule.WeightAboveQuorum());
+            if (restarting == spare) return 0;
+            double share = Math.Min(1, RestartSeconds / (duty.Until - duty.From).TotalSeconds);
+            return Math.Min(1, Math.Exp(SpecialFunctions.BinomialLn(restarting, spare + 1) + Math.Log(spare + 1)
+                + spare * Math.Log(share)));
+        }
+    }
+
+    /// <summary>Warns if the window is so short that all verifiers of a chunk are likely to be offline at once.
+    /// </summary>
+    /// <remarks>Skipped for an HCU, where a longer window would make halts more likely.</remarks>
+    private IEnumerable<(string, string)> Hurry()
+    {
+        int all = inventory.NodesOf(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+        double off = restarting * RestartSeconds / request.Window.TotalSeconds;
+        if (off >= restarting || request.Strategy is ByHeight or NodeByNode) yield break;
+        double waits = chunksPerSecond * request.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
+        if (waits < 1) yield break;
+        yield return ("Short window", FormattableString.Invariant(
+            $"If {restarting} verification nodes restart in {Words.Time(request.Window)}, about {off:0} are offline at ")
+            + FormattableString.Invariant($"a time. About {waits:0} chunks then have no verifier online, and sealing ")
+            + "stalls until one is back. Doubling the window cuts that to 25 %.");
+    }
+
+    public static string Percent(double chance) => chance switch
+    {
+        < 0.01 => "below 1 %",
+        > 0.99 => "above 99 %",
+        _ => FormattableString.Invariant($"{100 * chance:0} %"),
+    };
+
+    /// <summary>Warns about the DKG: a consensus node that restarts during it has no random beacon key in the next
+    /// epoch. A spork begins a new epoch with its own keys, so it needs no warning.</summary>
+    private IEnumerable<(string, string)> Keys()
+    {
+        if (!request.HasNodeSteps) yield break;
+        const string name = "Distributed key generation (DKG)";
+        EpochLengths lengths = request.Lengths;
+        string phase = Words.Time(lengths.SecondsOf(lengths.KeyViews));
+        if (request.Epoch is not { } epoch)
+        {
+            yield return (name, $"It takes {phase}, and starts "
+                + $"{Words.Time(lengths.SecondsOf(lengths.Views - lengths.StakingViews))} before the epoch ends. It "
+                + $"is over only once {Committed}. A "
+                + "consensus node that restarts during it gets no random beacon key. If "
+                + FormattableString.Invariant($"{100 * lengths.MayLackKeys:0} % of them do, the network enters epoch ")
+                + "fallback mode (EFM). " + (ConsensusRestarts is null
+                    ? "A repair can restart them all. Avoid that period, and the "
+                        + $"{Words.Time(ProcedureStudy.RecordedOutage)} before it."
+                    : "Avoid that period."));
+        }
+        else if (epoch.IsFallback)
+        {
+            yield return ("Epoch fallback mode (EFM)", "The network is in EFM and runs no DKG, so consensus nodes may "
+                + "restart at any time. The next epoch extension, at about "
+                + FormattableString.Invariant($"{epoch.Ends:yyyy-MM-dd HH:mm}, does not affect the upgrade. ")
+                + "Recover from EFM before or after the upgrade, because recovery needs sealing.");
+        }
+        else if (!request.IsShort)
+        {
+            if (DkgsInLongWindow is [_, ..] times)
+                yield return (name, $"It runs from {Words.List(times)}, and on until {Committed}. A "
+                    + "consensus node that restarts during it gets no random beacon key.");
+        }
+        else
+        {
+            yield return (name, FormattableString.Invariant(
+                $"It runs from {epoch.KeysFrom:yyyy-MM-dd HH:mm} to {epoch.KeysUntil:HH:mm}, and the epoch ends ")
+                + FormattableString.Invariant($"on {epoch.Ends:yyyy-MM-dd HH:mm}. ") + (Keyless == 0
+                ? "The plan restarts no consensus node during it, but a repair can: see 'Clear the fork'. "
+                    + "Check again if the upgrade is rescheduled."
+                : FormattableString.Invariant($"About {Keyless:0} of {Consensus} consensus nodes restart ")
+                    + $"during it and get no random beacon key{(Fatal is null ? "" : ", so the DKG fails")}. Start the "
+                    + FormattableString.Invariant($"upgrade after {epoch.KeysUntil:HH:mm}, ")
+                    + $"and only once {Committed}."));
+        }
+    }
+
+    private static DateTime Earlier(DateTime a, DateTime b) => a < b ? a : b;
+
+    private static DateTime Later(DateTime a, DateTime b) => a > b ? a : b;
+
+    /// <summary>The probability that all verifiers of a chunk belong to a subset of the given size.</summary>
+    public static double AllAmong(int some, int of) =>
+        Enumerable.Range(0, PerChunk).Aggregate(1.0, (chance, i) => chance * Math.Max(0, some - i) / (of - i));
+
+    private IEnumerable<IGrouping<string, NodeSpec>> ByOperator(Role role) =>
+        inventory.NodesOf(role).GroupBy(node => node.Operator);
+}

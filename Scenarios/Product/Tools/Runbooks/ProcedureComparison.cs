@@ -1,0 +1,171 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Chooses the HCU procedure that holds under every condition.</summary>
+/// <remarks>Nobody knows how likely each condition is, so the rule is minimax regret. A procedure's regret under a
+/// condition is its expected downtime minus that of the best procedure there. Emergency sealing turns halts into
+/// unverified seals, which cost little time, so then only the procedures with the fewest failed runs compete.</remarks>
+/// <param name="Share">The fraction of chunks that the simulated release changes.</param>
+/// <param name="Cells">Every procedure under every condition, with the same seeds.</param>
+/// <param name="IsShareKnown">If not, the choice must also hold at every share that the runs can estimate.</param>
+internal sealed record ProcedureComparison(double Share, IReadOnlyList<ProcedureRuns> Cells, bool IsShareKnown)
+{
+    /// <summary>The result of <see cref="ProcedureStudy.Precautions"/>; null until the best timing is known.</summary>
+    public ScenarioResult? Precautions { get; init; }
+
+    /// <summary>The upper confidence limit of a measured share, at which the choice must hold too.</summary>
+    public double MaxShare { get; init; }
+
+    /// <summary>The procedure whose largest regret is the smallest.</summary>
+    public VerifierTiming Best => field ??= BestAt(Shares);
+
+    /// <summary>The procedures whose largest regret is not significantly above the best one's.</summary>
+    public IEnumerable<VerifierTiming> Rivals => Eligible.Where(timing => timing != Best && !Regrets(timing, Shares)
+        .Any(theirs => Regrets(Best, Shares).All(values => Estimate.OfMean(Minus(theirs, values), "s")!.Low > 0)));
+
+    /// <summary>The runbook's section that compares the procedures.</summary>
+    public SheetPart Part => new("Why this procedure?",
+        string.Join(' ', Best.Drains ? Verdict().Append($"The trade-off: {Headlines.DrainTrade}") : Verdict()))
+    {
+        Table =
+        [
+            [
+                $"Expected downtime, and halt risk, {(Share < 1 ? "for this release" : "if every chunk changes")}",
+                .. StressCondition.All.Select(stress => stress.Heading),
+            ],
+            .. Timings.Select(IReadOnlyList<string> (timing) =>
+            [
+                $"{timing.Name}{(timing == Best ? " (this plan)" : "")}: verifiers restart {timing.Text}",
+                .. RunsWith(timing).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
+                    + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
+                    + string.Concat(cell.Symptoms
+                        .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
+                        .Select(symptom => Invariant($"; {symptom.Kind.Row().Noun} in {symptom.Each.Count}")))),
+            ]),
+        ],
+        Points = Precautions is not { } stressed ? [] :
+        [
+            ("Staging, restores and joins", $"In a stress test, {Impact(stressed, ProcedureStudy.Careful)} with this "
+                + $"plan. With the version staged {Words.Time(ProcedureStudy.StagedFor)} before the height, "
+                + $"{Impact(stressed, ProcedureStudy.Staged)}. With restores and joins, "
+                + $"{Impact(stressed, ProcedureStudy.Restoring)}. At least 1 % of chunks changed, and each node "
+                + $"restarted, and in the last case was restored, every {Words.Time(ProcedureStudy.Stress)} on "
+                + "average. Real rates are far lower."),
+        ],
+        IsSimulated = true,
+    };
+
+    /// <summary>How the comparison's values were found, for the runbook's small print.</summary>
+    public string Assumptions => (Timings.Count() == 1
+            ? "The risk is simulated with the list's numbers of execution and verification nodes, and few other nodes. "
+            : "Procedures are compared with the list's numbers of execution and verification nodes, and few other "
+                + $"nodes. The table assumes that a halt lasts {Words.Time(ProcedureStudy.Outage)}; the choice also "
+                + $"allows for {Words.Time(ProcedureStudy.RecordedOutage)}, like mainnet's one outage in an HCU. ")
+        + (Cells.Any(cell => cell.IsEstimated)
+            ? "Risks in % are estimates from critical chunks, those that would halt sealing if they changed. They "
+                + "assume that chunks change independently, and that only chunks near the restarts can be critical."
+            : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
+
+    private double[] Shares => !Cells.All(cell => cell.IsEstimated) ? [Share]
+        : !IsShareKnown ? HaltRiskResult.Shares
+        : MaxShare > Share ? [Share, MaxShare] : [Share];
+
+    private IEnumerable<VerifierTiming> Timings => Cells.Select(cell => cell.Timing).Distinct();
+
+    private IEnumerable<VerifierTiming> Eligible => Cells.All(cell => cell.Unverified == 0) ? Timings
+        : Timings.GroupBy(timing => RunsWith(timing).Sum(cell => cell.Failures)).MinBy(same => same.Key)!;
+
+    /// <summary>Formats a share in millionths as a percentage: <c>0.01 %</c>.</summary>
+    public static string Percent(long share) => Invariant($"{share / 10_000m:0.####} %");
+
+    /// <summary>A procedure's runs under each condition, the healthy network first.</summary>
+    public ProcedureRuns[] RunsWith(VerifierTiming timing) => [.. Cells.Where(cell => cell.Timing == timing)];
+
+    /// <summary>Whether the best procedure's runs give its risk at a share. Those of a larger share do if that risk is
+    /// zero.</summary>
+    public bool Covers(double share) => Share == share
+        || (Share > share && RunsWith(Best).All(cell => cell.Risk(Share).Value == 0));
+
+    private static double[] Minus(double[] values, double[] others) => [.. values.Zip(others, (a, b) => a - b)];
+
+    private VerifierTiming BestAt(params double[] shares) => Eligible.MinBy(timing => MaxRegret(timing, shares))!;
+
+    private double MaxRegret(VerifierTiming timing, double[] shares) => Regrets(timing, shares).Max(Enumerable.Average);
+
+    /// <summary>A procedure's regret in each run, for each share, length of a halt and condition.</summary>
+    private IEnumerable<double[]> Regrets(VerifierTiming timing, double[] shares) =>
+        from share in shares
+        from outage in (SimDuration[])[ProcedureStudy.Outage, ProcedureStudy.RecordedOutage]
+        from runs in RunsWith(timing)
+        select Minus(runs.Downtimes(share, outage), Cells.Where(cell => cell.Stress == runs.Stress)
+            .Select(cell => cell.Downtimes(share, outage)).MinBy(Enumerable.Average)!);
+
+    private string Lead()
+    {
+        double regret = MaxRegret(Best, Shares);
+        if (Timings.Except(Eligible).Any())
+        {
+            return $"No procedure halts or seals unverified blocks in fewer runs than '{Best.Name}'."
+                + (regret < 1 ? "" : $" It loses at most {Words.Time(regret)} more than the fastest.");
+        }
+
+        return regret < 1 ? $"'{Best.Name}' loses the least time under each of the four conditions."
+            : $"Under each of four conditions, '{Best.Name}' loses at most {Words.Time(regret)} more than the fastest "
+                + "procedure there, and no other stays as close.";
+    }
+
+    /// <summary>
+    /// A sentence for each kind of symptom of the chosen procedure, under the condition where it is most frequent. A
+    /// condition under which a rival avoids the symptom takes precedence.
+    /// </summary>
+    private IEnumerable<string> SymptomsOfBest() =>
+        from cell in RunsWith(Best)
+        from symptom in cell.Symptoms
+        where !symptom.IsConsequence
+        let unaffected = Cells.Where(rival => rival.Stress == cell.Stress && !rival.Has(symptom.Kind))
+            .Select(rival => $"'{rival.Timing.Name}'").ToArray()
+        group (cell.Stress, Symptom: symptom, Spared: unaffected) by symptom.Kind into same
+        orderby same.Key
+        let worst = same.MaxBy(entry => (entry.Spared.Length > 0, entry.Symptom.Each.Count, entry.Symptom.Worst.Size?.Value))
+        select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Stress.Where}"
+            + (worst.Spared.Length > 0 ? $", unlike with {Words.List(worst.Spared)}." : ", as with every procedure.");
+
+    private IEnumerable<string> Verdict()
+    {
+        yield return Lead();
+        foreach (string sentence in SymptomsOfBest()) yield return sentence;
+        if (Rivals.Select(timing => $"'{timing.Name}'").ToArray() is [_, ..] open)
+            yield return $"{Words.Count(Cells[0].Runs.Count, "seed")} do not separate it from {Words.List(open)}.";
+        if (Shares.Length > 1)
+        {
+            yield return (IsShareKnown ? "That holds up to the upper confidence limit of the measured share."
+                    : "That holds for any share of changed chunks, as the release's is only assumed.")
+                + (BestAt(Share) == Best ? "" : $" If that share is exact, '{BestAt(Share).Name}' loses less time.");
+        }
+
+        if (Shares.Length > 1 || !Cells.All(cell => cell.IsEstimated)) yield break;
+        double[] others = [.. HaltRiskResult.Shares.Where(share => BestAt(share) != Best)];
+        foreach (double share in others.Where(value => value < Share).TakeLast(1)
+            .Concat(others.Where(value => value > Share).Take(1)))
+        {
+            yield return $"At {Percent((long)Math.Round(share * StudyFormat.Everything))} of chunks, the choice would "
+                + $"be '{BestAt(share).Name}'.";
+        }
+    }
+
+    private static string Impact(ScenarioResult result, string set) =>
+        $"{Counts(ArmOf(result, set).Find(Role.Execution)!.Nodes)} execution nodes diverged and "
+            + $"{HaltRisk.Runs(ArmOf(result, set).RunsHalted)} halted";
+
+    private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
+
+    private static DivergenceArm ArmOf(ScenarioResult result, string set) =>
+        result.Divergence!.Arms.First(arm => arm.Set == set);
+}

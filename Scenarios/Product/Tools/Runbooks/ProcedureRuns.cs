@@ -1,0 +1,45 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The runs of one HCU procedure under one condition, in the order of their seeds.</summary>
+internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stress, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>Whether critical chunks give the risk at any share. Otherwise the runs that halted do.</summary>
+    public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
+
+    public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
+
+    public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Detect(Runs);
+
+    /// <summary>The runs that sealed a block without approvals.</summary>
+    public int Unverified => Runs.Count(RunbookResult.IsUnverified);
+
+    /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
+    public int Failures =>
+        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
+
+    /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
+    public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
+
+    public bool Has(SymptomKind kind) => Symptoms.Any(symptom => symptom.Kind == kind);
+
+    /// <summary>The probability of a halt, with its confidence interval.</summary>
+    public Estimate Risk(double share) =>
+        IsEstimated ? SetEstimate.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
+
+    /// <summary>Each run's expected downtime of sealing, in seconds, given the length of a halt.</summary>
+    public double[] Downtimes(double share, SimDuration outage) => IsEstimated
+        ? [.. At(share).Runs.Select(run => ((RiskBasis.Counted)run.Risk! with
+        {
+            OutageSeconds = outage.TotalSeconds,
+        }).Estimate(WindowMetrics.Downtime)!.Value)]
+        : [.. Runs.Select(run =>
+            RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0)];
+
+    private SetSample At(double share) => HaltEstimator.At(new SetSample(Timing.Name, Runs), share);
+}

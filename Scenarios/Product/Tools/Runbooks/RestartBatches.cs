@@ -1,0 +1,48 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The nodes of one role that restart by the <see cref="RestartRule"/>: a batch begins only once the one
+/// before has caught up.</summary>
+/// <param name="Size">The most nodes in a batch.</param>
+internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
+{
+    /// <summary>The least time allowed for catching up, since syncing takes a few rounds however short the downtime.
+    /// </summary>
+    private static readonly SimDuration MinCatchUp = SimDuration.FromSeconds(20);
+
+    public Role Role => Nodes[0].Role;
+
+    public int Count => (Nodes.Count + Size - 1) / Size;
+
+    /// <summary>The batches of each role among some nodes.</summary>
+    public static RestartBatches[] Split(IEnumerable<NodeSpec> nodes, RestartRule rule) =>
+    [
+        .. nodes.Where(RestartRule.Covers).GroupBy(node => node.Role)
+            .Select(role => new RestartBatches([.. role], rule.MaxTogether(role.Key))),
+    ];
+
+    /// <summary>The time allowed for all batches. Each waits for its slowest node, and a quarter more for catching up.
+    /// </summary>
+    public SimDuration LengthWith(SimDuration medianDowntime)
+    {
+        SimDuration slowest = RestartTimes.SlowestOf(Math.Min(Size, Nodes.Count), medianDowntime);
+        return (slowest + SimDuration.Max(slowest.Times(1, 4), MinCatchUp)).Times(Count);
+    }
+
+    /// <summary>Gives a rollout a wave per batch, with pauses that spread the waves over its window.</summary>
+    public PlannedRollout Applied(PlannedRollout rollout, SimDuration medianDowntime)
+    {
+        SimDuration spare = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
+        var pause = SimDuration.FromSeconds((long)spare.TotalSeconds / Count);
+        // Stories count waves of fixed sizes by role, but tell them as canaries if the rest follows.
+        Wave last = Count == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(Size, SimDuration.Zero);
+        return rollout with
+        {
+            Window = SimDuration.Zero,
+            Waves = [.. Enumerable.Repeat(new Wave.Canaries(Size, pause), Count - 1), last],
+            WaitsForCatchUp = true,
+        };
+    }
+}

@@ -1,0 +1,90 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>How many nodes of each role may restart together in the whole network, and what the next ones wait for.
+/// </summary>
+/// <remarks>The limits are those of the findings, whose studies are in Library/Studies: late-operators.yaml for
+/// consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
+/// <param name="clusters">The number of collection clusters.</param>
+internal sealed class RestartRule(Inventory inventory, int clusters)
+{
+    /// <summary>The weight of the consensus nodes, or of a cluster, that may be offline, in percent. With more,
+    /// timeouts back off and the chain stalls for minutes, long before the quorum is lost.</summary>
+    public const int AbsentPercent = 15;
+
+    /// <summary>The fewest nodes of equal weight of which one may be offline.</summary>
+    private const int SmallestCommittee = (100 + AbsentPercent - 1) / AbsentPercent;
+
+    /// <summary>Whether the rule covers a node. The network does not rely on one without weight.</summary>
+    public static bool Covers(NodeSpec node) => node.Weight > 0;
+
+    /// <summary>The fewest nodes with which a role can spare one; for collection nodes, per cluster.</summary>
+    public static int MinNodes(Role role) => role switch
+    {
+        Role.Consensus or Role.Collection => SmallestCommittee,
+        Role.Execution => 3,
+        Role.Verification => Preparations.PerChunk,
+        _ => 2,
+    };
+
+    public static ulong WeightOf(IEnumerable<NodeSpec> nodes) =>
+        nodes.Aggregate(0UL, (sum, node) => sum + (ulong)node.Weight);
+
+    /// <summary>How many nodes of a role may restart together, whichever they are.</summary>
+    public int MaxTogether(Role role) => Math.Max(1, role switch
+    {
+        Role.Consensus => AbsentNodes(role),
+        // Every chunk keeps a verifier.
+        Role.Verification => Math.Min(Count(role) / Preparations.PerChunk, Preparations.PerChunk - 1),
+        Role.Access => Count(role) / 2,
+        _ => 1,
+    });
+
+    /// <summary>Whether the role keeps working while this node alone is offline.</summary>
+    public bool CanSpare(NodeSpec node)
+    {
+        if (!Covers(node)) return true;
+        return node.Role is Role.Consensus or Role.Collection ? MayBeAbsent([node])
+            : Count(node.Role) >= MinNodes(node.Role);
+    }
+
+    /// <summary>Whether the role keeps working while any one of its nodes is offline.</summary>
+    public bool CanSpareAny(Role role) => inventory.NodesOf(role).All(CanSpare);
+
+    /// <summary>The number of a role's nodes; for collection nodes, in the smallest cluster.</summary>
+    public int Count(Role role) => inventory.NodesOf(role).Count(Covers) / (role == Role.Collection ? clusters : 1);
+
+    /// <summary>How many consensus nodes, or members of a cluster, may stay offline, whichever they are.</summary>
+    public int AbsentNodes(Role role)
+    {
+        NodeSpec[] heaviest = [.. inventory.NodesOf(role).OrderByDescending(node => node.Weight)];
+        return Enumerable.Range(1, Count(role)).TakeWhile(count => MayBeAbsent(heaviest[..count])).Count();
+    }
+
+    /// <summary>The weight that may stay offline, if the whole role is one committee.</summary>
+    public ulong AbsentWeight(Role role) => (ulong)((UInt128)WeightOf(inventory.NodesOf(role)) * AbsentPercent / 100);
+
+    /// <summary>The consensus weight that may be offline without losing the quorum.</summary>
+    public ulong WeightAboveQuorum()
+    {
+        ulong total = WeightOf(inventory.NodesOf(Role.Consensus));
+        return total - Quorum.ToCertify(total);
+    }
+
+    /// <summary>How many consensus nodes with a random beacon key must run. A QC needs the beacon signatures of about
+    /// half the nodes (flow-go, module/signature/threshold.go).</summary>
+    public int MinKeyHolders => (Count(Role.Consensus) / 2) + 1;
+
+    /// <summary>Whether a role's nodes have unequal weights.</summary>
+    public bool AreWeighed(Role role) => inventory.NodesOf(role).Select(node => node.Weight).Distinct().Count() > 1;
+
+    /// <summary>Whether nodes of one committee may be offline, even if the role's lightest nodes fill it.</summary>
+    private bool MayBeAbsent(NodeSpec[] absent)
+    {
+        Role role = absent[0].Role;
+        IEnumerable<NodeSpec> others = inventory.NodesOf(role).Where(Covers).Except(absent).OrderBy(node => node.Weight)
+            .Take(Count(role) - absent.Length);
+        return (UInt128)WeightOf(absent) * 100 <= (UInt128)WeightOf(absent.Concat(others)) * AbsentPercent;
+    }
+}

@@ -1,0 +1,74 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The <see cref="RestartRule"/> as a runbook states it.</summary>
+internal static class RestartText
+{
+    public const string Question = "How many nodes may restart together?";
+    public const string Rechecking = "Check the role again";
+
+    /// <summary>The section with each role's batches; empty if the plan has none.</summary>
+    public static SheetPart[] Part(FleetSchedule plan, RestartRule rule)
+    {
+        IReadOnlyList<string>[] rows = [.. plan.Steps.SelectMany(step => step.Batches).Select(Row)];
+        if (rows.Length == 0) return [];
+        string answer = "The limits hold for the whole network, and include nodes that are already offline.";
+        if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
+        SheetStep[] again = CheckAgain(plan);
+        SheetStep call = new("Call each batch", Actor.Coordinator,
+            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
+                + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
+                + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
+            null, $"{CommonSteps.Progress} Every node of the previous batch is HEALTHY"
+                + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
+            $"If {CommonSteps.NoProgress}, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
+                + $"the restarts of all roles, and go to '{StallSteps.Question}' For any other node, wait, even if "
+                + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
+                + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "
+                + "cluster must stay online, and one node of each other role. A restart that would leave less waits "
+                + "until the offline node is replaced.");
+        IReadOnlyList<string> heads = ["Role", "At most", "Batches"];
+        return [new(Question, answer) { Table = [heads, .. rows], Steps = [.. again, call] }];
+    }
+
+    /// <summary>A step's limits as a sentence, with a leading space; empty if each role is one batch.</summary>
+    public static string Limits(PlanStep step)
+    {
+        string[] limits = [.. step.Batches.Where(role => role.Count > 1).Select(role => Nodes(role.Size, role.Role))];
+        return limits.Length == 0 ? ""
+            : $" In the whole network, at most {Words.List(limits)} may be offline or catching up.";
+    }
+
+    /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
+    public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest request)
+    {
+        if (request.Strategy is not NodeByNode || request.Plan.End <= request.Window) yield break;
+        yield return ("The window is too short", $"The schedule takes {RollingText.Exact(request.Plan.End)}, not "
+            + $"{RollingText.Exact(request.Window)}. Keep every wait and every limit all the same.");
+    }
+
+    /// <summary>A fault may show only minutes after a node's first check; empty if neither role restarts.</summary>
+    private static SheetStep[] CheckAgain(FleetSchedule plan)
+    {
+        string[] roles = [.. ((Role[])[Role.Consensus, Role.Verification])
+            .Where(role => plan.Restarting(role).Any(RestartRule.Covers)).Select(NodesFormat.NameOf)];
+        if (roles.Length == 0) return [];
+        return
+        [
+            new(Rechecking, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
+                    + $"after the last. Check every node of that role that has {plan.Inventory.To} and --admin-addr, "
+                    + "and report the output.", NodeScripts.State, "HEALTHY.",
+                $"If the node {NodeScripts.Fails}, call at once. If it {NodeScripts.Unapproved}, search its log as the "
+                    + "table of answers says. Repeat the check after any other LAGGING, or else call."),
+        ];
+    }
+
+    private static string[] Row(RestartBatches batches) =>
+        [batches.Role.ToString(), Invariant($"{batches.Size}"), Invariant($"{batches.Count}")];
+
+    public static string Nodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
+}

@@ -1,0 +1,52 @@
+using FlowSim.Network;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The time that a runbook allows an execution node for a restart, which is what a study allows it.</summary>
+internal sealed class RestartTimes
+{
+    /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
+    public static readonly SimDuration DefaultDowntime = StudyClock.Median(new OperatorSpec().Downtime);
+
+    private readonly SimDuration loading, reloading, busyPerView, view;
+
+    /// <param name="slower">How much longer than in the profile a block takes to execute.</param>
+    public RestartTimes(RunbookRequest request, SimDuration slower = default)
+    {
+        ProcessingSpec work = request.Processing;
+        loading = request.LoadState ?? StudyNetwork.Long(work.ReachLedger);
+        reloading = request.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
+        view = request.Lengths.ViewTime;
+        busyPerView = StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, work, view) + slower;
+    }
+
+    /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node makes up for that.
+    /// </summary>
+    public SimDuration Reload => reloading + RoleWaves.Replay(reloading, busyPerView, view);
+
+    /// <summary>The downtimes with a given median, as in <c>operators</c>.</summary>
+    public static YamlMapping Distribution(SimDuration median) =>
+        Yaml.Mapping(("lognormal", Yaml.Mapping(("median", median), ("sigma", 0.5))));
+
+    /// <summary>The longest of n downtimes. The quantile 2n/(2n+1) lies a little above its mean.</summary>
+    public static SimDuration SlowestOf(int restarts, SimDuration median)
+    {
+        ulong quantile = ulong.MaxValue - (ulong.MaxValue / (ulong)((2 * restarts) + 1));
+        return new SimDuration(Distributions.OfLongDurations.Read(Distribution(median)).Value(quantile));
+    }
+
+    /// <summary>The time from a node's stop until it has its state, in 99% of restarts.</summary>
+    public SimDuration Offline(SimDuration medianDowntime) =>
+        StudyNetwork.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;
+
+    /// <summary>The time until it has also caught up.</summary>
+    public SimDuration CaughtUp(SimDuration medianDowntime)
+    {
+        SimDuration offline = Offline(medianDowntime);
+        return RoleWaves.CaughtUp(offline, RoleWaves.Replay(offline, busyPerView, view));
+    }
+}

@@ -1,0 +1,32 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>A rolling runbook's plan for execution nodes as an upgrade study, for users who want to vary it.</summary>
+internal static class RollingStudy
+{
+    /// <summary>The text of the scenario file. It has the user's execution and verification nodes, and few others.
+    /// </summary>
+    public static string FileOf(RunbookRequest request, RollingTimes times, string command)
+    {
+        int Count(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
+        long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
+        YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(share)), ("difference", "events"));
+        YamlMapping study = Mapping(("strategies", List(StrategySetup.Rolling.Name)),
+            ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.InStudy),
+            ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.DefaultDowntime)))));
+        YamlMapping scenario = Mapping(("name", "one-by-one"),
+            ("question", Quoted("Does the plan stop a bug that changes only events?")), ("profile", request.Profile),
+            ("nodes", Mapping(("consensus", 4), ("collection", request.Clusters), ("execution", Count(Role.Execution)),
+                ("verification", Count(Role.Verification)), ("access", 1))),
+            ("pipeline", Mapping(("clusters", request.Clusters), ("workload", Mapping(("rate", request.TransactionRate))),
+                ("switches", Mapping(("ledger", request.LoadState is null ? "service" : "in-process"),
+                    ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
+            ("processing", request.LoadState is { } time ? Mapping(("load-state", time)) : null),
+            ("seeds", FormattableString.Invariant($"1..{request.Seeds}")), ("decides", List("halt-or-incorrect-seal")),
+            (StudyFormat.Key.Key, study));
+        return BlockText.OfCommand(command, RunbookScenario.Advice, [scenario], StudyFormat.Key.Key);
+    }
+}

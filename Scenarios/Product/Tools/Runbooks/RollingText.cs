@@ -1,0 +1,91 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The execution nodes' turns in a rolling upgrade or downgrade, and which bugs they find.</summary>
+internal static class RollingText
+{
+    public const string Order = "In which order do execution nodes restart?";
+
+    /// <summary>Which bugs the soak finds in the window.</summary>
+    public static IEnumerable<(string Name, string Text)> Reach(RunbookRequest request, RollingTimes times)
+    {
+        string window = Exact(request.Window);
+        double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
+        string finds = Invariant($"A soak of {Exact(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
+            + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
+            + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
+            + "bug can halt the network, or get an incorrect result sealed.";
+        string missed = times.Wanted is { } wanted && wanted != times.Plan
+            ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(request.BugShare!.Value)} of "
+                + $"chunks, which needs a window of {Exact(times.LengthOf(wanted))}. "
+            : "";
+        yield return ("Which bugs the plan finds", missed + finds);
+        if (Unprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
+    }
+
+    /// <summary>A share, rounded up to two digits, so that it promises no more than is found.</summary>
+    public static string Share(double share)
+    {
+        (decimal percent, decimal unit) = (100 * (decimal)share, 1);
+        while (percent < 10 * unit) unit /= 10;
+        return Invariant($"{Math.Ceiling(percent / unit) * unit:0.##########} %");
+    }
+
+    /// <summary>A duration to the minute, as in <c>2 days 3 h 5 min</c>.</summary>
+    public static string Exact(SimDuration time)
+    {
+        var span = TimeSpan.FromSeconds(time.TotalSeconds);
+        if (span.Days < 2) return Words.Time(time);
+        double rest = (span - TimeSpan.FromDays(span.Days)).TotalSeconds;
+        return Words.Count(span.Days, "day") + (rest > 0 ? $" {Words.Time(rest)}" : "");
+    }
+
+    /// <summary>The section with every execution node's turn.</summary>
+    public static SheetPart Turns(RunbookRequest request, FleetSchedule plan, PlanStep step)
+    {
+        ExecutionTurns turns = step.Turns!;
+        string unit = request.At is null ? "time after the start" : "UTC";
+        string Time(SimDuration at) => request.At is null ? Exact(at) : request.Clock.Time(at);
+        IReadOnlyList<string> Row(NodeSpec node, int turn)
+        {
+            SimDuration from = turns.Length.Times(turn);
+            string[] who = [Invariant($"{turn + 1}"), node.Name, node.Operator];
+            return turns.Plan is null ? [.. who, Time(from + turns.Restart)]
+                : [.. who, Time(from), Time(from + turns.Restart), Time(from + turns.Length)];
+        }
+
+        string[] heads = turns.Plan is null ? [$"Caught up by ({unit})"]
+            : [$"Restart not before ({unit})", "Caught up by", "End of the turn"];
+        SheetPart part = new(Order, Pace(step, turns))
+        {
+            Table = [["Turn", "Node", "Operator", .. heads],
+                .. turns.Split(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
+        };
+        return turns.Plan is { } rolling
+            ? part with { Steps = [.. RollingSteps.OfUpgrade(request, rolling)] }
+            : part with { Steps = [.. RollingSteps.OfDowngrade(plan, request.RestartRule)] };
+    }
+
+    /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
+    private static string? Unprotected(Inventory inventory)
+    {
+        NodeSpec[] all = [.. inventory.NodesOf(Role.Execution).Where(node => node.Weight > 0)];
+        if (all.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
+        NodeSpec[] ahead = [.. all.Except(inventory.Older)];
+        return ahead.Length == 0 ? null
+            : "That needs a soak in which only one execution node has the release, and it is already on "
+                + $"{Words.Nodes(ahead)}. Begin only after a full soak there, and HEALTHY. The simulated bugs assume "
+                + "that there was no such soak.";
+    }
+
+    private static string Pace(PlanStep step, ExecutionTurns turns)
+    {
+        if (turns.Plan is not null) return "One at a time in the whole network, each on the coordinator's word.";
+        string trusted = $"two nodes on {step.Version} are HEALTHY";
+        return turns.Alone == 0 ? $"All together, on the coordinator's word, once {trusted}."
+            : $"One at a time until {trusted}, and then all others together. The coordinator calls each turn.";
+    }
+}

@@ -1,0 +1,65 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>Fits the <see cref="RollingPlan"/> into the window: the execution nodes' turns, then the verification
+/// nodes.</summary>
+/// <remarks>The soak is as long as the wanted share needs, or without one as long as the window allows. It is never
+/// shorter than the tested one, so the schedule can exceed a short window.</remarks>
+internal sealed class RollingTimes
+{
+    /// <summary>Verification nodes get at least this fraction of the execution nodes' time.</summary>
+    private const int VerifierDivisor = 10;
+
+    private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
+
+    private readonly int executors;
+    private readonly SimDuration restart, minForVerifiers;
+
+    /// <param name="executors">How many execution nodes restart; at least one.</param>
+    /// <param name="minForVerifiers">The time that the verification nodes' batches need; zero without any.</param>
+    public RollingTimes(RunbookRequest request, int executors, SimDuration minForVerifiers)
+    {
+        (this.executors, this.minForVerifiers) = (executors, Minutes(minForVerifiers));
+        restart = Minutes(new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime));
+        ChunksPerSecond = (1 / request.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(request);
+        Wanted = request.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
+        Plan = Wanted is not null && LengthOf(Wanted) <= request.Window ? Wanted : LongestIn(request.Window);
+    }
+
+    public double ChunksPerSecond { get; }
+
+    /// <summary>The plan that finds the user's share; null if the user gave none.</summary>
+    public RollingPlan? Wanted { get; }
+
+    public RollingPlan Plan { get; }
+
+    public ExecutionTurns Turns => new(restart, Plan);
+
+    /// <summary>Rounds up to whole minutes.</summary>
+    public static SimDuration Minutes(SimDuration time) => Minute.Times((long)Math.Ceiling(time.TotalSeconds / 60));
+
+    /// <summary>The time for all execution and verification nodes.</summary>
+    public SimDuration LengthOf(RollingPlan plan)
+    {
+        SimDuration turns = (restart + plan.Soak).Times(executors);
+        if (minForVerifiers == SimDuration.Zero) return turns;
+        return turns + SimDuration.Max(minForVerifiers, Minutes(turns.Times(1, VerifierDivisor)));
+    }
+
+    /// <summary>The collections that the load yields, but at most one per block. That holds for mainnet's single
+    /// cluster, whatever the profile has, and too low a rate only lengthens the soak.</summary>
+    private static double CollectionsPerSecond(RunbookRequest request) =>
+        Math.Min(ScheduleEstimator.Collections(request.PipelineSpec), 1 / request.Lengths.ViewTime.TotalSeconds);
+
+    private RollingPlan LongestIn(SimDuration window)
+    {
+        for (SimDuration soak = Minutes(window.Times(1, executors)); soak > RollingPlan.Tested.Soak; soak -= Minute)
+        {
+            RollingPlan plan = new(soak);
+            if (LengthOf(plan) <= window) return plan;
+        }
+
+        return RollingPlan.Tested;
+    }
+}

@@ -1,0 +1,259 @@
+using FlowSim.Network;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The inputs of <c>flowsim brief</c>: the upgrade to plan and simulate.</summary>
+/// <param name="Inventory">The nodes and their target version.</param>
+/// <param name="Strategy">The upgrade strategy.</param>
+/// <param name="Window">The time that operators have to restart their nodes.</param>
+/// <param name="At">The upgrade's time, UTC; null if not given.</param>
+/// <param name="Epoch">The upgrade's epoch; null if not given.</param>
+/// <param name="Profile">The name of the network profile.</param>
+/// <param name="Seeds">The number of seeds for the planned upgrade.</param>
+internal sealed record RunbookRequest(
+    Inventory Inventory, StrategyRunbook Strategy, SimDuration Window, DateTime? At, EpochAhead? Epoch, string Profile,
+    int Seeds)
+{
+    /// <summary>The user's overrides for the profile's <c>network</c> section; null if there are none.</summary>
+    internal YamlMapping? OwnNetwork { get; init; }
+
+    /// <summary>The upgrade height on the real chain; null if it is not known yet.</summary>
+    public long? Height { get; init; }
+
+    /// <summary>The protocol version that governance activates on the real chain; null if not given.</summary>
+    internal long? ProtocolVersion { get; init; }
+
+    /// <summary>What the real chain requires of the software; null without a snapshot.</summary>
+    internal SnapshotVersions? Versions { get; init; }
+
+    /// <summary>Where the upgrade is announced; null if not given.</summary>
+    public string? Announced { get; init; }
+
+    /// <summary>The operators' emergency contact; null if not given.</summary>
+    public string? Contact { get; init; }
+
+    /// <summary>The share of chunks whose result the release changes, in millionths.</summary>
+    internal long ChunksAffected { get; init; } = (long)Math.Round(ByHeight.Sensitivity * StudyFormat.Everything);
+
+    /// <summary><see cref="ChunksAffected"/> as a fraction.</summary>
+    internal double ChunkShare => ChunksAffected / (double)StudyFormat.Everything;
+
+    /// <summary>Whether every system chunk changes; <see cref="ChunksAffected"/> is then of the others.</summary>
+    internal bool ChangesSystemChunk { get; init; }
+
+    /// <summary>The fraction of all chunks that change, if a block has one user chunk per cluster.</summary>
+    internal double ShareOfAllChunks =>
+        ChangesSystemChunk ? (1 + (Clusters * ChunkShare)) / (1 + Clusters) : ChunkShare;
+
+    /// <summary>What the release changes, such as <c>1 % of chunks</c>.</summary>
+    internal string Change => ChangesSystemChunk
+        ? $"every system chunk and {ProcedureComparison.Percent(ChunksAffected)} of the others"
+        : $"{ProcedureComparison.Percent(ChunksAffected)} of chunks";
+
+    /// <summary>Whether the user gave or measured the share.</summary>
+    internal bool IsShareKnown { get => field || Replay is not null; private init; }
+
+    /// <summary>The upper confidence limit of a measured share, in millionths; 0 without a log.</summary>
+    internal long MostAffected { get; private init; }
+
+    /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
+    internal string? Replay { get; init; }
+
+    /// <summary>Whether a consensus node has emergency sealing; null if unknown.</summary>
+    internal bool? EmergencySealing { get; init; }
+
+    /// <summary>How long an execution node loads its state at each start; null if a ledger service keeps it.</summary>
+    internal SimDuration? LoadState { get; init; }
+
+    /// <summary>The share of chunks in which a rolling upgrade should find a bug, in millionths; null for the smallest
+    /// that the window allows.</summary>
+    internal long? BugShare { get; init; }
+
+    /// <summary>The runs of the HCU procedures, or of the chosen one; null until then, and under other strategies.
+    /// </summary>
+    internal ProcedureComparison? Comparison { get; init; }
+
+    /// <summary>
+    /// Whether HCU procedures are still being compared, so the runbook must not yet say when verifiers restart.
+    /// </summary>
+    internal bool IsTimingOpen { get; init; }
+
+    /// <summary>The HCU procedure that the user chose, so that none are compared; otherwise null.</summary>
+    internal VerifierTiming? Chosen { get; init; }
+
+    /// <summary>When verification nodes restart in an HCU.</summary>
+    internal VerifierTiming Timing
+    {
+        get => field ?? Chosen ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.Period(this));
+        init;
+    }
+
+    /// <summary>Whether the plan is an HCU by a drain.</summary>
+    internal bool Drains => Strategy is ByHeight && Timing.Drains;
+
+    /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes.</summary>
+    internal bool HasNodeSteps => Strategy is not BySpork;
+
+    /// <summary>Whether nodes leave a version one by one, which is then taken to be faulty.</summary>
+    internal bool IsRollingDowngrade => Strategy is NodeByNode and not ByProtocolVersion && Inventory.IsDowngrade;
+
+    internal RestartRule RestartRule => new(Inventory, Clusters);
+
+    /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
+    internal (string Faulty, SemanticVersion Trusted) Suspicion =>
+        IsRollingDowngrade ? (Plan.Abandoned, Inventory.To) : (Inventory.To.ToString(), Plan.Previous);
+
+    /// <summary>The version that a repaired node starts, as a phrase.</summary>
+    internal string AfterRepair => Strategy is ByProtocolVersion
+        ? $"{Replaced} (once the view is set, {Inventory.To} or its fix)"
+        : Suspicion.Trusted.ToString();
+
+    /// <summary>The version before an upgrade, which a list without outdated nodes no longer names.</summary>
+    internal string Replaced => Plan.Steps.Count == 0 ? "the previous version" : Plan.Previous.ToString();
+
+    /// <summary>Which node starts which version, and when.</summary>
+    internal FleetSchedule Plan => Strategy.PlanFor(this);
+
+    /// <summary>A copy with the upgrade strategy that applies to the nodes' current versions.</summary>
+    /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
+    public RunbookRequest Checked()
+    {
+        RunbookRequest request = this with { Strategy = Strategy.For(Inventory) };
+        return request.Plan.Steps.Count > 0 || Strategy.HasDeadline ? request : throw new ScenarioException(
+            $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
+    }
+
+    /// <summary>A copy with the user's round-trip times and node placement.</summary>
+    /// <param name="rtt">The file of round-trip times, relative to the results folder; null for the profile's.</param>
+    /// <param name="placement">The share of nodes in each region, in millionths; null for the profile's.</param>
+    public RunbookRequest InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement) => this with
+    {
+        OwnNetwork = (rtt, placement) is (null, null) ? null : Yaml.Mapping(
+            ("rtt", rtt is null ? null : Yaml.Quoted(rtt)), ("placement", placement is null ? null : Yaml.Mapping() with
+            {
+                Entries = [.. placement.Select(place => new YamlEntry(Yaml.Quoted(place.Region),
+                    Yaml.Word(FormattableString.Invariant($"{place.Share / 1e6m}"))))],
+            })),
+    };
+
+    /// <summary>A copy for a release that changes the given share of chunks.</summary>
+    /// <param name="option">The option that gives the share, for messages.</param>
+    /// <param name="share">The share as in a study: <c>1%</c> or <c>0.01</c>.</param>
+    /// <exception cref="ScenarioException">The text is not a valid share.</exception>
+    public RunbookRequest Affecting(string option, string share)
+    {
+        try
+        {
+            return this with { ChunksAffected = ShareFormat.Share.Parse(share), IsShareKnown = true };
+        }
+        catch (FormatException wrong)
+        {
+            throw new ScenarioException($"{option}: {wrong.Message}");
+        }
+    }
+
+    /// <summary>A copy for the release that a replay log measured.</summary>
+    internal RunbookRequest Measured(ReplayLog log, string name) => this with
+    {
+        ChunksAffected = log.Share,
+        MostAffected = Math.Max(log.User.High, log.System.High),
+        ChangesSystemChunk = log.ChangesSystemChunk,
+        Replay = log.Text(name),
+    };
+
+    /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
+    public int FewerSeeds => (Seeds + 1) / 2;
+
+    /// <summary>The profile's epoch lengths.</summary>
+    public EpochLengths Lengths => EpochLengths.Of(NamedProfile)!;
+
+    /// <summary>The real chain's epoch lengths: the snapshot's, or else the profile's.</summary>
+    internal EpochLengths ChainLengths => Epoch?.Lengths ?? Lengths;
+
+    /// <summary>
+    /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
+    /// would stall on every restart.
+    /// </summary>
+    public int Clusters => Inventory.NodesOf(Role.Collection).Count() < 12 ? 1
+        : PipelineFormat.Section.Read(Pipeline).Spec.Clusters.Count;
+
+    /// <summary>The profile's transactions per second, verbatim.</summary>
+    internal string TransactionRate => ((YamlScalar)((YamlMapping)Pipeline.Find("workload")!).Find("rate")!).Text;
+
+    /// <summary>The profile's pipeline, with this network's clusters.</summary>
+    internal PipelineSpec PipelineSpec => PipelineFormat.Section.Read(Pipeline.With("clusters", Clusters)).Spec;
+
+    /// <summary>The profile's processing times.</summary>
+    internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
+        [NamedProfile.Model.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(calibration => calibration.Layer)]);
+
+    private YamlMapping Pipeline => (YamlMapping)NamedProfile.Model.Find(ModelFormat.Pipeline.Key)!;
+
+    private Profile NamedProfile => Format.Profile.Named(Profile);
+
+    /// <summary>
+    /// The scenario's <c>state</c> section, which places a run in the real epoch. Null if the DKG is not simulated, or
+    /// where <c>EpochAhead.FirstState</c> gives null.
+    /// </summary>
+    internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasDefaultKeys
+        ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, Lengths)
+        : null;
+
+    /// <summary>
+    /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
+    /// </summary>
+    public bool HasDefaultKeys => Epoch is not { IsFallback: false } epoch || Math.Abs(
+        (epoch.KeysUntil - epoch.KeysFrom).TotalSeconds / Lengths.SecondsOf(Lengths.KeyViews) - 1) < 0.05;
+
+    /// <summary>These inputs as a playbook simulates them. The built-in ones compress their own schedule. A user's
+    /// playbook cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
+    public RunbookRequest Rehearsed =>
+        IsShort || Strategy.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
+
+    /// <summary>Real seconds of the schedule per simulated second.</summary>
+    internal int Factor => Strategy.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / Rehearsed.Window.Nanoseconds);
+
+    /// <summary>Whether the restart window is at most 4 h, and so is never compressed.</summary>
+    public bool IsShort => Window <= BriefClock.LongestReal;
+
+    /// <summary>Formats the runbook's times.</summary>
+    public Clock Clock => new(Strategy.Moment, At);
+}
+
+/// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.
+/// </summary>
+/// <param name="Moment">The name of the reference time, such as <c>the height</c>.</param>
+/// <param name="At">The expected reference time, UTC; null if not given.</param>
+internal sealed record Clock(string Moment, DateTime? At)
+{
+    /// <summary>Parses a UTC time such as <c>2027-01-13 14:00</c>.</summary>
+    /// <exception cref="ScenarioException">The text has another format.</exception>
+    public static DateTime? Read(string option, string? text) => text is null ? null
+        : DateTime.TryParseExact(
+            text, "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out DateTime at)
+            ? at
+            : throw new ScenarioException(
+                $"{option}: '{text}' is not a UTC date and time such as \"2027-01-13 14:00\"");
+
+    /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
+    public string Text(SimDuration after) =>
+        At is null && after != SimDuration.Zero ? Since(after, Moment) : $"at {Since(after, Moment)}";
+
+    /// <summary>Formats a time without a preposition: <c>13:45</c>, or <c>15 min before the height</c>.</summary>
+    public string Time(SimDuration after) => Since(after, Moment);
+
+    /// <summary>Formats a period: <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
+    public string Text(SimDuration from, SimDuration until) => $"from {Since(from, Moment)} to {Since(until, "it")}";
+
+    private string Since(SimDuration after, string moment) => At is { } at
+        ? at + TimeSpan.FromSeconds(after.TotalSeconds) is var time && time.Date == at.Date
+            ? time.ToString("HH:mm", CultureInfo.InvariantCulture)
+            : time.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
+        : after == SimDuration.Zero ? moment
+        : after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
+        : $"{RollingText.Exact(after)} after {moment}";
+}

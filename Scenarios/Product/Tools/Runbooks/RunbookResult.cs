@@ -1,0 +1,123 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Statistics;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The results of the runs of one upgrade scenario.</summary>
+internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Measurement> Runs)
+{
+    /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
+    public int Halted => Runs.Count(IsHalted);
+
+    /// <summary>The number of runs that ended with finalization live but sealing halted.</summary>
+    public int Unsealed => Runs.Count(run => IsStuck(run) && !IsHalted(run));
+
+    /// <summary>The number of runs that did not recover.</summary>
+    public int Stuck => Halted + Unsealed;
+
+    /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
+    internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Detect(Runs)
+        .Select(shared => shared with { Each = [.. shared.Each.Where(symptom => !IsCountedAsStuck(symptom))] })
+        .Where(shared => shared.Each.Count > 0 && !shared.IsImplied);
+
+    /// <summary>The rate of runs that did not recover.</summary>
+    internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
+
+    /// <summary>The seconds of finalization's longest stall, in each run where it stalled and did not halt.</summary>
+    public IReadOnlyList<double> Pauses => [.. Runs.Where(run => !IsHalted(run)).Select(PauseOf).OfType<double>()];
+
+    /// <summary>The execution node processes whose state diverged.</summary>
+    public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(WrongOf)];
+
+    /// <summary>The number of runs in which a verification node reached an incorrect verdict.</summary>
+    public int Misjudged => Runs.Count(run => run.Starts.Any(start =>
+        start is { IsManifest: true, Role: Role.Verification }));
+
+    /// <summary>A metric's median over runs; null if no run has the metric.</summary>
+    public Estimate? Half(MetricDefinition metric) => Median.Compute(ValuesOf(metric), metric.Unit);
+
+    /// <summary>A metric's 90th percentile over runs, as text; its maximum if there are fewer than ten runs.</summary>
+    public string MostText(MetricDefinition metric) =>
+        RunQuantile.Of(ValuesOf(metric), 0.9) is { } most ? Words.Pause(most.Value, most.Censoring) : "";
+
+    /// <summary>A metric's median over runs, as text.</summary>
+    public string HalfText(MetricDefinition metric) =>
+        Half(metric) is { } half ? Words.Pause(half.Value, half.Censoring) : "";
+
+    /// <summary>The number of runs in which a gate stopped the rollout.</summary>
+    internal int Stopped => Runs.Count(IsStopped);
+
+    /// <summary>The median time until the network is back to normal. The metric leaves out collection, so a longer
+    /// stall of collection replaces it.</summary>
+    internal Estimate? Normal => Median.Compute([.. Runs.Select(NormalOf).OfType<CensoredValue>()], "s");
+
+    /// <summary>The longest time that the rollouts took in a run that neither halted nor stopped them; null without
+    /// such a run.</summary>
+    internal CensoredValue? LongestRollout => Runs.Where(run => !HasHalted(run) && !IsStopped(run)).Select(RolloutOf)
+        .MaxBy(length => length?.Value);
+
+    /// <summary>The number of runs in which new rules took effect.</summary>
+    internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
+
+    /// <summary>The number of runs that end with a diverged execution node.</summary>
+    internal int EndDiverged => Runs.Count(run => WrongOf(run).GroupBy(start => start.Node)
+        .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
+
+    /// <summary>The longest stall of sealing in any run, in real time.</summary>
+    internal string LongestSealingStall => Longest(Runs, StalledStage.Sealing) is { } longest
+        ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Censoring)
+        : "none";
+
+    /// <summary>The diverged execution node processes of one run.</summary>
+    public static IEnumerable<ProcessStart> WrongOf(Measurement run) =>
+        run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
+
+    /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
+    public static bool IsStuck(Measurement run) =>
+        run.ForkedSince is not null || RunStalls.FindAll(run).Any(RunStalls.EndsRun);
+
+    /// <summary>Whether a run is stuck, or had a halt that operators repaired.</summary>
+    internal static bool HasHalted(Measurement run) => IsStuck(run) || RunStalls.HasHalt(run);
+
+    /// <summary>Whether a run sealed a block without approvals.</summary>
+    internal static bool IsUnverified(Measurement run) => HealthIndicators.Compute(run).UnverifiedSeals > 0;
+
+    private static bool IsStopped(Measurement run) =>
+        RecordedTimeline.Of(run.Course)?.Events.Exists(entry => entry.Kind is TimelineEventKind.WaveReviewed) is true;
+
+    private static CensoredValue? NormalOf(Measurement run) => RunStalls.CollectionOutages(run)
+        .Select(CensoredValue? (stall) => stall.Length.Seconds).Prepend(run.Find(DivergenceMetrics.NormalAfter.Name))
+        .MaxBy(length => length?.Value);
+
+    private CensoredValue? RolloutOf(Measurement run)
+    {
+        if (run.Divergence?.Waves is not [_, ..] waves) return null;
+        SimTime end = waves.Max(wave => wave.Until ?? SimTime.Zero + Scenario.Length);
+        return new CensoredValue((end - waves.Min(wave => wave.From)).TotalSeconds,
+            waves.Any(wave => wave.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
+    }
+
+    private static bool IsHalted(Measurement run) => run.ForkedSince is not null
+        || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
+
+    /// <remarks>A measurement that a user's program made has only the metric, which leaves out 10 s.</remarks>
+    private static double? PauseOf(Measurement run)
+    {
+        if (Longest([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;
+        double? lost = run[DivergenceMetrics.FinalityLost.Name];
+        return lost > 0 ? lost + StageProgress.Tolerance.TotalSeconds : null;
+    }
+
+    private static RunStall? Longest(IEnumerable<Measurement> runs, StalledStage stage) =>
+        runs.SelectMany(RunStalls.FindAll).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
+
+    private static bool IsCountedAsStuck(RunSymptom symptom) =>
+        symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);
+
+    private CensoredValue[] ValuesOf(MetricDefinition metric) =>
+        [.. Runs.Select(run => run.Find(metric.Name)).OfType<CensoredValue>()];
+}

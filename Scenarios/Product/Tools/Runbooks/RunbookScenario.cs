@@ -1,0 +1,127 @@
+using System.Text.RegularExpressions;
+using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Reading.Yaml;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>A scenario that simulates the upgrade, either as planned or in a variant.</summary>
+/// <param name="Name">The scenario's name.</param>
+/// <param name="If">The variant as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan itself.
+/// </param>
+internal sealed record RunbookScenario(string Name, string If)
+{
+    /// <summary>The advice in the header of the scenario file that <c>flowsim brief</c> writes.</summary>
+    internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
+
+    /// <summary>
+    /// The operators' choice that this scenario represents, such as "If a script restarts the execution nodes". The
+    /// runbook's summary quotes it. Empty if there is no such choice.
+    /// </summary>
+    public string Choice { get; init; } = "";
+
+    internal UpgradePlan Upgrade { get; init; } = new("");
+
+    /// <summary>The <c>processing</c> section; null for the profile's.</summary>
+    internal YamlNode? Costs { get; init; }
+
+    /// <summary>The <c>faults</c>; null for none.</summary>
+    internal YamlNode? Faults { get; init; }
+
+    /// <summary>The nodes whose operators do nothing.</summary>
+    internal IReadOnlyList<NodeSpec> Absent { get; init; } = [];
+
+    /// <summary>Whether one consensus node has emergency sealing, even if the user did not say so.</summary>
+    internal bool HasEmergencySealing { get; init; }
+
+    /// <summary>Whether execution nodes keep their state in a ledger service. If not, each start loads it.</summary>
+    internal bool HasLedgerService { get; init; } = true;
+
+    /// <summary>How its times are compressed; null if they are real.</summary>
+    internal TimeCompression? Compression { get; init; }
+
+    /// <summary>The only seed to run; null to run the requested number of seeds.</summary>
+    public ulong? Seed { get; init; }
+
+    public required SimDuration Length { get; init; }
+
+    internal static RunbookScenario AsPlanned(UpgradePlan upgrade, SimDuration length) =>
+        new("as-planned", "") { Upgrade = upgrade, Length = length };
+
+    /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
+    internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade, SimDuration longer = default) =>
+        this with { Name = name, If = condition, Upgrade = upgrade, Length = Length + longer };
+
+    /// <summary>An image's name in scenarios.</summary>
+    public static string ImageOf(SemanticVersion version) =>
+        "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
+
+    public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
+
+    /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>
+    /// <param name="command">The command line, for the file's header.</param>
+    /// <param name="nodes">The node list's path, relative to the scenario file.</param>
+    public static string FileOf(RunbookRequest request, string command, string nodes, IReadOnlyList<RunbookScenario> scenarios) =>
+        BlockText.OfCommand(command, Advice, scenarios.Select(scenario => scenario.Scenario(request, nodes)),
+            "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
+
+    private YamlMapping Scenario(RunbookRequest request, string nodes) => Mapping(("name", Name),
+        ("question", Yaml.Quoted(
+            $"What is the impact of the change to {request.Inventory.To}?{(If.Length > 0 ? $" {If}." : "")}")),
+        ("profile", request.Profile), ("nodes", Yaml.Quoted(nodes)), ("network", request.OwnNetwork),
+        ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", Mapping(
+            ("ledger", HasLedgerService && request.LoadState is null ? "service" : "in-process"),
+            ("emergency-sealing", request.EmergencySealing ?? HasEmergencySealing ? EmergencyCases.OneNode : null))))),
+        ("processing", request.LoadState is { } time ? (Costs as YamlMapping ?? Mapping()).With("load-state", time)
+            : Costs),
+        ("faults", Faults), ("state", Compression is null ? request.FirstState(Length) : null),
+        (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
+        ("protocol", Mapping(("staking-views", Word($"{request.Lengths.StakingViews}") with
+        {
+            Comment = "                # the DKG starts after these views",
+        }), ("governance", Upgrade.Governance))),
+        ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
+        ("seeds", Seed is { } number ? List(number)
+            : FormattableString.Invariant($"1..{(If.Length == 0 ? request.Seeds : request.FewerSeeds)}")),
+        ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
+
+    /// <summary>
+    /// The scenario's <c>upgrade</c> section, with one image per version, whatever the build suffix. Each node starts
+    /// with its current version.
+    /// </summary>
+    /// <remarks>Nodes that revert start on a separate image without the new rules. Whether they diverge before the
+    /// revert depends on how long they have run, which the node list does not say.</remarks>
+    private YamlMapping UpgradeOf(FleetSchedule plan, bool isPreviousFaulty)
+    {
+        Inventory inventory = plan.Inventory;
+        NodeSpec[] early = [.. plan.Nodes(StepKind.Revert)];
+        SemanticVersion trusted = isPreviousFaulty ? inventory.To : plan.Previous;
+        YamlNode[] images =
+        [
+            // The first image is the default, and the one that executes correctly before the change.
+            .. inventory.Nodes.Except(early).Select(FirstVersion).Append(inventory.To).Order()
+                .Prepend(trusted).DistinctBy(ImageOf)
+                .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), IsNew(version))),
+            .. early.DistinctBy(FirstImage).Select(node =>
+                Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
+                    with { Comment = "    # assumed not to diverge before the revert" }),
+        ];
+        return Mapping(("images", images), ("initial", inventory.Nodes
+                .GroupBy(FirstImage, node => node.Name)
+                .Where(same => same.Key != ImageOf(trusted))
+                .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))))))
+            .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
+
+        bool IsNew(SemanticVersion version) =>
+            isPreviousFaulty ? version.CompareTo(plan.Previous) != 0 : plan.IsLikeTarget(version);
+
+        // A drain leaves out nodes below the first image. The runbook includes them, and they execute as it does.
+        SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
+            && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
+            ? plan.Previous
+            : inventory.Current(node);
+
+        string FirstImage(NodeSpec node) => ImageOf(FirstVersion(node)) + (early.Contains(node) ? "-early" : "");
+    }
+}

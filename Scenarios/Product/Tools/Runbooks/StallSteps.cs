@@ -1,0 +1,99 @@
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The sections that lead from a stall or a failed node to its repair.</summary>
+internal static class StallSteps
+{
+    public const string Question = "What if a node fails, or the network stalls?";
+    public const string GoThere = $"Go to '{Question}'";
+    public const string Comparing = "Compare the unsealed results";
+    public const string NoTransactions = "Blocks are sealed, but new transactions are not.";
+
+    public static SheetPart[] Parts(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes) =>
+    [
+        new(Question, "Change no software until the coordinator has chosen a repair.")
+        {
+            Steps =
+            [
+                new("Report", Actor.All, "Send each node's output to the coordinator, and say which are restarting. "
+                        + $"From a verification node's log, add the lines with {NodeScripts.FaultLines}.",
+                    NodeScripts.State, "In a stall, execution nodes add their first unsealed and their newest result.",
+                    "If the node has exited or lacks --admin-addr, send the end of its log."),
+                new(Comparing, "execution operators, in a stall",
+                    "The coordinator sends you every other node's 'newest result'. Use each as RESULT.",
+                    NodeScripts.Result, "AGREES, or LAGGING for a block that your node has not executed.",
+                    "Report it. DISAGREES does not say which node is right, and neither does a majority."),
+            ],
+            IsOnNewSheet = true,
+        },
+        new("Which repair?", "If no results differ, first wait for nodes that are still starting. The coordinator "
+            + "announces each step, once all nodes have finished the previous one.")
+        {
+            Table =
+            [
+                ["Symptom", "Steps, in order"],
+                [
+                    $"A consensus node exits with '{CommonSteps.KeyMissing}'.",
+                    $"Change no version. Go to '{CommonSteps.WithoutKey}'.",
+                ],
+                .. NotVoting(request), .. NotCollecting(request),
+                .. FailureCause.FindAll(request, outcomes)
+                    .Select(failureCause => (string[])[failureCause.Cause.Seen(request), failureCause.Cause.Remedy(request)]),
+                [
+                    "Anything else", $"Call {request.Contact ?? BriefSheet.Blank}, who may order all nodes to "
+                        + $"{RepairSteps.Names(IncidentCause.Unknown)}. If two repairs fail, "
+                        + $"{RepairSteps.Names(IncidentCause.RepairFailed)}.",
+                ],
+            ],
+        },
+        new("How to repair?", "Take only the steps that the coordinator announces. In a stall, do not wait for "
+            + "HEALTHY until the execution nodes run again. While sealing is live, every step has the conditions of "
+            + "'Repair in turn'. If offline nodes or missing keys rule out a step's stops, the coordinator announces "
+            + "a stall, and has one node stop at a time. Use the 'util' of the version that the node ran last. "
+            + "PROTOCOL_DIR, CHUNK_DIR and TRIE_DIR are your --datadir, --chunk-data-pack-dir and --triedir.")
+        { Steps = [.. RepairSteps.For(request)] },
+    ];
+
+    /// <summary>The row for a version on which consensus nodes do not vote; none unless the plan installs one.
+    /// </summary>
+    private static IEnumerable<string[]> NotVoting(RunbookRequest request)
+    {
+        if (request.Plan.Restarting(Role.Consensus).Count == 0) yield break;
+        string before = Before(request);
+        yield return
+        [
+            $"A consensus node on {request.Inventory.To} {NodeScripts.Fails}, or finalization has halted since such "
+                + "nodes restarted, and none has exited.",
+            $"Stop the rollout. Return each node that does not vote to {before}. After a halt, return every "
+                + $"{(request.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {before}. If they still "
+                + "do not vote, check their network, clock and weight.",
+        ];
+    }
+
+    /// <summary>The row for a version that loses transactions before they reach a block; none unless the plan restarts
+    /// a role on their way.</summary>
+    private static IEnumerable<string[]> NotCollecting(RunbookRequest request)
+    {
+        Role[] roles = [.. ((Role[])[Role.Access, Role.Collection, Role.Consensus])
+            .Where(role => request.Plan.Restarting(role).Count > 0)];
+        if (roles.Length == 0) yield break;
+        string nodes = $"{Words.List([.. roles.Select(NodesFormat.NameOf)])} nodes";
+        string back = $"Stop the rollout. Return the restarted {nodes} to {Before(request)}, one at a time"
+            + $"{(roles.Length > 1 ? " and in that order" : "")}, until transactions are sealed."
+            + (roles.Contains(Role.Consensus) ? StopText.Keys(request.RestartRule) : "");
+        yield return
+        [
+            NoTransactions,
+            request.Strategy is ByHeight or AfterHeight
+                ? "Restart no access node that still runs, and ask for a fixed release. Do not roll back the upgrade."
+                : !request.Plan.IsDowngrade ? back
+                : $"If that began before the downgrade, continue with the {nodes}. If it began later: {back}",
+        ];
+    }
+
+    /// <summary>The version to which a rollout's nodes return.</summary>
+    private static string Before(RunbookRequest request) => request.Plan.IsDowngrade ? request.Plan.Abandoned : request.AfterRepair;
+}

@@ -1,0 +1,110 @@
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using static System.FormattableString;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>When the <see cref="RestartRule"/> lets a step stop a node, and the cost if its role cannot spare it.
+/// </summary>
+internal static class StopText
+{
+    /// <summary>The roles whose nodes a backup stops.</summary>
+    private static readonly Role[] BackedUp = [Role.Execution, Role.Verification];
+
+    /// <summary>The sentence for a step that stops working nodes of a role.</summary>
+    public static string Condition(RestartRule rule, Role role) =>
+        Limit(rule, role) + (role == Role.Consensus ? Keys(rule) : "");
+
+    /// <summary>The sentence that keeps enough beacon keys online, with a leading space; empty if the committee is so
+    /// small that no node could ever stop.</summary>
+    public static string Keys(RestartRule rule) => rule.MinKeyHolders >= rule.Count(Role.Consensus) ? ""
+        : Invariant($" A node with a beacon key stops only if {rule.MinKeyHolders} others with one keep running.");
+
+    /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
+    public static string Warning(RunbookRequest request) => RestartWarning(request) + BackupWarning(request);
+
+    /// <summary>The cost of the stops that only a repair makes; empty if their roles can spare a node.</summary>
+    public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest request)
+    {
+        if (!request.HasNodeSteps) yield break;
+        IEnumerable<Role> told = Restarting(request).Concat(Copied(request)).Select(needed => needed.Key);
+        string[] costs =
+        [
+            .. from needed in Needed(request, request.Inventory.Nodes)
+               where needed.Key is Role.Consensus or Role.Execution or Role.Verification && !told.Contains(needed.Key)
+               select $"{WhyNeeded(needed, request, "The network")} If a repair restarts such a node, "
+                   + $"{Cost(needed.Key)} until it is back.",
+        ];
+        if (costs.Length > 0) yield return ("Cost of a repair", string.Join(' ', costs));
+    }
+
+    private static string Limit(RestartRule rule, Role role)
+    {
+        string name = NodesFormat.NameOf(role);
+        if (!rule.CanSpareAny(role))
+        {
+            return $"Announce each stop of {(role == Role.Execution ? "an" : "a")} {name} node, and stop it only "
+                + $"while all others work: {Cost(role)} until it is back.";
+        }
+
+        if (role == Role.Execution) return "A working execution node stops only while two others work.";
+        int max = rule.MaxTogether(role);
+        return max == 1 ? $"A working {name} node stops only while all others work."
+            : Invariant($"At most {max} {name} nodes may be offline, failing or catching up, including those that ")
+                + "stop.";
+    }
+
+    private static string RestartWarning(RunbookRequest request)
+    {
+        string[] reasons = [.. Restarting(request).Select(needed => WhyNeeded(needed, request, "It"))];
+        return reasons.Length == 0 ? ""
+            : $"Warning: even one restart at a time can stall this network. {string.Join(' ', reasons)} ";
+    }
+
+    private static string BackupWarning(RunbookRequest request) => string.Concat(Copied(request).Select(needed =>
+        $"Warning: during each {NodesFormat.NameOf(needed.Key)} node's backup, {Cost(needed.Key)} until the node has "
+            + $"copied its data, restarted and caught up. {WhyNeeded(needed, request, "The network")} The expected "
+            + "downtime leaves the backups out, so add at least the time of each copy. "));
+
+    /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart
+    /// together by design, and the simulation gives that cost.</summary>
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest request) => Needed(request, request.Plan.Steps
+        .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
+        .Where(step => request.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
+
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(RunbookRequest request) =>
+        Needed(request, CommonSteps.BacksUp(request) ? BackedUp.SelectMany(request.Inventory.NodesOf) : []);
+
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Needed(RunbookRequest request, IEnumerable<NodeSpec> nodes)
+    {
+        RestartRule rule = request.RestartRule;
+        return nodes.Where(node => !rule.CanSpare(node)).GroupBy(node => node.Role);
+    }
+
+    private static string Cost(Role role) => role switch
+    {
+        Role.Consensus => "finalization can stall",
+        Role.Execution => "sealing stops",
+        Role.Verification => "sealing can stall",
+        _ => throw new ArgumentOutOfRangeException(nameof(role)),
+    };
+
+    /// <param name="network">How the sentence names the network.</param>
+    private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, RunbookRequest request, string network)
+    {
+        Role role = needed.Key;
+        (int count, int min) = (request.RestartRule.Count(role), RestartRule.MinNodes(role));
+        if (count >= min)
+        {
+            string committee = role == Role.Consensus ? "the consensus" : "a cluster's";
+            return $"A restart of {Words.Nodes(needed.ToArray())} can take "
+                + Invariant($"over {RestartRule.AbsentPercent} % of {committee} weight offline.");
+        }
+
+        string whole = role == Role.Collection && request.Clusters > 1
+            ? Invariant($"The smallest of its {request.Clusters} clusters (as in {request.Profile})")
+            : network;
+        string counted = request.Inventory.NodesOf(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
+        return Invariant($"{whole} has {RestartText.Nodes(count, role)}{counted}, and needs {min} to spare one.");
+    }
+}

@@ -1,0 +1,53 @@
+using FlowSim.Scenarios.Planning;
+
+namespace FlowSim.Scenarios.Runbooks;
+
+/// <summary>The runbook's checks that follow from the nodes' current versions.</summary>
+internal static class VersionChecks
+{
+    /// <summary>The applicable checks, most urgent first.</summary>
+    public static IEnumerable<(string Name, string Text)> Select(RunbookRequest request, FleetSchedule plan)
+    {
+        Inventory inventory = plan.Inventory;
+        if (Reverting(Role.Execution) is { Length: > 0 } early)
+            yield return ("Upgraded too early", $"{Run(early)} {inventory.To} or newer. An execution node on the new "
+                + "version can diverge on any block before the height: the probability is "
+                + PerHour(1)
+                + $" per hour if the new rules change {request.Change}"
+                + ". Compare it with the latest seal now, and then revert. If the height has already passed, do not "
+                + "revert: finish with a rolling upgrade.");
+        if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.To) != 0)
+            yield return ("Version boundary", $"Set it to {boundary}, not {inventory.To}. flow-go reads a build "
+                + $"suffix as a pre-release, so a node on {boundary} would count as too old and stop again.");
+        if (Reverting(Role.Verification) is { Length: > 0 } verifiers)
+        {
+            double share = Preparations.AllAmong(verifiers.Count(node => node.Weight > 0),
+                inventory.NodesOf(Role.Verification).Count(node => node.Weight > 0));
+            yield return ("Verification nodes upgraded early", $"{Run(verifiers)} {inventory.To} or newer. Until they "
+                + "revert, " + (share > 0.5 && share < 1 ? $"{Preparations.Percent(share)} of chunks are "
+                    : share >= 1 ? "every chunk is " : FormattableString.Invariant($"1 chunk in {1 / share:N0} is "))
+                + "assigned to them alone. If the new rules change such a chunk, sealing halts: the probability is "
+                + $"{PerHour(share)} per hour.");
+        }
+        else if (request.Strategy is ByHeight
+            && inventory.NodesOf(Role.Verification).Except(inventory.Older).ToArray() is { Length: > 0 } few)
+        {
+            yield return ("Verification nodes upgraded early", $"{Run(few)} {inventory.To} or newer. Sealing can halt "
+                + "if three verification nodes run the wrong version, so upgrade no other before the time in the "
+                + "table.");
+        }
+
+        if (!plan.IsDowngrade && inventory.LeftBehind.ToArray() is { Length: > 0 } old)
+            yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.CommonVersion}. Confirm that "
+                + "their operators receive the announcements.");
+
+        NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
+
+        string PerHour(double exposed) => Preparations.Percent(
+            1 - Math.Exp(-3600 * Preparations.PerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
+    }
+
+    private static string Run(NodeSpec[] nodes) =>
+        Words.List([.. nodes.Select(node => $"{node.Name} ({node.Operator})")])
+            + (nodes.Length == 1 ? " runs" : " run");
+}

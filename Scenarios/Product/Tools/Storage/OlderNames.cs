@@ -1,0 +1,155 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Regression;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>Finds the scenario, set and seed of runs cached by another FlowSim build.</summary>
+/// <remarks>It first looks up a run's trace digest in exported tables and baseline files. It then reads the run names
+/// that builds store, and the stored plans. Last, it matches run ids with the runs that scenario files
+/// plan.</remarks>
+internal sealed class OlderNames
+{
+    private readonly string results;
+    private readonly StoredBuild build;
+    private readonly StoredScenarioFiles files;
+    private readonly Dictionary<string, List<RunKey>> names = [];
+    private readonly Dictionary<RunKey, HashSet<string>> digests = [];
+    private readonly List<string> sets;
+
+    /// <param name="results">The results folder.</param>
+    /// <param name="build">The build's stored records.</param>
+    /// <param name="files">The scenario files that its runs may come from.</param>
+    public OlderNames(string results, StoredBuild build, StoredScenarioFiles files)
+    {
+        (this.results, this.build, this.files) = (results, build, files);
+        IEnumerable<string> baselines = Directory.EnumerateFiles(results, "*.baseline", SearchOption.AllDirectories)
+            .Order(StringComparer.Ordinal).Concat(files.Owners.Select(Baseline.PathOf).Where(File.Exists));
+        (string Digest, RunKey Key)[] known = [.. new RunNames(results).All()
+            .Concat(baselines.SelectMany(CheckSnapshots.RunsOf).Select(run => (run.Digest, run.Key))).Distinct()];
+        sets = [.. known.Select(entry => entry.Key.Set).Distinct()];
+        ILookup<string, RunKey> byDigest = known.ToLookup(entry => entry.Digest, entry => entry.Key);
+        foreach (RunRecord record in build.Records)
+        {
+            foreach (RunKey key in record.IsNamed ? [record.Measurement.Key] : byDigest[record.Digest])
+                Add(record, key);
+        }
+
+        AddConsistent(RecordsOf(new NameFiles(results).Parse(build.Hash)));
+        AddConsistent(build.Copies.SelectMany(record => record.Names, (record, key) => (record, key)));
+        foreach ((RunRecord record, RunKey key) in RecordsOf(build.Plans.SelectMany(plan => plan.Ids())))
+            Add(record, key);
+        if (IsComplete) return;
+        foreach (ScenarioFile file in files.All.TakeWhile(_ => !IsComplete))
+            AddConsistent(StoredScenarioFiles.OrNothing(() => Planned(file)) ?? []);
+    }
+
+    /// <summary>
+    /// The runs whose name (scenario, set and seed) is known, sorted by set and seed. A run with several names is
+    /// listed under each, and different runs may share a name.
+    /// </summary>
+    public IReadOnlyList<Measurement> Named => [.. build.Records
+        .SelectMany(FindAll, (record, key) => record.Measurement with { Key = key })
+        .OrderBy(run => PositionOf(run.Key)).ThenBy(run => run.Key.Seed)];
+
+    private bool IsComplete => names.Count == build.Records.Count;
+
+    /// <summary>Every (scenario, set, seed) that a run is known by; empty if unknown.</summary>
+    public IEnumerable<RunKey> FindAll(RunRecord record) => names.GetValueOrDefault(record.Id, []);
+
+    /// <summary>
+    /// Identifies by name the runs with a host's rules, where no plan was stored: their ids cover the rules' code.
+    /// Empty unless the other runs' ids, or else the file's checksum or date, show that the names are of this scenario.
+    /// </summary>
+    public IEnumerable<(UInt128 Id, RunKey Key)> WithOwnRules(ScenarioFile file, IReadOnlyList<PlannedRun> plan)
+    {
+        ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
+        if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
+        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash).ToLookup(entry => entry.Key, entry => entry.Id);
+        ILookup<RunKey, RunRecord> any = build.Records.SelectMany(FindAll, (record, key) => (record, key))
+            .ToLookup(entry => entry.key, entry => entry.record);
+        PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];
+        return (others.Length > 0 ? others.All(run => build.IdsOf(run).Intersect(IdsOf(run.Key)).Any())
+            : files.IsUnedited(file, plan[0].Scenario.Name))
+            ? hasRule[true].SelectMany(run => IdsOf(run.Key), (run, id) => (id, run.Key))
+            : [];
+
+        IEnumerable<UInt128> IdsOf(RunKey key) => latest.Contains(key) ? latest[key]
+            : digests.GetValueOrDefault(key)?.Count == 1 ? any[key].Select(record => RunId.Short(record.Id)) : [];
+    }
+
+    /// <summary>The position of a set among those of its scenario; the baseline set is first.</summary>
+    private (bool IsGone, int Index) PositionOf(RunKey run)
+    {
+        int position = ScenarioOf(run.Scenario)?.Sets.Select(set => set.Name).ToList().IndexOf(run.Set) ?? -1;
+        return position >= 0 ? (false, position) : (true, sets.IndexOf(run.Set));
+    }
+
+    /// <summary>The primary metrics and margins of a scenario; null if its file was not found.</summary>
+    public Criteria? CriteriaOf(string scenario) => ScenarioOf(scenario)?.Criteria;
+
+    /// <summary>Whether a scenario of this name has a <c>tune</c> section.</summary>
+    public bool IsSearch(string scenario) => files.OfOwners.SelectMany(file => file.Scenarios)
+        .Any(candidate => candidate.Tune is not null && candidate.Name == scenario)
+        || build.Plans.Any(plan => plan.IsSearch && plan.Name == scenario);
+
+    /// <summary>
+    /// Whether the runs are the stratified sample of a <c>rare-cause</c> study, judging by the scenario file, its
+    /// reports or whether a seed has the form that such a study generates.
+    /// </summary>
+    public bool IsScreened(string scenario, IEnumerable<Measurement> runs) => ScenarioOf(scenario)?.Strata is not null
+        || runs.Any(run => run.Divergence is not null && SeedScreening.IsCandidate(run.Key.Seed))
+        || Directory.EnumerateDirectories(results)
+            .Any(folder => File.Exists(Path.Combine(folder, scenario, Analysis.Report.RareCauseCsv.RunsFile)));
+
+    private Format.Scenario? ScenarioOf(string name) => files.All.SelectMany(file => file.Scenarios)
+        .FirstOrDefault(scenario => scenario.Name == ScenarioVariants.Parts(name).Scenario);
+
+    /// <summary>Whether a scenario name is safe as a folder name. It may come from an untrusted bundle.</summary>
+    public static bool IsFolderName(string scenario) =>
+        scenario.Trim('.').Length > 0 && !scenario.AsSpan().ContainsAny('/', '\\');
+
+    private void Add(RunRecord record, RunKey key)
+    {
+        if (!IsFolderName(key.Scenario)) return;
+        if (!names.TryGetValue(record.Id, out List<RunKey>? keys)) names.Add(record.Id, keys = []);
+        if (!keys.Contains(key)) keys.Add(key);
+        if (!digests.TryGetValue(key, out HashSet<string>? runs))
+            digests.Add(key, runs = new HashSet<string>());
+        runs.Add(record.Digest);
+        if (!sets.Contains(key.Set)) sets.Add(key.Set);
+    }
+
+    /// <summary>
+    /// Adds run names (scenario, set, seed) from one source. Skips scenarios in which one name would refer to two
+    /// different runs: those come from two versions of the scenario, and must not be pooled.
+    /// </summary>
+    private void AddConsistent(IEnumerable<(RunRecord Record, RunKey Key)> source)
+    {
+        foreach (IGrouping<string, (RunRecord Record, RunKey Key)> scenario in
+            source.GroupBy(entry => entry.Key.Scenario))
+        {
+            if (scenario.GroupBy(entry => entry.Key, entry => entry.Record.Digest).Any(run =>
+                run.Distinct().Count() > 1
+                || digests.GetValueOrDefault(run.Key)?.Contains(run.First()) == false)) continue;
+            foreach ((RunRecord record, RunKey key) in scenario) Add(record, key);
+        }
+    }
+
+    /// <summary>
+    /// The records that match a file's planned run ids. Planning is lazy, as a sharded study may be very large.
+    /// </summary>
+    private (RunRecord, RunKey)[] Planned(ScenarioFile file) =>
+    [
+        .. RecordsOf(new IndexedPlan(file, new Selection(null, null, null), checksInvariants: true).All
+            .SelectMany(planned => build.IdsOf(planned.Run), (planned, id) => (id, planned.Run.Key))),
+    ];
+
+    private IEnumerable<(RunRecord, RunKey)> RecordsOf(IEnumerable<(UInt128 Id, RunKey Key)> runs) =>
+        from run in runs
+        let record = build.RecordOf(run.Id)
+        where record is not null
+        select (record, run.Key);
+}

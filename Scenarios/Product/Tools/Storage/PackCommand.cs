@@ -1,0 +1,133 @@
+using System.Text;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Regression;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>The <c>pack</c> command: zips a scenario file with its referenced files, baseline file and cached runs.
+/// </summary>
+/// <param name="results">The results folder with the cached runs.</param>
+/// <param name="output">Receives a summary.</param>
+/// <param name="error">Receives warnings about damaged records.</param>
+internal sealed class PackCommand(string file, string results, TextWriter output, TextWriter error)
+{
+    private readonly RecordStore store = RecordStore.In(results, line => error.Write(line + "\n"));
+
+    /// <summary>Writes the zip.</summary>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">There is nothing to pack, or the destination is invalid.</exception>
+    public int Run(string zip)
+    {
+        if (!zip.EndsWith(".zip", StringComparison.OrdinalIgnoreCase))
+            throw new ScenarioException($"--to: '{zip}' does not end in .zip; write '{zip}.zip'");
+        var read = ScenarioFile.Load(file);
+        InputPaths.Add(Baseline.PathOf(file));
+        NewFile.EnsureWritable("--to", zip);
+        (Scenario Scenario, SavedSearch? Search)[] tuned =
+            [.. SavedSearch.Scenarios(read).Select(candidate => (candidate, SavedSearch.Find(results, read, candidate)))];
+        SavedSearch[] searches = [.. tuned.Select(entry => entry.Search).OfType<SavedSearch>()];
+        IReadOnlyList<PlannedRun> written = Plan.Of(read);
+        PlannedRun[] ownRuns = [.. written.Concat(searches.SelectMany(search => search.Runs)).DistinctBy(run => run.Key)];
+        string[] trials = [.. searches.SelectMany(search => search.RunIds)];
+        string[] plan = [.. ownRuns.Select(run => run.Id).Union(trials)];
+        (string Id, string Digest, RunKey Key)[] named =
+        [
+            .. from run in ownRuns
+               let record = store.Find(run)
+               where record is not null
+               select (run.Id, record.Digest, run.Key),
+        ];
+        string[] made = [.. named.Select(run => run.Id).Union(trials.Where(id => store.Find(id, default) is not null))];
+        string[] records = [.. made.Union(Controls.Derive(written).Select(control => control.Id)).Select(store.PathOf)
+            .Concat(plan.Select(store.ViolationPathOf)).Where(File.Exists)
+            .Concat(ShardFile.With(store.Folder, made).Select(file => file.Path))];
+        if (records.Length == 0)
+            throw new ScenarioException($"{results} has no runs of {file} by this build. "
+                + $"Simulate them first: {CommandHint.Executable} run {Quote.Argument(file)}"
+                + $"{CommandHint.Options(null, results)}");
+        (string scenario, IReadOnlyList<(string Name, Func<byte[]>)> inputs) = Inputs(read.Files.Pack());
+        Bundle bundle = new(scenario, made.Length, plan.Length, Build.Name, Build.Hash);
+        // Pack each run's scenario, set and seed: records lack them, and a later build cannot derive them.
+        byte[] names =
+            Encoding.UTF8.GetBytes(string.Concat(RunNames.Lines(named.Select(run => (run.Digest, run.Key)))));
+        PlanFiles folder = new(bundle.Results, Build.Hash);
+        StoredPlan[] plans = [.. StoredPlan.Create(read, written),
+            .. searches.SelectMany(search => StoredPlan.Create(search.Proposals, search.Runs, isSearch: true))];
+        NewFile.Overwrite(zip, stream => bundle.Write(stream,
+        [
+            .. inputs, ($"{bundle.Results}/{RunNames.Kept}", () => names), .. FilesOf(searches, bundle),
+            .. plans.Select(storedPlan => (Slashed(folder.PathOf(storedPlan)), (Func<byte[]>)storedPlan.Bytes)),
+            .. records.Select(path =>
+                ($"{bundle.Results}/{Slashed(Path.GetRelativePath(results, path))}", Reader(path))),
+        ]));
+        output.Write(FormattableString.Invariant(
+            $"{zip}: {file} with {bundle.RunsText}, {new FileInfo(zip).Length / 1e6:F1} MB\n")
+            + $"Inputs, as whole files: {string.Join(", ", inputs.Select(input => input.Name))}\n"
+            + $"To open it: flowsim unpack {Quote.Argument(zip)}\n");
+        if (OwnRules.Select(ownRuns) is [_, ..] rules)
+            output.Write($"The results open without {OwnRules.Text(rules)}, which the bundle lacks. Send your program "
+                + "too if others should simulate.\n");
+        foreach ((Scenario candidate, SavedSearch? search) in tuned)
+            output.Write(search is null
+                ? $"{SavedSearch.Missing(results, read, candidate)}\n"
+                : $"{candidate.Name}: includes the 'tune' search and its proposals\n");
+        return ExitCode.Ok;
+    }
+
+    /// <summary>
+    /// The files of the saved <c>tune</c> searches in the scenario file's report folder, with paths rebased to the
+    /// bundle.
+    /// </summary>
+    private IEnumerable<(string, Func<byte[]>)> FilesOf(SavedSearch[] searches, Bundle bundle)
+    {
+        if (searches.Length == 0) yield break;
+        string name = Path.GetFileName(ReportPlace.Find(results, file)!.Newest);
+        string folder = $"{bundle.Results}/{name}";
+        yield return ($"{folder}/made.txt", () => Encoding.UTF8.GetBytes($"../{Path.GetFileName(file)}\n"));
+        foreach (SavedSearch search in searches)
+        {
+            ScenarioFile proposals = search.Proposals;
+            string to = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(file))!, ResultsFolder.Default, name,
+                Path.GetFileName(proposals.Name));
+            yield return ($"{folder}/{Path.GetFileName(search.Path)}", Reader(search.Path));
+            yield return ($"{folder}/{Path.GetFileName(to)}", () => Encoding.UTF8.GetBytes(LoneScenario.TextOf(
+                LoneScenario.Read(proposals.Files.Root, search.Name), proposals.Files.Pack(), proposals.Name, to)));
+        }
+    }
+
+    /// <summary>The input files, relative to their deepest common folder so that references between them still resolve.
+    /// </summary>
+    private (string Scenario, IReadOnlyList<(string, Func<byte[]>)> Files) Inputs(PackedFiles packed)
+    {
+        string scenario = Path.GetFullPath(file);
+        string folder = Path.GetDirectoryName(scenario)!;
+        List<(string Path, Func<byte[]> Read)> files = [(scenario, () => packed.Root)];
+        foreach ((string mention, byte[] bytes) in packed.Included)
+        {
+            if (Path.IsPathRooted(mention))
+                throw new ScenarioException($"{file}: '{mention}' is an absolute path, which will not exist on "
+                    + "another machine; write it relative to this file");
+            files.Add((Path.GetFullPath(mention, folder), () => bytes));
+        }
+
+        string baseline = Baseline.PathOf(scenario);
+        if (File.Exists(baseline)) files.Add((baseline, Reader(baseline)));
+        string top = folder;
+        string up = $"..{Path.DirectorySeparatorChar}";
+        while (files.Any(entry => Path.GetRelativePath(top, entry.Path).StartsWith(up, StringComparison.Ordinal)))
+            top = Path.GetDirectoryName(top)!;
+        string NameOf(string path) => Slashed(Path.GetRelativePath(top, path));
+        return (NameOf(scenario), [.. files.DistinctBy(entry => entry.Path).Select(entry => (NameOf(entry.Path), entry.Read))]);
+    }
+
+    private static Func<byte[]> Reader(string path) => () => File.ReadAllBytes(path);
+
+    private static string Slashed(string path) => path.Replace('\\', '/');
+}

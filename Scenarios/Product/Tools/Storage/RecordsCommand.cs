@@ -1,0 +1,154 @@
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>The verb <c>records</c>: lists a results folder's cached runs by build, and prunes unused ones.</summary>
+/// <param name="results">The results folder.</param>
+/// <param name="keep">Fingerprint prefixes of the builds to keep, besides this one.</param>
+/// <param name="output">Receives the table.</param>
+/// <param name="error">Receives errors.</param>
+internal sealed class RecordsCommand(
+    string results, IReadOnlyList<string> keep, TextWriter output, TextWriter error)
+{
+    /// <summary>Records used within this time are not pruned, as another job may still need them.</summary>
+    private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
+
+    /// <summary>The scenario file of another build's runs; null to look for it.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>A build's runs whose scenario, set and seed are known.</summary>
+    /// <param name="program">A prefix of its fingerprint.</param>
+    /// <exception cref="ScenarioException">There is no such build.</exception>
+    public IReadOnlyList<Measurement> RunsOf(string program)
+    {
+        ProgramRecords[] builds = ListBuilds();
+        if (builds.Length == 0) throw new ScenarioException($"{results} has no cached runs");
+        ProgramRecords entry = FindByName(program, builds);
+        return Older.Named(entry.Build, entry.Files);
+    }
+
+    /// <summary>Lists the records, and optionally prunes them.</summary>
+    /// <param name="isPruned">Whether to prune.</param>
+    /// <param name="shown">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
+    /// <returns>One of <see cref="ExitCode"/>.</returns>
+    /// <exception cref="ScenarioException">A requested build has no records; nothing was deleted.</exception>
+    public int Run(bool isPruned, string? shown = null)
+    {
+        if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
+        ProgramRecords[] builds = ListBuilds();
+        if (builds.Length == 0)
+        {
+            output.Write($"{results} has no cached runs\n");
+            return ExitCode.Ok;
+        }
+
+        foreach (string name in keep) RejectUnknown("--keep", name, builds);
+        if (shown is not null)
+        {
+            ProgramRecords entry = FindByName(shown, builds);
+            return Older.Show(entry.Build, entry.Files);
+        }
+
+        DateTime recent = DateTime.UtcNow - Recently;
+        Table(builds, recent).WriteText(output);
+        ProgramRecords[] going = [.. builds.Where(build => WhyKept(build, recent) is null)];
+        StoredFile[] pruned = [.. going.SelectMany(build => build.Files)];
+        // Read the run ids before deleting the files, as they are needed to count the runs.
+        Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
+        if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
+        foreach (ProgramRecords gone in going.Where(entry => isPruned && entry.Build.Length > 0
+            && !entry.Files.Any(file => File.Exists(file.Path))))
+        {
+            new NameFiles(results).Delete(gone.Build);
+            new PlanFiles(results, gone.Build).Delete();
+        }
+
+        output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
+            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Sum(pruned, file => ids[file])}\n");
+        return ExitCode.Ok;
+    }
+
+    private OlderRuns Older => new(results, output, error) { Source = Source };
+
+    private ProgramRecords[] ListBuilds() =>
+    [
+        .. RecordStore.In(results, _ => { }).Files()
+            .GroupBy(file => (file.Build, file is { Build: "", IsNewer: true }))
+            .Select(group => new ProgramRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
+            .ThenBy(group => group.Build, StringComparer.Ordinal),
+    ];
+
+    private static ProgramRecords FindByName(string name, ProgramRecords[] builds)
+    {
+        RejectUnknown("--program", name, builds);
+        return builds.First(build => build.IsNamed(name));
+    }
+
+    private SummaryTable Table(ProgramRecords[] builds, DateTime recent) => new(
+        $"{results}: {Sum([.. builds.SelectMany(build => build.Files)], file => file.ShortIds)}",
+        ["build", "runs", "violations", "size", "last used (UTC)", "with --prune"],
+        [
+            .. builds.Select(build => (IReadOnlyList<string>)
+            [
+                build.Name, Count(build.Files, CacheFileKind.Run), Count(build.Files, CacheFileKind.Violation),
+                Size(build.Files), $"{build.UsedAt:yyyy-MM-dd HH:mm}",
+                WhyKept(build, recent) is { } why ? $"kept: {why}" : "deleted",
+            ]),
+        ], []);
+
+    private string? WhyKept(ProgramRecords build, DateTime recent) =>
+        build.Build == Build.Hash ? "this build"
+        : keep.Any(build.IsNamed) ? "--keep"
+        : build.Files.Any(file => file.IsNewer) ? "newer format"
+        : build.UsedAt > recent ? "used within a day"
+        : null;
+
+    private static void RejectUnknown(string option, string name, ProgramRecords[] builds)
+    {
+        if (builds.Any(build => build.IsNamed(name))) return;
+        string[] names = [.. builds.Where(build => build.Build.Length > 0).Select(build => build.Name)];
+        throw new ScenarioException(
+            $"{option}: no cached runs of build '{name}'; {Suggestions.Allowed(name, names)}");
+    }
+
+    private static string Sum(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
+    {
+        string[] parts =
+        [
+            .. new[] { (CacheFileKind.Run, "run"), (CacheFileKind.Violation, "violation"), (CacheFileKind.Damaged, "damaged record") }
+                .Select(kind => (Number: Runs(files, kind.Item1, ids), kind.Item2))
+                .Append((Number: files.Count(file => file.IsNewer), "newer file"))
+                .Where(kind => kind.Number > 0)
+                .Select(kind => FormattableString.Invariant(
+                    $"{kind.Number:N0} {kind.Item2}{(kind.Number == 1 ? "" : "s")}")),
+        ];
+        return $"{string.Join(", ", parts)}, {Size(files)}";
+    }
+
+    private static string Count(IReadOnlyList<StoredFile> files, CacheFileKind kind) =>
+        Runs(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
+
+    /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
+    private static int Runs(IReadOnlyList<StoredFile> files, CacheFileKind kind, Func<StoredFile, IEnumerable<UInt128>> ids) =>
+        kind == CacheFileKind.Damaged
+            ? files.Count(file => file.Kind == kind && !file.IsNewer)
+            : files.Where(file => file.Kind == kind && !file.IsNewer).SelectMany(ids).Distinct().Count();
+
+    private static string Size(IReadOnlyList<StoredFile> files) =>
+        FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
+
+    /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
+    private sealed record ProgramRecords(string Build, IReadOnlyList<StoredFile> Files)
+    {
+        public string Name { get; } =
+            Build.Length > 0 ? Scenarios.Build.ShortOf(Build) : Files[0].IsNewer ? "(unknown)" : "(damaged)";
+
+        public DateTime UsedAt { get; } = Files.Max(file => file.UsedAt);
+
+        public bool IsNamed(string name) => name.Length > 0
+            && (Build.StartsWith(name, StringComparison.Ordinal) || Scenarios.Build.IsIdOf(name, Build));
+    }
+}

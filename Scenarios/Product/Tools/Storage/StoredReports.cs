@@ -1,0 +1,236 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Output;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>Prints and writes the reports on runs cached by another FlowSim build.</summary>
+/// <remarks>Each scenario and variant gets tables of the runs known to belong to it. A scenario whose plan is stored,
+/// or whose file matches the runs, also gets the reports that <c>run</c> writes.</remarks>
+/// <param name="results">The results folder.</param>
+/// <param name="build">The build's stored records.</param>
+/// <param name="names">The scenario, set and seed of its runs.</param>
+/// <param name="output">Receives the printed reports.</param>
+/// <param name="error">Receives write errors.</param>
+internal sealed class StoredReports(
+    string results, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
+{
+    /// <summary>The value of the reports' <c>file</c> column.</summary>
+    private const string Origin = "records";
+
+    private const string Page = "report.html";
+
+    private readonly List<ReportFolder> written = [];
+    private readonly HashSet<string> cleared = [];
+    private readonly HashSet<string?> reported = [], controls = [];
+
+    /// <summary>The digests of the runs that are stored only in shard files.</summary>
+    private readonly HashSet<string?> packed =
+        new(build.Records.Where(record => record.IsPacked).Select(record => record.Digest));
+
+    public string Folder { get; } = Path.Combine(results, $"by-{Build.ShortOf(build.Hash)}");
+
+    public string BuildName { get; } = $"flowsim build {Build.ShortOf(build.Hash)}";
+
+    /// <summary>Whether a file could not be written.</summary>
+    public bool HasFailed { get; private set; }
+
+    public static string Count(int number, string what) => Words.Many(number, what);
+
+    /// <summary>Reports one version of a scenario.</summary>
+    public void Write(StoredVersion version)
+    {
+        (Measurement[] runs, StoredScenario? scenario, _) = version;
+        ScenarioOutcome? ownOutcome = scenario is { Runs: var on } && on.Completed.Count + on.Failures.Count > 0
+            ? Evaluator.Evaluate(on)
+            : null;
+        // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
+        Dictionary<RunKey, Measurement> evaluated = (ownOutcome?.On!.Others.Prepend(ownOutcome.On) ?? [])
+            .SelectMany(variant => variant.Measured).ToDictionary(run => run.Key);
+        runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
+            ? same with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
+            : run)];
+        Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario)
+            .OrderBy(variant => variant.Key, StringComparer.Ordinal).Select(variant => variant.ToArray())];
+        if (version.Number > 1)
+            output.Write($"\nOther runs are also called {variants[0][0].Key.Scenario}, but have other inputs. Their "
+                + $"reports are in {FolderOf(variants[0][0].Key.Scenario, version.Number)}.\n");
+        foreach (Measurement[] variant in variants)
+            WriteTables(variant, version, version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
+        reported.UnionWith(runs.Select(run => run.Digest));
+        controls.UnionWith((ownOutcome?.On!.Control?.Measured ?? []).Select(run => run.Digest));
+        if (ownOutcome is not null) WriteAnswer(ownOutcome, version with { Runs = runs }, evaluated);
+        PrintFailures();
+    }
+
+    /// <summary>
+    /// Reports the remaining runs, which no scenario's report covers. Runs whose scenario, set and seed are unknown are
+    /// exported, but not compared.
+    /// </summary>
+    public void WriteRest()
+    {
+        int replaced = build.Records.Count(record => names.FindAll(record).Any() && !reported.Contains(record.Digest));
+        if (replaced > 0)
+            output.Write($"\n{Count(replaced, "run")} not shown, as other runs have the same scenario, set and seed. "
+                + "To show them instead, name their scenario file with --file.\n");
+        Measurement[] runs = [.. build.Records
+            .Where(record => !names.FindAll(record).Any() && !controls.Contains(record.Digest))
+            .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
+        if (runs.Length == 0) return;
+        ReportFolder reports = Reports("unnamed", new StoredVersion(runs, null, 1), GapsOf(runs, isPlanned: false));
+        reports.Text("runs.csv", text => CsvFormat.Write(text, Anonymous(RunsCsv.Columns, run => run), runs));
+        reports.Text("views.csv", text =>
+            CsvFormat.Write(text, Anonymous(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
+        output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
+            + "gives the scenario, set and seed. Trials of a 'tune' search have none; for other runs, name their file "
+            + "with --file, or first write their report with the build that simulated them. "
+            + $"Metrics by record id: {reports.PathOf("runs.csv")}\n");
+        PrintFailures();
+    }
+
+    /// <summary>Writes the reports that <c>run</c> would write, for the sets and seeds in the scenario file.</summary>
+    private void WriteAnswer(ScenarioOutcome outcome, StoredVersion version, Dictionary<RunKey, Measurement> evaluated)
+    {
+        (string name, StoredScenario scenario) = (outcome.Result.Scenario, version.Scenario!);
+        Measurement[] runs = [.. version.Runs.Where(run => run.Key.Scenario == name)];
+        bool hasOtherSeeds = !runs.All(run => evaluated.ContainsKey(run.Key));
+        (NotStored Gap, bool IsSo)[] ofAnswer =
+        [
+            (NotStored.Search, names.IsSearch(name)), (NotStored.Seeds, hasOtherSeeds),
+            (NotStored.Runs, outcome.Result.Runs + scenario.Violations < outcome.Result.PlannedRuns),
+            (NotStored.ViolationCause, scenario.Violations > 0),
+            (NotStored.BlockShares, outcome.Result is { SetsWithRules.Count: > 0, Divergence: null }
+                && runs.All(run => run.Lacks(NotStored.BlockShares))),
+            (NotStored.TransactionFates, runs.Any(run => run.Lacks(NotStored.TransactionFates))),
+            (NotStored.UnfinishedWaits, runs.Any(run => run.IsDisturbed && run.Lacks(NotStored.UnfinishedWaits))),
+            (NotStored.RunInputs, OldPlanning.HasUnknownRunIds),
+        ];
+        bool hasViews = outcome.ReportFile is ScenarioOutcome.SummaryFile;
+        NotStored[] gaps = [.. GapsOf(version.Runs, isPlanned: true)
+            .Where(gap => hasViews || gap is not NotStored.Views)
+            .Concat(ofAnswer.Where(entry => entry.IsSo).Select(entry => entry.Gap)).Order()];
+        outcome = WithGaps(outcome, gaps);
+        TextWriter shown = version.IsReported ? output : TextWriter.Null;
+        shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
+        PlanNotes.Print(outcome.On!.Completed.Select(run => run.Run), shown);
+        new TerminalExporter(shown, columns: null).Export(outcome);
+        new ReportFiles(outcome, Reports(name, version, gaps, scenario.File)).Add(".json");
+        ReportFolder reports = Reports(name, version, gaps);
+        new ReportFiles(outcome, reports).Add(".md", ".csv");
+        if (outcome.Runs.Count > 0) shown.Write($"Report: {WritePage(outcome, scenario.File, reports)}\n");
+        if (!hasOtherSeeds) return;
+        reports.Text("runs.csv", text => RunsCsv.Write(text, runs));
+        if (hasViews) reports.Text("views.csv", text => ViewsCsv.Write(text, runs));
+    }
+
+    /// <summary>Writes a scenario's HTML report, and returns its path.</summary>
+    private string WritePage(ScenarioOutcome outcome, string file, ReportFolder reports)
+    {
+        PageReport page = new([.. outcome.On!.Completed.Select(run => run.Run)], new PageCommand(Quote.Argument(file), ""));
+        page.Add(outcome);
+        using MemoryStream html = new();
+        ResultPage.Write(html, Path.GetFileName(file), BuildName, page.Beside([]));
+        reports.Bytes(Page, html.ToArray());
+        return reports.PathOf(Page);
+    }
+
+    /// <summary>Writes the metrics of one scenario variant's runs, and their comparison by parameter set.</summary>
+    private void WriteTables(Measurement[] runs, StoredVersion version, bool isShown)
+    {
+        (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
+        ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
+        if (scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null)
+        {
+            // Skip medians and verdicts: a rare-cause study's seeds are a stratified sample, so they do not represent
+            // all upgrades.
+            reports.Text("runs.csv", text => RunsCsv.Write(text, runs));
+            reports.Text(AllRunsCsv.File, text => AllRunsCsv.Write(text, RunRows.List(runs)));
+            if (isShown)
+                output.Write($"\n{name}: {Count(runs.Length, "run")} not compared, as their seeds were screened for a "
+                    + $"rare cause. Metrics by run: {reports.PathOf("runs.csv")}\n{Lines(reports.NotStored)}");
+            return;
+        }
+
+        ScenarioOutcome outcome = Evaluator.EvaluateStored(RunCompletion.CompleteUnplanned(runs, reports.Compression),
+            scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Default);
+        SummaryTable table = ReportFiles.CreateMetricTable(outcome.Judged!);
+        if (reports.Compression is { Factor: var factor })
+            table = table with
+            {
+                Title = FormattableString.Invariant($"{table.Title}. Times are simulated, with operator time ")
+                    + FormattableString.Invariant($"compressed {factor}-fold; ") + "the answer has real times",
+            };
+        new ReportFiles(outcome with { Tables = [table] }, reports).Add(".md");
+        new ReportFiles(outcome, reports).Add(".csv");
+        outcome = WithGaps(outcome, reports.NotStored);
+        if (scenario is null) new ReportFiles(outcome, reports).Add(".json");
+        if (!isShown) return;
+        output.Write("\n");
+        if (scenario is null) new TerminalExporter(output, columns: null).Export(outcome);
+        output.Write($"{name}: {Count(runs.Length, "run")}. All metrics by set: {reports.PathOf("summary.md")}\n");
+    }
+
+    private NotStored[] GapsOf(Measurement[] runs, bool isPlanned) =>
+    [
+        .. Enum.GetValues<NotStored>().Where(gap => runs.Any(run => gap switch
+        {
+            NotStored.ScenarioFile => !isPlanned,
+            NotStored.TimeCompression => !isPlanned && StoredVersion.MayBeCompressed(run),
+            NotStored.Views => packed.Contains(run.Digest),
+            NotStored.DivergenceCases or NotStored.CaseStates or NotStored.ControllerTerms => run.Lacks(gap),
+            _ => false,
+        })),
+    ];
+
+    private static ScenarioOutcome WithGaps(ScenarioOutcome outcome, IReadOnlyList<NotStored> all) =>
+        NotStoredText.In(all, "result.json") is not [_, ..] gaps ? outcome : outcome with
+        {
+            Result = outcome.Result with { NotStored = gaps },
+            Rates = (outcome.Rates.Result is { } rates ? rates with { NotStored = gaps } : null, outcome.Rates.Runs),
+        };
+
+    private static string Lines(IEnumerable<NotStored> gaps) =>
+        string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
+
+    /// <summary>
+    /// The CSV columns for runs whose set and seed are unknown. An extra column holds a prefix of the record's id,
+    /// which <see cref="Records.StoredFile.Read"/> stores as the set name.
+    /// </summary>
+    private static Column<TRow>[] Anonymous<TRow>(IReadOnlyList<Column<TRow>> columns, Func<TRow, Measurement> run) =>
+    [
+        .. columns.Select(column =>
+            column.Name is "set" or "seed" ? new Column<TRow>(column.Name, "", _ => "") : column),
+        new("record", "", row => run(row).Key.Set),
+    ];
+
+    private string FolderOf(string scenario, int version) => Path.Combine(
+        Folder, FileNames.FolderOf(scenario), version == 1 ? "" : FormattableString.Invariant($"version-{version}"));
+
+    private ReportFolder Reports(string scenario, StoredVersion version, NotStored[] gaps, string file = Origin)
+    {
+        string path = FolderOf(scenario, version.Number);
+        Directory.CreateDirectory(path);
+        written.Add(new ReportFolder(path, file, scenario, hasFigures: false)
+        {
+            BuildName = BuildName,
+            Compression = version.Scenario?.Compression,
+            NotStored = gaps,
+        });
+        // Several outcomes share the folder, so the reports of an earlier command go before the first is written.
+        if (cleared.Add(path)) written[^1].Delete(ReportFiles.NamesOf(ReportingCommands.RunAndCompare).Append(Page));
+        return written[^1];
+    }
+
+    private void PrintFailures()
+    {
+        foreach (string warning in written.SelectMany(folder => folder.Warnings).Distinct())
+            error.Write(warning + "\n");
+        HasFailed |= written.Exists(folder => folder.HasFailed);
+        written.Clear();
+    }
+}

@@ -1,0 +1,127 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>A scenario with another build's stored runs, so that those can be evaluated as usual.</summary>
+/// <remarks>A stored plan lists the runs' ids. Without one, the scenario file is planned again. An id is the hash of
+/// all inputs of a run, so a file with other inputs matches none, and no run is evaluated with the wrong time window or
+/// time compression.</remarks>
+internal sealed class StoredScenario
+{
+    private readonly StoredBuild build;
+    private readonly ScenarioFile file;
+    private readonly Scenario[] variants;
+    private readonly PlannedRun[] plan;
+    private readonly Dictionary<RunKey, RunRecord> records = [];
+    private readonly List<FinishedRun> violations = [];
+
+    /// <param name="name">The scenario's name in its file.</param>
+    /// <param name="named">Stored runs of that name.</param>
+    /// <param name="idsOf">Gives the ids that are known without hashing the planned runs.</param>
+    public StoredScenario(StoredBuild build, ScenarioFile file, string name, IReadOnlyList<Measurement> named,
+        Func<PlannedRun[], IEnumerable<(UInt128 Id, RunKey Key)>> idsOf)
+    {
+        RunLimits.ValidatePlan(file);
+        (this.build, this.file) = (build, file);
+        variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
+        // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
+        ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
+        if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(variants[0].Seeds).Any())
+            variants = [.. variants.Select(scenario => scenario with { Seeds = seeds })];
+        plan =
+        [
+            .. from scenario in variants
+               from set in scenario.Sets
+               from run in scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true))
+               select run,
+        ];
+        ILookup<RunKey, UInt128> known = idsOf(plan).ToLookup(entry => entry.Key, entry => entry.Id);
+        foreach (PlannedRun run in plan)
+        {
+            IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
+            if (Add(run.Key, ids))
+                records[run.Key] = HealthMigration.AddFromPlan(records[run.Key], run.Spec);
+            else if (build.ViolationOf(ids) is { } broken)
+                violations.Add(FinishedRun.Of(run, broken));
+        }
+
+        // These are runs under other seeds, and in variants that the file does not list.
+        foreach (IGrouping<RunKey, UInt128> ids in known.Where(ids => OlderNames.IsFolderName(ids.Key.Scenario)))
+            Add(ids.Key, ids);
+    }
+
+    /// <summary>The path of the scenario file; null if no file has this version of the scenario any more.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>The stored plan; null if the file was planned again.</summary>
+    public StoredPlan? Stored { get; init; }
+
+    /// <summary>The scenario file's name.</summary>
+    public string File => Path.GetFileName(Source ?? file.Name);
+
+    public bool IsStratified => variants[0].Strata is not null;
+
+    public IEnumerable<string> Digests => records.Values.Select(record => record.Digest);
+
+    /// <summary>
+    /// The runs of the base case, and of the scenario's <c>conditions</c> and <c>challenge</c> entries.
+    /// </summary>
+    public ScenarioRuns Runs => field ??= ScenarioRuns.LoadWithVariants(variants[0],
+        variants.Where(scenario => variants[0].Conditions.Concat(variants[0].Challenge)
+            .Concat(variants[0].Challenge.SelectMany(scenario.Chances.VariantsUnder))
+            .Contains(scenario.Variant)),
+        plan, run => records.GetValueOrDefault(run.Key), violations, requested: null)
+        .WithControl(control => build.RecordOf(build.IdsOf(control)));
+
+    /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
+    public int Violations => violations.Count;
+
+    public bool HasOtherStrataThan(StoredPlan stored) =>
+        (variants[0].Strata, stored.Designs.GetValueOrDefault(stored.Name)?.Strata) is ({ } strata, { } then)
+        && !then.IsLike(StoredDesign.Sample.Of(strata));
+
+    /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
+    public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
+        || Runs.Others.Prepend(Runs).Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned) ? null
+        : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
+            names.IsSearch(variants[0].Name));
+
+    /// <summary>
+    /// This scenario's stored runs, plus the given runs that differ from its plan only in the seed, sorted by set and
+    /// seed.
+    /// </summary>
+    public Measurement[] RunsAmong(IEnumerable<Measurement> others)
+    {
+        List<string> sets = [.. variants[0].Sets.Select(set => set.Name)];
+        return
+        [
+            .. records.Values.Select(record => record.Measurement)
+                .Concat(others.Select(run => run.Key).Distinct().Where(key => !records.ContainsKey(key))
+                    .Select(UnderOtherSeed).OfType<Measurement>())
+                .OrderBy(run => sets.IndexOf(run.Key.Set)).ThenBy(run => run.Key.Seed),
+        ];
+    }
+
+    /// <summary>Whether the scenario has the named parameter set.</summary>
+    public bool Has(string set) => variants[0].Sets.Any(parameterSet => parameterSet.Name == set);
+
+    /// <summary>The time compression of the scenario and its variants; null for none.</summary>
+    public TimeCompression? Compression => variants[0].Compression;
+
+    private Measurement? UnderOtherSeed(RunKey key) =>
+        Array.Find(variants, variant => variant.Name == key.Scenario) is { } scenario
+        && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } parameterSet
+        && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed)) is { } run
+        && build.RecordOf(build.IdsOf(run)) is { } record
+            ? record.Measurement with { Key = key }
+            : null;
+
+    private bool Add(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
+        && records.TryAdd(key, record with { Measurement = record.Measurement with { Key = key } });
+}

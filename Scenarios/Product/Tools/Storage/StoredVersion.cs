@@ -1,0 +1,56 @@
+using FlowSim.Analysis.Measures;
+
+namespace FlowSim.Scenarios.Storage;
+
+/// <summary>The stored runs of one version of a scenario, in the base case and in its variants. Two files, or two
+/// revisions of one file, can use the same scenario name, and their runs must not be compared as one sample.</summary>
+/// <param name="Runs">The runs, with their time compression where it is known.</param>
+/// <param name="Scenario">The scenario that plans all of them; null if no file does.</param>
+/// <param name="Number">1 for the version that is most likely meant, then 2 and so on.</param>
+internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenario, int Number)
+{
+    /// <summary>Whether the answer is printed. A scenario's earlier edits only get report files.</summary>
+    public bool IsReported => Number == 1 || Scenario is not { Source: null };
+
+    /// <summary>The versions of every scenario that has identified runs.</summary>
+    public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
+        names.Named.GroupBy(run => run.Key.Origin.InFile)
+            .OrderBy(runs => runs.Key, StringComparer.Ordinal)
+            .SelectMany(runs => FindAll(new PlanSearch(build, files, names, runs.Key), [.. runs]));
+
+    /// <summary>Whether a run may have used time compression. Every compressed run has a divergence log.</summary>
+    public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
+
+    private static List<StoredVersion> FindAll(PlanSearch search, Measurement[] named)
+    {
+        List<StoredVersion> versions = [];
+        Measurement[] left = named;
+        HashSet<Measurement> renamed = new(ReferenceEqualityComparer.Instance);
+        while (left.Length > 0 && search.Next(left) is { } scenario)
+        {
+            Measurement[] runs = scenario.RunsAmong(left);
+            versions.Add(new StoredVersion(
+                [.. runs.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
+                scenario, versions.Count + 1));
+            // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
+            // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
+            ILookup<string?, RunKey> used = runs.ToLookup(run => run.Digest, run => run.Key);
+            renamed.UnionWith(left.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
+            left = [.. left.Where(run =>
+                !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];
+        }
+
+        left = [.. left.Where(run => !renamed.Contains(run))];
+        if (left.Length == 0) return versions;
+        // If the remaining runs belong to sets that were edited or removed later, report them together with the other
+        // sets' runs, unless the scenario has a map or an upgrade.
+        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null)
+            && !left.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set))
+                .Any())
+            (versions, left) = ([], named);
+        versions.Add(new StoredVersion([.. left.DistinctBy(run => run.Key)
+            .Select(run => run with { CompressionFactor = MayBeCompressed(run) ? null : 1 })],
+            null, versions.Count + 1));
+        return versions;
+    }
+}

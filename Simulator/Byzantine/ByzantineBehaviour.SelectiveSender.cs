@@ -1,0 +1,68 @@
+using FlowSim.Faults;
+using FlowSim.HotStuff;
+
+namespace FlowSim.Byzantine;
+
+internal abstract partial record ByzantineBehaviour
+{
+    /// <summary>A Byzantine node that sends its broadcasts only to itself and selected nodes.</summary>
+    /// <param name="Favoured">The nodes that receive them.</param>
+    public sealed record SelectiveSender(NodeSet Nodes, NodeSet Favoured) : ByzantineBehaviour(Nodes)
+    {
+        public override bool WithholdsBlocks => true;
+
+        /// <summary>For each node, the only peers to which it publishes; null for an honest node.</summary>
+        internal static NodeSet?[] FirstHops(IReadOnlyList<ByzantineBehaviour> behaviours, int nodes)
+        {
+            var firstHops = new NodeSet?[nodes];
+            foreach (SelectiveSender sender in behaviours.OfType<SelectiveSender>())
+                foreach (int node in sender.Nodes.Members) firstHops[node] ??= sender.Favoured;
+            return firstHops;
+        }
+
+        /// <summary>
+        /// Restricts an honest core's broadcasts to the favoured nodes. With gossip it returns the core unchanged: the
+        /// network restricts the first hop, and the favoured nodes relay.
+        /// </summary>
+        internal override ICore Around(ICore honest, int node, ByzantineFactory factory) => factory.HasGossip
+            ? honest
+            : new Core(honest, Hearing(node, factory, _ => true),
+                Hearing(node, factory, favoured => factory.Nodes[favoured].Role == Role.Consensus));
+
+        /// <summary>
+        /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins count once.
+        /// </summary>
+        private List<NodeId> Hearing(int node, ByzantineFactory factory, Func<int, bool> isMeant)
+        {
+            List<NodeId> hearing = [factory.Identities[node]];
+            foreach (int member in Favoured.Members)
+            {
+                NodeId identity = factory.Identities[member];
+                if (isMeant(member) && !hearing.Contains(identity)) hearing.Add(identity);
+            }
+
+            return hearing;
+        }
+
+        /// <summary>Turns the honest core's broadcasts into unicasts.</summary>
+        /// <param name="honest">The wrapped honest core.</param>
+        /// <param name="all">The identities that receive its proposals, including its own.</param>
+        /// <param name="consensus">The subset that receives its timeout objects.</param>
+        private sealed class Core(
+            ICore honest, IReadOnlyList<NodeId> all, IReadOnlyList<NodeId> consensus) : ByzantineCore(honest)
+        {
+            protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
+            {
+                if (effect.Kind == EffectKind.BroadcastToAll) Send(all, (Message)effect.Payload!, into);
+                else if (effect.Kind == EffectKind.BroadcastToConsensus)
+                    Send(consensus, (Message)effect.Payload!, into);
+                else into.Add(effect);
+            }
+
+            private static void Send(IReadOnlyList<NodeId> favoured, Message message, Effects into)
+            {
+                for (int i = 0; i < favoured.Count; i++) into.Send(favoured[i], message);
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using FlowSim.HotStuff;
+using FlowSim.Pipeline;
+using FlowSim.Upgrades;
+
+namespace FlowSim.Execution;
+
+/// <summary>Connects an execution node to its stop control; without one, the node never stops.</summary>
+/// <remarks>
+/// The process exits once the blocks in progress are executed. flow-go waits at most ten minutes for that, longer than
+/// any block takes. flow-go checks the latest finalized block only after loading its state; here the node checks at
+/// startup, so a node that must exit again always does so at the same height.
+/// </remarks>
+internal sealed class BoundaryStop(StopControl? first, EngineStart start, ExecutionPlan plan)
+    : IExecutionKnowledge, IAdminPort
+{
+    private readonly SealedBeacons beacons = start.Beacons ?? new SealedBeacons();
+    private StopControl? control = first;
+    private bool isLeaving;
+    private bool hasLeft;
+
+    public StopControl Control => control!;
+
+    public SealedBeacon? LoggedBeacon => control?.BeaconSeen is { } height ? Highest(height) : null;
+
+    public bool TryStopAt(Height height)
+    {
+        if (control?.Set(height, exits: false) is not { } next) return false;
+        control = next;
+        return true;
+    }
+
+    /// <summary>Whether a block at a height may be executed; the call may lock in the stop height.</summary>
+    public bool MayExecute(Height height)
+    {
+        if (control is null) return true;
+        bool may = control.MayExecute(height, out StopControl next);
+        control = next;
+        return may;
+    }
+
+    /// <summary>Handles a newly finalized block, or the last one at startup.</summary>
+    public void Finalized(Block block, Effects into)
+    {
+        if (control?.Finalized(block.Height, block.ParentId, this) is { } step) Take(step, into);
+    }
+
+    public void Executed(Block block, Effects into)
+    {
+        if (control?.Executed(block.Id, block.Height) is { } step) Take(step, into);
+    }
+
+    /// <summary>Exits if a stop is pending and no block is being executed.</summary>
+    public void LeaveWhenIdle(int running, Effects into)
+    {
+        if (!isLeaving || hasLeft || running > 0) return;
+        hasLeft = true;
+        into.Report(new Notice.StoppedAtBoundary(control!.Boundary.BeforeHeight!.Value));
+        into.Exit(StopCause.Outdated);
+    }
+
+    public SealedBeacon? Highest(Height height) => beacons.Highest(height);
+
+    public BlockId? FinalizedAt(Height height) =>
+        height < start.Ledger.Lowest ? null : start.Ledger.At(height)?.Block.Id;
+
+    public bool IsExecuted(BlockId block) => plan.Find(block)?.Result is not null;
+
+    private void Take(StopStep step, Effects into)
+    {
+        if (step.Control is { IsStopped: true, Boundary: { Source: StopSource.Manual, Exits: false } manual }
+            && !control!.IsStopped) into.Report(new Notice.Draining(DrainStep.Stopped, manual.BeforeHeight!.Value));
+        control = step.Control;
+
+        // An error about a boundary tells the operator as well as a planned exit does that the image is too old.
+        isLeaving |= step.Effect is StopEffect.Exit or StopEffect.Fail;
+    }
+}

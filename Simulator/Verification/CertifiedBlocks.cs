@@ -1,0 +1,53 @@
+using FlowSim.HotStuff;
+
+namespace FlowSim.Verification;
+
+/// <summary>The unfinalized blocks of a verifier that starts on certified ones. Each fork assigns a result's chunks by
+/// its own first block with that result.</summary>
+/// <param name="disk">Has the ancestors of the blocks that are certified after a restart.</param>
+internal sealed class CertifiedBlocks(Disk disk)
+{
+    private readonly List<Block> unfinalized = [.. disk.Proposals.Select(proposal => proposal.Block)];
+    private BlockId final = disk.Finalized.Id;
+
+    /// <summary>Adds a certified block.</summary>
+    /// <returns>The results in its unfinalized ancestors; null if it conflicts with the finalized chain.</returns>
+    public HashSet<ResultId>? Add(Block block)
+    {
+        unfinalized.Add(block);
+        HashSet<ResultId> earlier = [];
+        for (BlockId id = block.ParentId; id != final;)
+        {
+            if (Find(id) is not { Payload: Payload.Main payload } ancestor) return null;
+            foreach (ExecutionReceipt receipt in payload.Receipts.Items()) earlier.Add(receipt.Result.Id);
+            id = ancestor.ParentId;
+        }
+
+        return earlier;
+    }
+
+    public void Finalized(Block block)
+    {
+        final = block.Id;
+        unfinalized.RemoveAll(other => other.View <= block.View);
+    }
+
+    private Block? Find(BlockId id) => unfinalized.FindLast(block => block.Id == id);
+}
+
+/// <summary>What a verifier has begun for a result that no finalized block includes yet. It is persisted.</summary>
+/// <param name="Newest">The highest view of a certified block with the result. Once that view is finalized without the
+/// result, all those blocks are orphaned.</param>
+/// <param name="Assigners">The blocks whose assignments the node has followed.</param>
+/// <param name="Chunks">The chunks that it has queued or verified, for any fork.</param>
+internal sealed record EarlyWork(View Newest, BlockId[] Assigners, int[] Chunks)
+{
+    public static readonly EarlyWork None = new(default, [], []);
+
+    public EarlyWork AssignedBy(Block block) =>
+        new(block.View > Newest ? block.View : Newest, [.. Assigners, block.Id], Chunks);
+
+    public EarlyWork With(int chunk) => this with { Chunks = [.. Chunks, chunk] };
+
+    public EarlyWork Without(int chunk) => this with { Chunks = Array.FindAll(Chunks, other => other != chunk) };
+}

@@ -1,0 +1,108 @@
+namespace FlowSim.Verification;
+
+/// <summary>An assigned chunk.</summary>
+/// <param name="chunk">The chunk index.</param>
+internal sealed class ChunkJob(ExecutionResult result, int chunk)
+{
+    public ExecutionResult Result { get; } = result;
+
+    public int Chunk { get; } = chunk;
+
+    /// <summary>Whether the chunk data pack has arrived.</summary>
+    public bool HasData { get; set; }
+
+    /// <summary>Whether the chunk was verified or given up.</summary>
+    public bool IsDone { get; set; }
+
+    public ulong Attempts { get; set; }
+
+    /// <summary>When the next request may be sent.</summary>
+    public SimTime RetryAt { get; set; }
+
+    /// <summary>The backoff after the last request.</summary>
+    public SimDuration Wait { get; set; }
+}
+
+/// <summary>A FIFO queue of a node's assigned chunks, with a fixed number of workers.</summary>
+/// <remarks>flow-go engine/verification/assigner, fetcher/chunkconsumer. The queue is on disk.</remarks>
+/// <param name="workers">Chunks processed concurrently.</param>
+internal sealed class ChunkQueue(int workers)
+{
+    private readonly Queue<ChunkJob> waiting = new();
+    private readonly List<ChunkJob> active = [];
+
+    /// <summary>The result ID of each active job, for a vectorized search: after a halt there can be thousands.
+    /// </summary>
+    private readonly List<ulong> resultIds = [];
+
+    /// <summary>The chunks from the oldest in progress on. flow-go stores only the index of that one, and so repeats
+    /// the later ones after a restart (module/jobqueue/consumer.go).</summary>
+    private readonly Queue<ChunkJob> sinceOldest = new();
+    private int fetching;
+
+    /// <summary>The chunks in progress, oldest first.</summary>
+    public ReadOnlySpan<ChunkJob> Active => active.Items();
+
+    public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
+
+    public bool IsFetching => fetching > 0;
+
+    public void Add(ExecutionResult result, int chunk) => waiting.Enqueue(new ChunkJob(result, chunk));
+
+    /// <summary>Starts the next chunk; null if there is none, or no free worker.</summary>
+    public ChunkJob? Next()
+    {
+        if (active.Count >= workers || !waiting.TryDequeue(out ChunkJob? next)) return null;
+        active.Add(next);
+        sinceOldest.Enqueue(next);
+        resultIds.Add(next.Result.Id.Value);
+        fetching++;
+        return next;
+    }
+
+    /// <summary>A chunk's job; null unless it is in progress.</summary>
+    public ChunkJob? Find(ResultId result, int chunk)
+    {
+        for (int at = resultIds.IndexOf(result.Value); at >= 0; at = resultIds.IndexOf(result.Value, at + 1))
+        {
+            if (active[at].Chunk == chunk) return active[at];
+        }
+
+        return null;
+    }
+
+    public bool IsWaiting(ResultId result, int chunk) =>
+        waiting.Any(job => job.Result.Id == result && job.Chunk == chunk);
+
+    public void MarkFetched(ChunkJob job)
+    {
+        job.HasData = true;
+        fetching--;
+    }
+
+    /// <summary>Frees the worker of a chunk that was verified or given up.</summary>
+    public void Remove(ChunkJob job)
+    {
+        int at = active.IndexOf(job, resultIds.IndexOf(job.Result.Id.Value));
+        active.RemoveAt(at);
+        resultIds.RemoveAt(at);
+        if (!job.HasData) fetching--;
+        job.IsDone = true;
+        while (sinceOldest.TryPeek(out ChunkJob? oldest) && oldest.IsDone) sinceOldest.Dequeue();
+    }
+
+    /// <summary>The chunks that a new process takes up.</summary>
+    public List<(ExecutionResult Result, int Chunk)> ToList(Height lastSealed)
+    {
+        var list = new List<(ExecutionResult, int)>();
+        foreach (ChunkJob job in sinceOldest)
+        {
+            // A chunk that was given up, or whose block is sealed by now, would only be dropped again.
+            bool isRepeated = job.HasData && job.Result.Height > lastSealed;
+            if (!job.IsDone || isRepeated) list.Add((job.Result, job.Chunk));
+        }
+
+        foreach (ChunkJob job in waiting) list.Add((job.Result, job.Chunk));
+        return list;
+    }
+}
