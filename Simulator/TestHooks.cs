@@ -26,7 +26,8 @@ internal sealed record TestHooks(
     internal Func<int, bool>? HasCaughtUp { get; init; }
 
     /// <summary>Whether all nodes run the default core, role engine and protocol state keeper.</summary>
-    internal bool KeepsNodes => ReferenceEquals(Participant, Default.Participant) && Engine is null && ProtocolState is null;
+    internal bool KeepsNodes =>
+        ReferenceEquals(Participant, Default.Participant) && Engine is null && ProtocolState is null;
 
     /// <summary>The honest protocol on a given event queue.</summary>
     public static TestHooks On(QueueKind engine) =>

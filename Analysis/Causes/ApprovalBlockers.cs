@@ -46,13 +46,15 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
     public Blocker? Lost()
     {
         if (!leaders.All(LacksApprovals)) return null;
-        var lacking = NodeConditions.Involved(workers.Roster.NodesOf(Role.Consensus, result.State).Select(node => node.Index),
+        var lacking = NodeConditions.Involved(
+            workers.Roster.NodesOf(Role.Consensus, result.State).Select(node => node.Index),
             node => LacksApprovals(node) ? NodeStallState.LacksApprovals : null);
         return Found(StallCause.LostApprovals, 0, nodes.Named(lacking));
     }
 
     private bool LacksApprovals(int leader) => result.Chunks.Any(chunk =>
-        Approvals(chunk.Index).Where(candidate => Holds(leader, candidate)).DistinctBy(candidate => candidate.Node).Count() < required);
+        Approvals(chunk.Index).Where(candidate => Holds(leader, candidate))
+            .DistinctBy(candidate => candidate.Node).Count() < required);
 
     /// <summary>An approval counts while a leader holds it, or can request it again.</summary>
     private bool HasApproved(int node, int chunk) =>
@@ -64,7 +66,8 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
         nodes.StartOf(leader) <= approval.At && !nodes.AreCut(leader, approval.Node, approval.At);
 
     private IEnumerable<Work> Approvals(int chunk) => work.DoneOn(result.BlockId).Where(candidate =>
-        candidate.Notice is Notice.Approved { Approval: var given } && (given.ResultId, given.Chunk) == (result.Id, chunk));
+        candidate.Notice is Notice.Approved { Approval: var given }
+            && (given.ResultId, given.Chunk) == (result.Id, chunk));
 
     private bool HasRefused(int node, int chunk) => work.KeptOn(result.BlockId).Any(candidate => candidate.Node == node
         && candidate.Notice is Notice.ChunkFault fault && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk));

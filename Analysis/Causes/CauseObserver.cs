@@ -145,7 +145,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         forwarding.Included(end, null);
         backlog?.End(end, null);
         epochs.End(end);
-        return kept = [.. found.GroupBy(disruption => disruption.Stage).SelectMany(Longest).Concat(Longest(clusters?.Found ?? []))
+        return kept = [.. found.GroupBy(disruption => disruption.Stage).SelectMany(Longest)
+            .Concat(Longest(clusters?.Found ?? []))
             .OrderBy(disruption => disruption.During.From).Select(WithExecution)];
     }
 
@@ -163,7 +164,8 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         return disruptions.OrderByDescending(Length).Take(MaxOutages)
             .Where((disruption, rank) => rank < MaxKept || Length(disruption) >= StallSamples.Aftermath);
 
-        static SimDuration Length(Disruption disruption) => (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
+        static SimDuration Length(Disruption disruption) =>
+            (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
     }
 
     private Blocker FinalityObstacle(SimTime at) =>

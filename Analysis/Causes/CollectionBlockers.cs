@@ -37,7 +37,8 @@ internal sealed class CollectionBlockers(
 
     /// <summary>The periods in which clients call.</summary>
     private Window[] Calling => field ??=
-        [.. spec.Pipeline!.Workload.Periods().Where(step => step.CallsPerThousandSeconds > 0).Select(step => step.During)];
+        [.. spec.Pipeline!.Workload.Periods().Where(step => step.CallsPerThousandSeconds > 0)
+            .Select(step => step.During)];
 
     /// <summary>Whether one of the epoch's clusters has too many absent members, or is cut off.</summary>
     public bool HoldsUp(int cluster) => open.ContainsKey(cluster);
@@ -127,7 +128,8 @@ internal sealed class CollectionBlockers(
     {
         var cluster = Committee.OfCluster(spec.Nodes, members);
         var missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at));
-        if (!NodeConditions.HasQuorum(cluster, missing.Keys)) return CreateBlocker(StallCause.LostClusterQuorum, missing);
+        if (!NodeConditions.HasQuorum(cluster, missing.Keys))
+            return CreateBlocker(StallCause.LostClusterQuorum, missing);
         missing = Absent(members, Consensus, at);
         return missing.Count == members.Count ? CreateBlocker(StallCause.UnreachableCluster, missing) : null;
     }
@@ -166,7 +168,8 @@ internal sealed class CollectionBlockers(
     private void Add(Disruption disruption, SimTime at, SimTime? until)
     {
         SimDuration held = at - disruption.During.From;
-        if (held > (disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes ? StallTracker.Onset : StageProgress.Tolerance))
+        if (held > (disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes
+            ? StallTracker.Onset : StageProgress.Tolerance))
             found.Add(disruption with { During = disruption.During with { Until = until }, Held = held });
     }
 }

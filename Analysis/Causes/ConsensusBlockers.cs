@@ -119,7 +119,8 @@ internal abstract class ConsensusBlockers(
         LeaderOf(view) is { } leader && Unreadiness(leader.Index, at) is null ? leader : null;
 
     private NodeStallState? Dissent(int node) => Dissenters.TryGetValue(node, out NodeStallState how) ? how
-        : spec.Liars.Any(behaviour => behaviour.WithholdsVotes && behaviour.Nodes.Contains(node)) ? NodeStallState.WithholdsVotes
+        : spec.Liars.Any(behaviour => behaviour.WithholdsVotes && behaviour.Nodes.Contains(node))
+        ? NodeStallState.WithholdsVotes
         : null;
 
     /// <summary>A view needs its own leader, who proposes, and the next one, who collects the votes.</summary>

@@ -35,7 +35,8 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         if (HasSystemTransactionFailed(block) && after.Epochs.Phase is EpochPhase.Staking
             && block.View > after.Epochs.Current.Setup.Views.Phase1Final) heldUp = after.EpochCounter;
         if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
-            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value, CreateBlocker(block, state, at), default);
+            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value,
+                CreateBlocker(block, state, at), default);
         else if (!after.Epochs.IsFallback) Close(at, at);
         state = after;
     }

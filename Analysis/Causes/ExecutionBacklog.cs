@@ -39,8 +39,10 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
         if (checks >= Checks && growing is { During.From: var from })
         {
             // The gaps between the seals of slow blocks are no stalls of their own.
-            found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end } && end > from
-                && (disruption.Obstacle.Cause is StallCause.SlowExecution || disruption.Obstacle.Cause.Has(CauseTrait.Residual))
+            found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end }
+                && end > from
+                && (disruption.Obstacle.Cause is StallCause.SlowExecution
+                    || disruption.Obstacle.Cause.Has(CauseTrait.Residual))
                 && end - disruption.During.From < EndedOutages.Shortest);
             found.Add(growing with { During = new Outage(from, until), Held = at - from });
         }

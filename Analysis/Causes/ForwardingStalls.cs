@@ -43,7 +43,8 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     {
         // No transaction arrives either while the clusters are down or refuse, whatever the links do.
         if (waitingSince is { } since && faults is not FaultKinds.None
-            && !found.Exists(disruption => disruption.Stage is StalledStage.Collection && disruption.During.Overlaps(new(since, until))))
+            && !found.Exists(disruption => disruption.Stage is StalledStage.Collection
+                && disruption.During.Overlaps(new(since, until))))
             Add(NotForwarded with { Faults = faults }, since, at, until);
         (waitingSince, faults) = (null, FaultKinds.None);
     }
@@ -53,7 +54,8 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     {
         // Another stall accounts for the wait if it lasted about as long.
         if (excludedSince is { } since && format is not null && !known().Any(disruption =>
-            disruption.Stage is StalledStage.Collection or StalledStage.Finalization && disruption.During.Overlaps(new(since, until))
+            disruption.Stage is StalledStage.Collection or StalledStage.Finalization
+            && disruption.During.Overlaps(new(since, until))
             && !(disruption.During.Until + StallSamples.Aftermath < at))) Add(format, since, at, until);
         (excludedSince, format) = (null, null);
     }

@@ -65,7 +65,8 @@ internal sealed class NodeConditions(RunSpec spec)
 
     /// <summary>The members outside a committee's heaviest connected group, with the reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
-    public SortedDictionary<int, NodeStallState> Missing(Committee committee, SimTime at, Func<int, NodeStallState?> absence)
+    public SortedDictionary<int, NodeStallState> Missing(Committee committee,
+        SimTime at, Func<int, NodeStallState?> absence)
     {
         SortedDictionary<int, NodeStallState> missing = [];
         List<int> present = [];

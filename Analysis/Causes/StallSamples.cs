@@ -20,7 +20,8 @@ internal static class StallSamples
     /// <summary>How long the network may take to resume after an obstacle is gone.</summary>
     public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
-    public static SimDuration Total(this IEnumerable<StallSample> samples) => new(samples.Sum(sample => sample.For.Nanoseconds));
+    public static SimDuration Total(this IEnumerable<StallSample> samples) =>
+        new(samples.Sum(sample => sample.For.Nanoseconds));
 
     /// <summary>The longest cause. One that needed a repair counts even if that repair took longer.</summary>
     public static StallSample[] BehindEndedStall(List<StallSample> all)
@@ -32,7 +33,8 @@ internal static class StallSamples
     /// <summary>The longest cause that has lasted since the latest repair that has had time to work.</summary>
     public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
     {
-        foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample)).GroupBy(sample => sample.Repairs).Reverse())
+        foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample))
+            .GroupBy(sample => sample.Repairs).Reverse())
         {
             StallSample[] lasting = Longest(sinceRepair.GroupBy(sample => sample.Cause)
                 .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
@@ -45,7 +47,8 @@ internal static class StallSamples
         return Longest(all);
 
         IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
-            IsOver(earlier.Last().Obstacle) ? [] : earlier.Where(sample => !ActiveFaults.HaveEnded(nodes.Spec, sample, end));
+            IsOver(earlier.Last().Obstacle)
+                ? [] : earlier.Where(sample => !ActiveFaults.HaveEnded(nodes.Spec, sample, end));
 
         bool IsOver(Blocker earlier) =>
             !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));

@@ -76,7 +76,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         // A run's first seal needs the whole pipeline to fill.
         if (stage is StalledStage.Sealing && Since == SimTime.Zero && cause.Has(CauseTrait.Residual)
             && sampledAt - Since < StallSamples.Aftermath) return;
-        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual)) || samples.All(StallSamples.IsCausedByRepair);
+        bool isAftermath = (until is not null && cause.Has(CauseTrait.Residual))
+            || samples.All(StallSamples.IsCausedByRepair);
         if (isAftermath && FollowsFinalization()) return;
         SimDuration held = samples.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
@@ -86,9 +87,11 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
             samples = [.. usual];
         // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
         Blocker obstacle = cause is StallCause.UnavailableLeaders ? samples[^1].Obstacle
-            : samples.MaxBy(sample => sample.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
+            : samples.MaxBy(
+                sample => sample.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
         // A fault may have begun the stall, or have come later and sustained it.
-        FaultKinds faults = obstacle.Faults | samples.GroupBy(sample => sample.Obstacle.Faults).MaxBy(StallSamples.Total)!.Key;
+        FaultKinds faults = obstacle.Faults | samples.GroupBy(sample => sample.Obstacle.Faults)
+            .MaxBy(StallSamples.Total)!.Key;
         if (obstacle.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;
         // Each disruption gets its own obstacle, by which a symptom's cause leads back to it.
         obstacle = obstacle with { Cause = cause, Faults = faults };

@@ -186,7 +186,8 @@ internal sealed class TimelineRecorder
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
         Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.ValueOf(set), new Height((ulong)set.Change)),
         Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
-        Notice.ProcedureReached reached => (Kind.ProcedureReached, (long)reached.Stage, new Height((ulong)reached.Rollout)),
+        Notice.ProcedureReached reached =>
+            (Kind.ProcedureReached, (long)reached.Stage, new Height((ulong)reached.Rollout)),
         _ => null,
     };
 

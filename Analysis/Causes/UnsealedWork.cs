@@ -84,13 +84,15 @@ internal sealed class UnsealedWork(NodeConditions nodes)
 
     /// <summary>The nodes that have ever computed a result.</summary>
     public IEnumerable<int> Executors(ExecutionResult result) =>
-        DoneOn(result.BlockId).Where(candidate => candidate.Result?.Id == result.Id).Select(candidate => candidate.Node).Distinct();
+        DoneOn(result.BlockId).Where(candidate => candidate.Result?.Id == result.Id)
+            .Select(candidate => candidate.Node).Distinct();
 
     /// <summary>Names nodes with the image that each ran when it last worked on a block.</summary>
     /// <param name="result">If given, only the work that had this result counts.</param>
     public IEnumerable<InvolvedNode> Named(
         IEnumerable<int> some, BlockId block, NodeStallState how, ExecutionResult? result = null) =>
         from node in some.Order()
-        let last = DoneOn(block).FindLast(candidate => candidate.Node == node && (result is null || candidate.Result?.Id == result.Id))
+        let last = DoneOn(block)
+            .FindLast(candidate => candidate.Node == node && (result is null || candidate.Result?.Id == result.Id))
         select nodes.Named(node, how) with { Image = last.Image ?? nodes.ImageOf(node) };
 }

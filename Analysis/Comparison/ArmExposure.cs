@@ -81,7 +81,8 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
             Risk = hasRisk ? RiskOf(exposed) : null,
             Kinds = hasRisk ? KindsOf(exposed, counted, rule) : [],
             HasOtherExposure = rule.Source is ExposureSource.ColdBug && (hasOutdatedNodes
-                || counted.Any(run => run.Cases.Any(windowed => windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case)))),
+                || counted.Any(run =>
+                    run.Cases.Any(windowed => windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case)))),
             OutlastsWindow = rule.EndsByItself && (MissesStarts(exposed) || MissesRestores(runs, oldestBackup, window)),
             PauseOutlastsBackups = upgrade?.Strategy is HeightCoordinatedUpgrade
                 && runs[0].PlannedPause >= oldestBackup?.TotalSeconds,

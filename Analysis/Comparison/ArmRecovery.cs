@@ -12,7 +12,8 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Sporks">Runs in which repairs failed and the network sporked.</param>
 /// <param name="CalledOff">Runs in which the upgrade was called off.</param>
 internal sealed record ArmRecovery(
-    IReadOnlyList<CensoredValue> Outages, IReadOnlyList<CensoredValue> Downtime, int RepairedNodes, int Sporks, int CalledOff)
+    IReadOnlyList<CensoredValue> Outages, IReadOnlyList<CensoredValue> Downtime,
+    int RepairedNodes, int Sporks, int CalledOff)
 {
     public CensoredValue? MeanOutage => Outages.Count == 0 ? null : Mean(Outages);
 

@@ -121,9 +121,12 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns variant)
     {
-        if (AppliesToEachRun(bound)) return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
-        if (bound.Than is null) return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, null))];
-        var references = variant.RunsOf(bound.ReferenceOf(set)!).ToDictionary(entry => entry.Key.Seed, entry => entry.Run);
+        if (AppliesToEachRun(bound))
+            return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
+        if (bound.Than is null)
+            return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, null))];
+        var references = variant.RunsOf(bound.ReferenceOf(set)!)
+            .ToDictionary(entry => entry.Key.Seed, entry => entry.Run);
         return [.. variant.RunsOf(set).Where(entry => references.ContainsKey(entry.Key.Seed))
             .Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, references[entry.Key.Seed]))];
     }
@@ -180,17 +183,20 @@ internal sealed record BoundJudge(bool IsExpectation)
             return new BoundValue(null, UnknownCause.NoCase);
 
         if (bound.Limit.IsOnSymptoms() && Symptoms.MayHaveMore(run))
-            return new BoundValue(value, UnknownCause.NotStored) { Range = value with { Censoring = CensoringKind.AtLeast } };
+            return new BoundValue(value, UnknownCause.NotStored)
+            { Range = value with { Censoring = CensoringKind.AtLeast } };
         if (bound.Limit.IsOnSymptoms() && HasUnjudgedSchedule(run))
         {
             return IsExpectation ? new BoundValue(value) { IsAsObserved = true }
-                : new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = value with { Censoring = CensoringKind.AtLeast } };
+                : new BoundValue(value, UnknownCause.UnjudgedSchedule)
+                { Range = value with { Censoring = CensoringKind.AtLeast } };
         }
 
         if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
             return new BoundValue(value with { Censoring = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
 
-        bool isExact = value.Censoring is CensoringKind.None || (MayHalt && run.Halted is not null && CountsEvents(metric));
+        bool isExact = value.Censoring is CensoringKind.None
+            || (MayHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)

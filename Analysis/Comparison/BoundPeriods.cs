@@ -40,7 +40,8 @@ internal static class BoundPeriods
         CensoredValue after = periods.LastWindow.Where(value => value.Name == afterName)
             .Select(value => (CensoredValue?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
         CensoredValue worst = run.Find(worstName) ?? after;
-        MetricValue[] standIns = [new(worstName, worst.Value, worst.Censoring), new(afterName, after.Value, after.Censoring)];
+        MetricValue[] standIns = [new(worstName, worst.Value, worst.Censoring),
+            new(afterName, after.Value, after.Censoring)];
         return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
     }
 

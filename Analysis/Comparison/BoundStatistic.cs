@@ -97,7 +97,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         bool isEndless = value.Range == BoundValue.Endless && change.Value?.Censoring is CensoringKind.AtLeast;
         return isEndless ? change with { Range = BoundValue.Endless } : change;
 
-        static BoundValue Observed(BoundValue boundValue) => boundValue.Range == BoundValue.Endless ? new(boundValue.Value, boundValue.Cause) : boundValue;
+        static BoundValue Observed(BoundValue boundValue) =>
+            boundValue.Range == BoundValue.Endless ? new(boundValue.Value, boundValue.Cause) : boundValue;
     }
 
     private static BoundValue ObservedChange(SetLimit bound, BoundValue ownValue, BoundValue reference, bool isSameRun)
@@ -116,7 +117,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         // A ratio falls with its denominator only among positive values.
         bool keepsSide = other.Censoring is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
         return new BoundValue(
-            new CensoredValue(change.Value / Math.Abs(other.Value), keepsSide ? change.Censoring : CensoringKind.InPart), cause);
+            new CensoredValue(change.Value / Math.Abs(other.Value),
+                keepsSide ? change.Censoring : CensoringKind.InPart), cause);
     }
 
     private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);

@@ -47,7 +47,8 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
 
     private static ILookup<DivergenceCase?, ProcessStart> ByCase(Measurement run)
     {
-        var exposed = run.Divergence!.Cases.Where(nodeCase => nodeCase.Exposure is not null).ToLookup(nodeCase => nodeCase.Node);
+        var exposed = run.Divergence!.Cases.Where(nodeCase => nodeCase.Exposure is not null)
+            .ToLookup(nodeCase => nodeCase.Node);
         return run.Starts.Where(process => process.IsExposed && !InheritsDivergence(process))
             .ToLookup(process => CaseOf(process.StartedAtSeconds, exposed[process.Node]));
     }
@@ -70,7 +71,8 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     /// would depend on the outcome. Blocks that it had executed with the same image before do not.</summary>
     private long BlocksAtRisk(WindowedCase windowed, long processed)
     {
-        if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind) return processed;
+        if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind)
+            return processed;
         bool isCutShort = windowed.Case.Divergence is not null || windowed.Case.Exposure is { Until: null };
         return (isCutShort ? behind : long.Min(behind, processed)) + (backups?.CountMissingBlocks(windowed.Case) ?? 0);
     }

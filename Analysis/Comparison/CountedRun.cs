@@ -33,7 +33,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     public bool HasOutdatedNodes { get; private init; }
 
     /// <summary>The exposed starts of execution nodes, without those that are only possibly exposed.</summary>
-    public int ExposedStarts => Exposed.Count(windowed => windowed.IsCounted && Rule.Exposes(windowed.Case) && !windowed.IsPending);
+    public int ExposedStarts =>
+        Exposed.Count(windowed => windowed.IsCounted && Rule.Exposes(windowed.Case) && !windowed.IsPending);
 
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
@@ -64,7 +65,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
             Backups = backups,
         };
 
-        bool IsExposed(WindowedCase windowed) => rule.Exposes(windowed.Case) || (windowed.IsUnfinished && rule.MayExpose(windowed.Case));
+        bool IsExposed(WindowedCase windowed) =>
+            rule.Exposes(windowed.Case) || (windowed.IsUnfinished && rule.MayExpose(windowed.Case));
 
         bool IsRepeat(DivergenceCase start) => TriedAbove(start, run) <= start.StateHeight;
     }
@@ -78,7 +80,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>How many more nodes of a role might have diverged.</summary>
     public int UnobservedOf(Role role) => int.Max(
-        Unobserved.Count(candidate => candidate == role), Backups?.Nodes.Count(node => node == role) - DivergedNodes(role) ?? 0);
+        Unobserved.Count(candidate => candidate == role),
+        Backups?.Nodes.Count(node => node == role) - DivergedNodes(role) ?? 0);
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
         rate.CountsOnlyExposed ? Exposed : Cases.Where(windowed => rate.Counts(windowed.Case));
@@ -86,7 +89,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
     {
-        int events = Cases.Where(windowed => windowed.Case.Role == role && isSo(windowed)).DistinctBy(windowed => windowed.Case.Node).Count();
+        int events = Cases.Where(windowed => windowed.Case.Role == role && isSo(windowed))
+            .DistinctBy(windowed => windowed.Case.Node).Count();
         return new RateCount(events, nodes, int.Min(nodes - events, IsCutShort ? nodes : UnobservedOf(role)));
     }
 
@@ -95,7 +99,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     public RateCount Count(RatePerCase rate)
     {
-        CaseOutcome[] counted = [.. CasesOf(rate).Where(windowed => windowed.IsCounted).Select(windowed => windowed.Outcome)];
+        CaseOutcome[] counted =
+            [.. CasesOf(rate).Where(windowed => windowed.IsCounted).Select(windowed => windowed.Outcome)];
         return new RateCount(counted.Count(outcome => outcome is CaseOutcome.Diverged), counted.Length,
             counted.Count(outcome => outcome is CaseOutcome.Censored));
     }
@@ -113,8 +118,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>For each node of a role that diverged in the window, the case in which it first did.</summary>
     public IEnumerable<WindowedCase> FirstDivergences(Role role) =>
-        Cases.Where(windowed => windowed.DivergedInWindow && windowed.Case.Role == role).OrderBy(windowed => windowed.Case.Divergence!.At)
-            .DistinctBy(windowed => windowed.Case.Node);
+        Cases.Where(windowed => windowed.DivergedInWindow && windowed.Case.Role == role)
+            .OrderBy(windowed => windowed.Case.Divergence!.At).DistinctBy(windowed => windowed.Case.Node);
 
     private static RateCount OfRun(bool isSo, bool isOpen) => new(isSo ? 1 : 0, 1, isOpen && !isSo ? 1 : 0);
 }

@@ -6,8 +6,9 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CrashLoops
 {
     /// <summary>The crashes of all nodes on the errors that came back at any node.</summary>
-    public static NodeCrashes[] FindAll(Measurement run) => [.. (run.Health?.Crashes ?? []).GroupBy(crashes => crashes.Cause)
-        .Where(cause => cause.Any(crashes => crashes.IsLoop)).SelectMany(cause => cause)];
+    public static NodeCrashes[] FindAll(Measurement run) =>
+        [.. (run.Health?.Crashes ?? []).GroupBy(crashes => crashes.Cause)
+            .Where(cause => cause.Any(crashes => crashes.IsLoop)).SelectMany(cause => cause)];
 
     /// <summary>The most frequent cause in a run that has a crash loop.</summary>
     public static CrashCause MainCause(Measurement run) =>

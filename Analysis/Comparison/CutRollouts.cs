@@ -27,7 +27,8 @@ internal static class CutRollouts
     public static bool EndsBeforeRollout(Measurement run, RunSpec plan)
     {
         if (plan.Upgrade is not { Rollouts.Count: > 0 } || !IsCut(run)) return false;
-        if (run.Periods!.Disturbances.Any(disturbance => disturbance.Kind is DisturbanceKind.Rollout && IsUnfinished(disturbance))) return true;
+        if (run.Periods!.Disturbances.Any(disturbance => disturbance.Kind is DisturbanceKind.Rollout
+            && IsUnfinished(disturbance))) return true;
         return !(run["refused-starts"] > 0)
             && run.Starts.GroupBy(start => start.Node).Any(node => WasStoppedByRollout(node.Last(), plan));
     }
@@ -46,7 +47,8 @@ internal static class CutRollouts
     /// <summary>Withholds a verdict that the remaining restarts could reverse.</summary>
     public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
     {
-        bool favoursCut = (verdict is VerdictKind.Better && isSetCut) || (verdict is VerdictKind.Worse && isReferenceCut);
+        bool favoursCut = (verdict is VerdictKind.Better && isSetCut)
+            || (verdict is VerdictKind.Worse && isReferenceCut);
         return favoursCut && !IsBefore(metric) ? VerdictKind.Incomplete : verdict;
     }
 
@@ -63,7 +65,8 @@ internal static class CutRollouts
         if (OfFinalState.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
         if (metric.IsWindowMetric || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
             return true;
-        return metric.Criterion.Preferred is PreferredDirection.Lower && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
+        return metric.Criterion.Preferred is PreferredDirection.Lower
+            && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });
     }
 
     private static bool IsCut(Measurement run) =>

@@ -70,5 +70,6 @@ internal static class DivergenceReasons
     private static ProcessStart? ProcessAt(Measurement run, string node, SimTime at) =>
         run.Starts.LastOrDefault(start => start.Node == node && start.StartedAtSeconds <= at.TotalSeconds);
 
-    private static Image Named(UpgradeSpec upgrade, string image) => upgrade.Images.First(candidate => candidate.Name == image);
+    private static Image Named(UpgradeSpec upgrade, string image) =>
+        upgrade.Images.First(candidate => candidate.Name == image);
 }

@@ -47,7 +47,8 @@ internal sealed record DivergenceResult(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
     {
         HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
-            .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart } and ({ Divergence: not null } or { IsStuck: true }))
+            .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart }
+                and ({ Divergence: not null } or { IsStuck: true }))
             .Select(nodeCase => nodeCase.Role)];
         Role[] roles = [.. arms.SelectMany(arm => arm.Nodes ?? nodes).Select(node => node.Role).Distinct().Order()];
         return new DivergenceResult(scenario, window, nodes.Count, [.. arms.Select(arm => DivergenceArm.Of(arm, window,
@@ -82,7 +83,8 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     internal int? Exposable { get; private init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
-    public CensoredValue? MedianTimeToDetection => TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
+    public CensoredValue? MedianTimeToDetection =>
+        TimesToDetection.Count == 0 ? null : KaplanMeier.Median(TimesToDetection);
 
     /// <summary>
     /// The divergence rate after one kind of event, such as restarts; null if the observation window had no such event.
@@ -95,7 +97,8 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
     /// <summary>This role's rate of the same kinds and group of cases; null if there were none.</summary>
     internal KindRate? Find(RatePerCase rate) => rate switch
     {
-        { Kinds: [var only], Group: { } group } => Find(only)?.Groups.FirstOrDefault(kindRate => kindRate.Group == group),
+        { Kinds: [var only], Group: { } group } =>
+            Find(only)?.Groups.FirstOrDefault(kindRate => kindRate.Group == group),
         { Kinds: [var only] } => Find(only),
         _ => Rejoins,
     };
@@ -110,7 +113,8 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
             .Where(rate => rate.HasCases)];
         return new RoleDivergence(role, NodesWith(windowed => windowed.DivergedInWindow, mayRise, exposable),
             NodesWith(windowed => windowed.ExposedInWindow, mayRise, exposable),
-            kinds, [.. cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.TimeToDetection!.Value)])
+            kinds,
+            [.. cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.TimeToDetection!.Value)])
         {
             Stuck = cases.All(windowed => windowed.Case.Group is not null)
                 ? NodesWith(windowed => windowed.StuckInWindow, run => run.IsCutShort, max: null)

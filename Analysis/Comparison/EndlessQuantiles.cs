@@ -17,7 +17,8 @@ internal static class EndlessQuantiles
         PeriodMetric quantile = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         Period? period = run.IsDisturbed ? PeriodMetrics.Find(metric)?.Period : null;
         EndlessWaits waits =
-            fates.Endless.FirstOrDefault(endlessLatency => (endlessLatency.Kind, endlessLatency.Period) == (quantile.Kind, period)).Waits;
+            fates.Endless.FirstOrDefault(
+                endlessLatency => (endlessLatency.Kind, endlessLatency.Period) == (quantile.Kind, period)).Waits;
         return waits.Include(quantile.Level) ? waits : null;
     }
 

@@ -19,7 +19,8 @@ internal static class ExposableNodes
         HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
             .Select(node => plan.Nodes[node].Name));
         if (safe.Count == 0 || safe.Count == all.Length) return null;
-        bool isContradicted = run.Divergence!.Cases.Any(nodeCase => KindRate.WentWrong(nodeCase) && safe.Contains(nodeCase.Node));
+        bool isContradicted =
+            run.Divergence!.Cases.Any(nodeCase => KindRate.WentWrong(nodeCase) && safe.Contains(nodeCase.Node));
         return isContradicted ? null : all.Length - safe.Count;
     }
 

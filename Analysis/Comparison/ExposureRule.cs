@@ -58,7 +58,8 @@ internal sealed class ExposureRule
     }
 
     /// <summary>Whether an execution node applied the new rules to blocks from before their activation.</summary>
-    public bool RunsNewImageOnOldBlocks(DivergenceCase nodeCase) => AppliesWrongRules(nodeCase) && !IsOutdated(nodeCase);
+    public bool RunsNewImageOnOldBlocks(DivergenceCase nodeCase) =>
+        AppliesWrongRules(nodeCase) && !IsOutdated(nodeCase);
 
     /// <summary>Whether a start runs the new image on old blocks, and may diverge by its rules or by a bug.</summary>
     public bool Replays(DivergenceCase nodeCase) => Source is ExposureSource.Bug or ExposureSource.ColdBug
@@ -73,7 +74,8 @@ internal sealed class ExposureRule
     /// <summary>Whether an execution node applied rules that the network had left behind, which it does until somebody
     /// upgrades it.</summary>
     public bool IsOutdated(DivergenceCase nodeCase) => AppliesWrongRules(nodeCase)
-        && (nodeCase.Kind is CaseKind.OldVersion || nodeCase.Group is not { IsImageNew: true } || MissedARelease(nodeCase));
+        && (nodeCase.Kind is CaseKind.OldVersion || nodeCase.Group is not { IsImageNew: true }
+            || MissedARelease(nodeCase));
 
     private static ExposureSource SourceOf(RunSpec plan)
     {
@@ -99,10 +101,11 @@ internal sealed class ExposureRule
     /// <summary>Whether a node began the run on a version below the network's. A downgrade installs one later.
     /// </summary>
     private bool MissedARelease(DivergenceCase nodeCase) =>
-        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } usual) && version.CompareTo(usual) < 0
-        && nodeCase.Kind is CaseKind.FirstStart;
+        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } usual)
+        && version.CompareTo(usual) < 0 && nodeCase.Kind is CaseKind.FirstStart;
 
-    private Image ImageOf(DivergenceCase nodeCase) => plan!.Upgrade!.Images.First(image => image.Name == nodeCase.Image);
+    private Image ImageOf(DivergenceCase nodeCase) =>
+        plan!.Upgrade!.Images.First(image => image.Name == nodeCase.Image);
 
     /// <summary>Whether a bug of the started image can strike in all the blocks for which the process is cold.
     /// </summary>

@@ -68,7 +68,8 @@ internal sealed record GridScore(
                 [.. conditions.Select(condition => (condition, runOf(condition.Case, seed)))];
             if (requested.Any(entry => entry.Run is null)) continue;
             known++;
-            if (!requested.All(entry => entry.Condition.Outcome.IsMet(entry.Condition.Outcome.ValueOf(entry.Run!)))) continue;
+            if (!requested.All(entry => entry.Condition.Outcome.IsMet(entry.Condition.Outcome.ValueOf(entry.Run!))))
+                continue;
             bool isIdle = requested.Where(entry => entry.Condition.Outcome.Metric.Among is not null)
                 .GroupBy(entry => entry.Condition.Case)
                 .Any(group => group.All(entry => entry.Run![entry.Condition.Outcome.Metric.Among!.Name] == 0));

@@ -38,7 +38,8 @@ internal static class HaltEstimator
         {
             Risk = why,
             Values = [.. run.Values.Select(value => ObservedAs(value.Name) is { } metric
-                && run.Find(metric.Name) is { } seen ? new MetricValue(value.Name, seen.Value, seen.Censoring) : value)],
+                && run.Find(metric.Name) is { } seen
+                    ? new MetricValue(value.Name, seen.Value, seen.Censoring) : value)],
         };
 
     /// <summary>A counted or weighted basis at another share of changed chunks.</summary>
@@ -50,7 +51,8 @@ internal static class HaltEstimator
     /// and for the same release.</summary>
     public static RiskBasis.Weighted? WeightedOf(Measurement run) =>
         run is { WeightedRuns.Count: > 0, Risk: RiskBasis.Counted counted } && run.WeightedRuns.All(term => term.Run is
-        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } candidate } && candidate.Share == counted.Share)
+        { EscapesVariant: false, Risk: RiskBasis.Counted { OutageSeconds: not null } candidate }
+            && candidate.Share == counted.Share)
             ? new([.. run.WeightedRuns.Select(term => (term.Chance, (RiskBasis.Counted)term.Run.Risk!))])
             : null;
 

@@ -31,7 +31,8 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
     public string Code => Kind.Row().Code;
 
     /// <summary>The harms that some runs have, the gravest first.</summary>
-    public static IEnumerable<Harm> FindAll(params IEnumerable<Measurement> runs) => All.Where(harm => harm.In(runs).Any());
+    public static IEnumerable<Harm> FindAll(params IEnumerable<Measurement> runs) =>
+        All.Where(harm => harm.In(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
     public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(RunStalls.CensorsMetrics);

@@ -61,7 +61,8 @@ internal sealed class HypothesisFamily
     public (VerdictKind Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        VerdictKind verdict = pairs.IsWindowMetric ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
+        VerdictKind verdict = pairs.IsWindowMetric
+            ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
             : EquivalenceTest.Judge(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
         if (verdict is not VerdictKind.Undecided) return (verdict, null);
         if (pairs.IsCensoredForGood) return (VerdictKind.Incomplete, null);
@@ -78,7 +79,8 @@ internal sealed class HypothesisFamily
     {
         if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
         // Differences that count as one hypothesis may still be censored differently near 0.
-        if (!(pairs.DirectionP <= EquivalenceTest.Alpha && AdjustedDirections[pairs.Course] <= EquivalenceTest.Alpha)) return null;
+        if (!(pairs.DirectionP <= EquivalenceTest.Alpha && AdjustedDirections[pairs.Course] <= EquivalenceTest.Alpha))
+            return null;
         double mean = pairs.Tested!.Mean;
         // If rare pairs outweigh the typical one, neither set is ahead.
         if (!pairs.IsWindowMetric && pairs.Typical!.Value * mean < 0) return null;

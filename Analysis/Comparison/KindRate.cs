@@ -47,11 +47,13 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
         bool isSplit = kind.Traits().IsRejoin && cases.All(windowed => windowed.Case.Group is not null);
         return Rate(cases, null) with
         {
-            Groups = !isSplit ? [] : [.. cases.GroupBy(windowed => windowed.Case.Group!.Value).OrderBy(same => Rank(same.Key))
+            Groups = !isSplit
+                ? [] : [.. cases.GroupBy(windowed => windowed.Case.Group!.Value).OrderBy(same => Rank(same.Key))
                 .Select(same => Rate([.. same], same.Key)).Where(rate => rate.HasCases)],
             RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(windowed => WentWrong(windowed.Case))
                 && ofRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(node =>
-                    node.SkipWhile(windowed => windowed.Case.Kind != kind).Any(windowed => windowed.Case.Kind == CaseKind.Upgrade
+                    node.SkipWhile(windowed => windowed.Case.Kind != kind)
+                        .Any(windowed => windowed.Case.Kind == CaseKind.Upgrade
                         && windowed.IsCounted)),
         };
 
@@ -89,7 +91,8 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
     internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases) =>
-        cases.Any(windowed => reason == StructuralZero.SameRules ? windowed.Case.Divergence is not null : WentWrong(windowed.Case))
+        cases.Any(windowed => reason == StructuralZero.SameRules
+            ? windowed.Case.Divergence is not null : WentWrong(windowed.Case))
             ? null
             : reason;
 

@@ -49,7 +49,8 @@ internal static class LossSymptom
         if (!Symptoms.AreStored(run) || health.End is not { } end) return true;
         if (!HasStallIn(health.WorstLoss!.Value, health)) return false;
         if (stall.Kind is SymptomKind.Halt) return true;
-        double stalled = Outage.Total(Outage.Union(health.Stalls.Select(candidate => candidate.During!.Value)), end).Value;
+        double stalled =
+            Outage.Total(Outage.Union(health.Stalls.Select(candidate => candidate.During!.Value)), end).Value;
         return health.UnsealedShare - Backlog * stalled / end.TotalSeconds <= LargestShare;
     }
 

@@ -45,10 +45,12 @@ internal static class MergedStalls
 
     private static bool MayExplain(Disruption disruption, Stall stall)
     {
-        if (stall.From is null) return disruption.Stage == stall.Stage && (!disruption.IsStall || disruption.During.Until is null == stall.IsOpen);
+        if (stall.From is null) return disruption.Stage == stall.Stage
+            && (!disruption.IsStall || disruption.During.Until is null == stall.IsOpen);
         // An obstacle to execution shows as one to sealing.
         return stall.Overlaps(disruption.During)
-            && (disruption.Stage == stall.Stage || stall.Stage.Follows(disruption.Stage) || (stall.Stage is StalledStage.Execution && disruption.IsStall));
+            && (disruption.Stage == stall.Stage || stall.Stage.Follows(disruption.Stage)
+                || (stall.Stage is StalledStage.Execution && disruption.IsStall));
     }
 
     /// <summary>The repair of a sealing stall also ends the stall of an earlier stage that lay behind it.</summary>
@@ -57,7 +59,8 @@ internal static class MergedStalls
         if (stall.IsOpen) return StallEnding.Open;
         if (stall.Stage is StalledStage.Collection) return StallEnding.Resumed;
         bool wasDiagnosed = cause?.Stage == stall.Stage && cause.WasDiagnosed;
-        bool wasRepaired = repaired.Any(candidate => wasDiagnosed ? stall.Overlaps(candidate.During) : CoversMostOf(stall, candidate));
+        bool wasRepaired =
+            repaired.Any(candidate => wasDiagnosed ? stall.Overlaps(candidate.During) : CoversMostOf(stall, candidate));
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
@@ -77,7 +80,8 @@ internal static class MergedStalls
         if (run.UnsealedSince is { } since) yield return Period(run, StalledStage.Sealing, new Outage(since, null));
     }
 
-    private static Stall Period(Measurement run, Disruption disruption) => Period(run, disruption.Stage, disruption.During, disruption.Held);
+    private static Stall Period(Measurement run, Disruption disruption) =>
+        Period(run, disruption.Stage, disruption.During, disruption.Held);
 
     /// <param name="known">The length of an open period, if the run's end is unknown.</param>
     private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)

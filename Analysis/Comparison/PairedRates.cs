@@ -68,7 +68,8 @@ internal sealed record RateTerms(
         return new RateTerms(
             [
                 .. all.Zip(counts, (run, count) => (run.Key.Seed,
-                    new CensoredValue(Term(count, rate), count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None),
+                    new CensoredValue(Term(count, rate),
+                        count.Censored > 0 ? CensoringKind.AtLeast : CensoringKind.None),
                     Term(count.AtWorst, worst))),
             ],
             worst - worst * size, rate + (1 - rate) * size,

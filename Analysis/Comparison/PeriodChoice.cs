@@ -36,7 +36,8 @@ internal sealed class PeriodChoice(StudyComparison whole)
         return
         [
             .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
-                .Concat(Divided.Where(_ => isShared).Select(text => PeriodMetrics.In(text, Period.During)).Where(Occurs))
+                .Concat(
+                    Divided.Where(_ => isShared).Select(text => PeriodMetrics.In(text, Period.During)).Where(Occurs))
                 .Concat(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named))
                 .SelectMany(Undiluted).Distinct(),
         ];
@@ -64,8 +65,8 @@ internal sealed class PeriodChoice(StudyComparison whole)
         HashSet<string> latencies = new(named.Select(PeriodMetrics.Plain));
         latencies.UnionWith(whole.IsUpgrade ? OfUpgrade
             : PeriodMetrics.Latencies.Where(metric => metric.IsHeadline).Select(metric => metric.Name));
-        return PeriodMetrics.Quantiles.Where(metric => latencies.Contains(metric.Latency.Name)).Select(periodMetric => periodMetric.Metric)
-            .Append(PeriodMetrics.RecoveryLength).Where(Occurs)
+        return PeriodMetrics.Quantiles.Where(metric => latencies.Contains(metric.Latency.Name))
+            .Select(periodMetric => periodMetric.Metric).Append(PeriodMetrics.RecoveryLength).Where(Occurs)
             .Union(named.Where(RunPeriods.Has).Select(MetricCatalogue.Named));
     }
 

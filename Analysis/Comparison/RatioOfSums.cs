@@ -17,7 +17,8 @@ internal static class RatioOfSums
         (Measurement Run, RateCount Count)[] all = [.. Counted(runs, metric).Select(run => (run, run.Counts![metric]))];
         Frequency rate = Frequency.Of([.. all.Select(entry => (entry.Count.Events, entry.Count.Total))])
             .AtWorst([.. all.Select(entry => (entry.Count.AtWorst.Events, entry.Count.Total))]);
-        return Compute(rate, all.Sum(entry => entry.Count.Censored), all.All(entry => IsZero(entry.Run, metric))) is { } estimate
+        return Compute(rate, all.Sum(entry => entry.Count.Censored),
+            all.All(entry => IsZero(entry.Run, metric))) is { } estimate
             ? estimate with { Unfinished = all.Count(entry => estimate.Span is not null && entry.Count.Censored > 0) }
             : null;
     }

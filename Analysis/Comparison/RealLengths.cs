@@ -31,7 +31,8 @@ internal static class RealLengths
     {
         (double seconds, bool isUnderstated) = run.Clock is { } clock ? Stretched(run, stall, clock)
             : (stall.Length.TotalSeconds, false);
-        return new(new CensoredValue(seconds, stall.IsOpen || isUnderstated ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated);
+        return new(new CensoredValue(seconds, stall.IsOpen || isUnderstated
+            ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated);
     }
 
     /// <summary>The real seconds that the plan allows a stall.</summary>

@@ -40,7 +40,8 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         int nodes = plan.Nodes.Count(node => node.Role == Role.Execution);
         if (UpgradeCounts.Count(counted, metric, nodes, IsRuledOut(metric.Name)) is not { } entry) return [];
         // An unobserved node fails no expectation, so only CensoredValues marks that bound.
-        return [new MetricValue(metric.Name, entry.Value.Value, counted.IsCutShort ? entry.Value.Censoring : CensoringKind.None)];
+        return [new MetricValue(metric.Name, entry.Value.Value,
+            counted.IsCutShort ? entry.Value.Censoring : CensoringKind.None)];
     }
 
     private bool IsRuledOut(string metric)
@@ -53,7 +54,8 @@ internal sealed class RequestedValues(Measurement run, RunSpec plan, DivergenceW
         }
 
         Role? ofNodes = ExposureMetrics.IsCount(metric) ? Role.Execution : RateMetrics.RoleOfShare(metric);
-        return ofNodes is { } role && HasReason(role, null, null, counted.Cases.Where(windowed => windowed.Case.Role == role));
+        return ofNodes is { } role
+            && HasReason(role, null, null, counted.Cases.Where(windowed => windowed.Case.Role == role));
     }
 
     private bool HasReason(Role role, CaseKind? kind, CaseGroup? group, IEnumerable<WindowedCase> cases) =>

@@ -36,7 +36,8 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         ExposedStart[] starts = [.. runs.Zip(counted).SelectMany(run => StartsOf(run.First, run.Second, arm))];
         // A process that inherits a diverged state records its blocks, but not their chunks.
         ProcessStart[] processes = [.. runs.SelectMany(run => run.Starts)
-            .Where(start => start is { Role: Role.Execution, IsExposed: true } && start.ExposedChunks >= start.ExposedBlocks)];
+            .Where(start => start is { Role: Role.Execution, IsExposed: true }
+                && start.ExposedChunks >= start.ExposedBlocks)];
         if (starts.Length == 0 || processes.Length == 0) return null;
         return new RiskSample(
             change, starts, processes.Sum(start => start.ExposedBlocks), processes.Sum(start => start.ExposedChunks));

@@ -103,13 +103,15 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         double[] trends = [.. sealing.Select(run =>
             (late(run).Lag - early(run).Lag) * 60 / (middle - periods.AfterFrom).TotalSeconds)];
         double? trend = TrendOf(trends);
-        CensoringKind OfSealing(Measurement run) => trend > 0 || run.UnsealedSince < periods.AfterUntil ? CensoringKind.AtLeast
+        CensoringKind OfSealing(Measurement run) => trend > 0 || run.UnsealedSince < periods.AfterUntil
+            ? CensoringKind.AtLeast
             : trend < 0 ? CensoringKind.AtMost : CensoringKind.None;
         MeasureImpact?[] measures =
         [
             OfTransactions(ChangeMeasure.TransactionFinality, _ => CensoringKind.None),
             OfTransactions(ChangeMeasure.TransactionSeal, OfSealing),
-            Compared(Finality, "s", [.. live.Select(run => (before(run).Seconds, after(run).Seconds, CensoringKind.None))]),
+            Compared(Finality, "s",
+                [.. live.Select(run => (before(run).Seconds, after(run).Seconds, CensoringKind.None))]),
             Compared(SealingLag, "blocks",
                 [.. sealing.Select(run => (before(run).Lag, after(run).Lag, OfSealing(run)))]),
             Compared(BlockInterval, "s", [.. live.Where(run => before(run).Spanned > 0)
@@ -119,7 +121,8 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
         {
             HaltedRuns = whole.Length - live.Length,
             ShortRuns = all.Length - whole.Length,
-            DivergedRuns = live.Count(run => run.Divergence!.Cases.Any(nodeCase => nodeCase.Divergence?.At < periods.AfterUntil)),
+            DivergedRuns =
+                live.Count(run => run.Divergence!.Cases.Any(nodeCase => nodeCase.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
             Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
             GrowingRuns = trends.Count(value => value >= MinTrend),

@@ -83,7 +83,8 @@ internal sealed class RunClock
             periods.Add((disruption.During, RealLengths.Compute(run, disruption).Seconds.Value));
             // The time that compression took out of the stall belongs to the operators' waits.
             periods.AddRange(from wait in run.Health?.Waits ?? []
-                             where wait.Effect is not WaitEffect.BacksOff && wait.BearsOn(disruption.Stage, disruption.During)
+                             where wait.Effect is not WaitEffect.BacksOff
+                                 && wait.BearsOn(disruption.Stage, disruption.During)
                              let stall = new Stall(disruption.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
             // What the end of a stall sets off follows it at once.
@@ -111,7 +112,8 @@ internal sealed class RunClock
     private static Knot[] Stretched((Outage During, double Real)[] periods)
     {
         (double From, double Until, double Real)[] spans =
-            [.. periods.Select(period => (period.During.From.TotalSeconds, period.During.Until!.Value.TotalSeconds, period.Real))];
+            [.. periods.Select(
+                period => (period.During.From.TotalSeconds, period.During.Until!.Value.TotalSeconds, period.Real))];
         Knot[] points = [.. spans.SelectMany(span => (double[])[span.From, span.Until]).Distinct().Order()
             .Select(at => new Knot(at, at))];
         foreach ((double from, double until, double real) in spans.OrderBy(span => span.Until - span.From))

@@ -74,7 +74,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         RunStall? atEnd = halt is not null && RunStalls.EndsRun(halt) ? halt : null;
         // A repaired halt counts although it ended, whether the runbook or a script repaired it.
         bool hasRepair = run[RecoveryMetrics.Outages.Name] > 0
-            || RunStalls.FindAll(run).Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+            || RunStalls.FindAll(run)
+                .Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
         if (halt is not null && hasRepair)
             return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
@@ -90,7 +91,8 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// hides whether nodes would have diverged.
     /// </summary>
     internal static SimTime? CutSince(UpgradeTimeline timeline, SimTime at) =>
-        Standstills(timeline, "finality", at).Concat(Standstills(timeline, "execution", at)).Min(outage => (SimTime?)outage.From);
+        Standstills(timeline, "finality", at).Concat(Standstills(timeline, "execution", at))
+            .Min(outage => (SimTime?)outage.From);
 
     /// <summary>What a halt stopped, and whether that may resume.</summary>
     internal static HaltKind KindOf(RunStall halt)
@@ -119,9 +121,10 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         return halt.Run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow : KindOf(halt);
     }
 
-    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) => RunStalls.FindAll(run).Any(stall =>
-        stall is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
-        && stall.Simulated.From <= window.ObservedUntil);
+    private static bool IsRepairInWindow(Measurement run, DivergenceWindow window) =>
+        RunStalls.FindAll(run).Any(stall =>
+            stall is { Stage: StalledStage.Sealing, Ending: not StallEnding.Resumed }
+            && stall.Simulated.From <= window.ObservedUntil);
 
     /// <summary>The stall that was ongoing when the window closed, or that left its last block unsealed.</summary>
     private static RunStall? AtClose(Measurement run, DivergenceWindow window, RunStall? atEnd)
@@ -138,9 +141,10 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
         // The enum has finalization before sealing, which cannot go on without it.
-        RunStall[] ongoing = [.. RunStalls.FindAll(run).Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, default))
-            .OrderBy(stall => stall.Stage)];
-        if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old) return old;
+        RunStall[] ongoing = [.. RunStalls.FindAll(run)
+            .Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, default)).OrderBy(stall => stall.Stage)];
+        if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old)
+            return old;
         if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
         return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }

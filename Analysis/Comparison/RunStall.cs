@@ -48,7 +48,8 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     /// <summary>Execution may stop for a reason of its own while sealing waits for an earlier block.</summary>
     private Disruption? OfExecution => Stage is StalledStage.Execution
-        ? Disruption?.OfExecution?.FirstOrDefault(disruption => disruption.During.From <= Middle && !(disruption.During.Until < Middle))
+        ? Disruption?.OfExecution?.FirstOrDefault(
+            disruption => disruption.During.From <= Middle && !(disruption.During.Until < Middle))
         : null;
 
     private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);
@@ -114,6 +115,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     {
         if (Run.Clock is null || Simulated.From is not { } from) return OwnLength;
         double seconds = (RunClock.RealTime(Run, from + Simulated.Length) - Start!.Value).TotalSeconds;
-        return OwnLength with { Seconds = new CensoredValue(Math.Max(seconds, OwnLength.Seconds.Value), CensoringKind.AtLeast) };
+        return OwnLength with
+        { Seconds = new CensoredValue(Math.Max(seconds, OwnLength.Seconds.Value), CensoringKind.AtLeast) };
     }
 }

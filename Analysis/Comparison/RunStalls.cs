@@ -32,7 +32,8 @@ internal static class RunStalls
 
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
     public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) => FindAll(run)
-        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds && stall.IsPlanned == isPlanned)
+        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
+            && stall.IsPlanned == isPlanned)
         .Where(IsIndependent);
 
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
@@ -80,7 +81,8 @@ internal static class RunStalls
 
         // The record has the cause of a stall under one stage, and the others only share it.
         return stall.OwnDisruption is not null
-            || !FindAll(stall.Run).Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
+            || !FindAll(stall.Run)
+                .Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
     }
 
     private static RunStall[] Judged(Measurement run)

@@ -19,8 +19,8 @@ internal static class ScheduleSymptom
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
             ErrorSeconds = health.ScheduleErrorSeconds,
-            IsConsequence = moreSevere.Exists(symptom => symptom.Halted is StalledStage.Finalization || symptom.Kind is SymptomKind.Fork
-                || (error > 0 && symptom.Kind is SymptomKind.FinalizationStall)),
+            IsConsequence = moreSevere.Exists(symptom => symptom.Halted is StalledStage.Finalization
+                || symptom.Kind is SymptomKind.Fork || (error > 0 && symptom.Kind is SymptomKind.FinalizationStall)),
         };
     }
 

@@ -125,14 +125,15 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
             : Estimate.OfMean(runs, unit);
     }
 
-    private static CensoredValue? WorstOf(IReadOnlyList<CensoredValue> runs, PreferredDirection direction) => runs.Count == 0 ? null : direction switch
-    {
-        PreferredDirection.Neither => null,
-        PreferredDirection.Lower => runs.MaxBy(run => run.Value),
-        PreferredDirection.Higher => runs.MinBy(run => run.Value),
-        PreferredDirection.Zero => runs.MaxBy(run => Math.Abs(run.Value)),
-        _ => throw new InvalidOperationException($"{direction} has no worst"),
-    };
+    private static CensoredValue? WorstOf(IReadOnlyList<CensoredValue> runs, PreferredDirection direction) =>
+        runs.Count == 0 ? null : direction switch
+        {
+            PreferredDirection.Neither => null,
+            PreferredDirection.Lower => runs.MaxBy(run => run.Value),
+            PreferredDirection.Higher => runs.MinBy(run => run.Value),
+            PreferredDirection.Zero => runs.MaxBy(run => Math.Abs(run.Value)),
+            _ => throw new InvalidOperationException($"{direction} has no worst"),
+        };
 
     private static List<RunQuantile> MagnitudesOf(IReadOnlyList<CensoredValue> runs)
     {
@@ -186,8 +187,8 @@ internal static class StallGuard
     /// exempt, because a longer stall cannot improve it.
     /// </summary>
     public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, int longer) =>
-        (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1) && ConsensusObserver.Kind.Metrics.Contains(metric)
-        && metric != Recovery.Time && metric != Recovery.Overshoot
+        (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1)
+        && ConsensusObserver.Kind.Metrics.Contains(metric) && metric != Recovery.Time && metric != Recovery.Overshoot
             ? VerdictKind.Differs
             : verdict;
 }

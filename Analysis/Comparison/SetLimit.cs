@@ -69,9 +69,10 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
-    public Breach? FindBreach(string set, VariantRuns variant) => Check(set, variant) is { Verdict: not BoundVerdict.Met } check
-        ? new Breach(this, variant.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
-        : null;
+    public Breach? FindBreach(string set, VariantRuns variant) =>
+        Check(set, variant) is { Verdict: not BoundVerdict.Met } check
+            ? new Breach(this, variant.Condition, check.Estimate, IsSignificant: check.Verdict is BoundVerdict.Missed)
+            : null;
 
     /// <summary>The estimate that the limit is compared with; null if there is none.</summary>
     internal Estimate? EstimateOf(string set, VariantRuns variant) => Check(set, variant)?.Estimate;
@@ -83,7 +84,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
         if (Limit.Metric.IsWindowMetric || Check(set, variant) is not { } check) return null;
         if (Than is not null && check.Cause is UnknownCause.Untested) return null;
         CensoredValue[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()];
-        CensoredValue[] beyond = [.. all.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
+        CensoredValue[] beyond =
+            [.. all.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
         return beyond.Length == 0 ? null : new RareBreach(this, variant.Condition, beyond.Length, all.Length, beyond[0])
         {
             Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),

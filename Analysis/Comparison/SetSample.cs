@@ -92,7 +92,8 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
             : null;
     }
 
-    private double AtWorst(Measurement run, string metric, CensoredValue value) => value.Censoring is CensoringKind.None ? value.Value
+    private double AtWorst(Measurement run, string metric, CensoredValue value) => value.Censoring is CensoringKind.None
+        ? value.Value
         : ExposableNodes.Limited(value.Value, CensoredValues.AtWorst(run, metric, value), PlannedLimit(metric));
 
     private double MinCeiling(MetricDefinition metric)
@@ -125,7 +126,8 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
                 && (metric != WindowMetrics.Downtime.Name || run.WeightedRuns
                     .Select(weightedRun => weightedRun.Run.Digest)
                     .SequenceEqual(paired.Run.WeightedRuns.Select(weightedRun => weightedRun.Run.Digest)));
-            (CensoredValue ownValue, CensoredValue theirs) = isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            (CensoredValue ownValue, CensoredValue theirs) = isSame
+                ? (value.Value, paired.Value.Value) : (value, paired.Value);
             ownValue = EndlessQuantiles.Against(theirs, ownValue, run, metric);
             theirs = EndlessQuantiles.Against(ownValue, theirs, paired.Run, metric);
             pairs.Add(new Pair(ownValue, theirs, isSame)

@@ -70,5 +70,6 @@ internal static class SlowerNetworks
     }
 
     private static Estimate? Change(SetSample set, SetSample other, MetricDefinition metric) =>
-        Median.Compute([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)], metric.Unit);
+        Median.Compute([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)],
+            metric.Unit);
 }

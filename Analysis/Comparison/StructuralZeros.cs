@@ -53,7 +53,8 @@ internal sealed class StructuralZeros
     /// <param name="group">The image and state combination; null for all cases of the kind.</param>
     public static StructuralZero? Find(IReadOnlyList<RunSpec> runs, Role role, CaseKind? kind, CaseGroup? group) =>
         role is Role.Execution or Role.Verification && !runs.Any(run => run.MayDisputeLeaders)
-        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group)).Distinct().Take(2).ToArray() is [var zero]
+        && runs.Select(run => new StructuralZeros(run, role).Find(kind, group))
+            .Distinct().Take(2).ToArray() is [var zero]
             ? zero
             : null;
 
@@ -128,7 +129,8 @@ internal sealed class StructuralZeros
     private bool IsRewound => (upgrade.Operators.Restores is { } restores && Has(restores.Nodes))
         || upgrade.Acts.Any(act => act.ReplacesDisk && Has(act.Nodes));
 
-    private bool LosesDisk => run.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && Has(fault.Nodes));
+    private bool LosesDisk =>
+        run.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && Has(fault.Nodes));
 
     private bool Joins => run.Nodes.Index().Any(entry => entry.Item.FirstEpoch > 0 && IsInQuestion(entry.Index));
 

@@ -21,7 +21,8 @@ internal sealed partial record StudyComparison
         MetricComparison metric = new(share, [.. sets.Select(set => SetEstimate.Of(set, share))]);
         Differences[][] differences = Between(sets, metric, Criteria, Math.Max(1, sets.Length - 1));
         HypothesisFamily all = Joined([differences], decisive: 1);
-        Dictionary<string, HypothesisFamily> within = strategies.Distinct().ToDictionary(strategy => strategy, FamilyWithin);
+        Dictionary<string, HypothesisFamily> within = strategies.Distinct()
+            .ToDictionary(strategy => strategy, FamilyWithin);
         return Reserved([Judge(metric, differences, FamilyOf, Criteria)], Study, Groups, Criteria)[0];
 
         Measurement Counted(Measurement run) => run.Values.Count > 0 && counts.TryGetValue(run.Key, out RateCount count)

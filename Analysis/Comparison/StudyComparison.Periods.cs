@@ -22,7 +22,8 @@ internal sealed partial record StudyComparison
         StudyComparison[] alike = [.. studies.Where(comparison => comparison.Criteria.Decides.SequenceEqual(
             studies[0].Criteria.Decides))];
         MetricDefinition[] pooled =
-            [.. alike.SelectMany(comparison => comparison.Metrics).Where(metric => metric.IsPooled).Select(compared => compared.Metric)];
+            [.. alike.SelectMany(comparison => comparison.Metrics).Where(metric => metric.IsPooled)
+                .Select(compared => compared.Metric)];
         return [.. alike.SelectMany(comparison => comparison.Deciding, (_, compared) => compared.Metric)
             .Select(metric => pooled.Contains(metric) ? PeriodMetrics.In(metric.Name, Period.After) : metric)
             .Distinct()];
@@ -55,7 +56,8 @@ internal sealed partial record StudyComparison
             .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetEstimate.Of(set, metric))]))];
         if (added is []) return this;
 
-        ComparedMetric[] metrics = [.. Metrics.Select(compared => compared with { IsPooled = IsPooled(compared.Metric.Name) })];
+        ComparedMetric[] metrics =
+            [.. Metrics.Select(compared => compared with { IsPooled = IsPooled(compared.Metric.Name) })];
         Criteria criteria = choice.ExtendCriteria();
         Differences[][][] kept = [.. whole.Take(Decisive).Where((_, i) => !metrics[i].IsPooled)];
         Differences[][][] differences = [.. added.Select((metric, i) =>
@@ -68,7 +70,8 @@ internal sealed partial record StudyComparison
         judged = Reserved(judged, Study, Groups, criteria);
 
         ComparedMetric[] deciding =
-            [.. metrics[..Decisive].Select(metric => metric.IsPooled ? After(metric) : metric).Union(judged[..ranking.Length])];
+            [.. metrics[..Decisive].Select(metric => metric.IsPooled ? After(metric) : metric)
+                .Union(judged[..ranking.Length])];
         return this with
         {
             Metrics = [.. deciding, .. metrics.Where((metric, i) => i >= Decisive || metric.IsPooled),

@@ -26,7 +26,8 @@ internal sealed partial record StudyComparison
         {
             PairedVerdict reserved = Reserve(pair, metric, first, later);
             if (pair.Direction is not { } direction) return reserved;
-            if (pair.Verdict == direction.AsVerdict()) return reserved with { Direction = reserved.Verdict.AsDirection() };
+            if (pair.Verdict == direction.AsVerdict())
+                return reserved with { Direction = reserved.Verdict.AsDirection() };
             PairedVerdict anySize = Reserve(
                 pair with { Verdict = direction.AsVerdict() }, metric with { Margin = 0 }, first, later);
             return reserved with { Direction = anySize.Verdict.AsDirection() };
@@ -56,7 +57,8 @@ internal sealed partial record StudyComparison
     /// <summary>The verdict in the direction of the typical difference.</summary>
     private static VerdictKind Leaning(PairedVerdict pair, MetricDefinition metric)
     {
-        if (pair.Difference is null || metric.Criterion.IsHigherGood is not { } isHigherGood) return VerdictKind.Undecided;
+        if (pair.Difference is null || metric.Criterion.IsHigherGood is not { } isHigherGood)
+            return VerdictKind.Undecided;
         return pair.Difference.Value > 0 == isHigherGood ? VerdictKind.Better : VerdictKind.Worse;
     }
 

@@ -19,7 +19,8 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     public CensoredValue? MeanBeside { get; init; }
 
     /// <summary>Whether the verdict describes most runs only: rare outcomes may outweigh it in the mean.</summary>
-    public bool HoldsForMostRuns => !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Sample?.N ?? 0, IsMeanUnknown);
+    public bool HoldsForMostRuns =>
+        !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Sample?.N ?? 0, IsMeanUnknown);
 
     /// <summary>Whether censoring leaves the sign of a whole-run metric's mean difference unknown.</summary>
     internal bool IsMeanUnknown => !IsWindowMetric && Sample is { HasSign: false };
@@ -91,8 +92,8 @@ internal sealed record VariantComparison(string Condition, StudyComparison Judge
 /// <param name="Margin">The equivalence margin in the metric's unit; null for none.</param>
 /// <param name="Against">Entry i compares each later set with set i. Non-primary metrics have only entry 0, the
 /// baseline's.</param>
-internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criterion, double? Margin, SetEstimate Baseline,
-    IReadOnlyList<IReadOnlyList<PairedVerdict>> Against)
+internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criterion, double? Margin,
+    SetEstimate Baseline, IReadOnlyList<IReadOnlyList<PairedVerdict>> Against)
 {
     /// <summary>The verdict on each other set versus the baseline.</summary>
     public IReadOnlyList<PairedVerdict> Others => Against[0];
@@ -110,8 +111,8 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
         {
             VerdictKind.Worse => 1,
             VerdictKind.Better => -1,
-            VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided or VerdictKind.Identical or VerdictKind.Equivalent
-                or VerdictKind.Differs => 0,
+            VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided or VerdictKind.Identical
+                or VerdictKind.Equivalent or VerdictKind.Differs => 0,
             var verdict => throw new InvalidOperationException($"{verdict} has no order"),
         };
 
@@ -139,8 +140,8 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 /// <param name="MinSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
 /// metric.</param>
 /// <param name="Broken">For each set, the runs that forked, halted or stalled.</param>
-internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int Decisive, int Claims,
-    int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
+internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int Decisive,
+    int Claims, int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
     private static readonly ListIndex<SetSample, string> ByName = new(group => group.Name);
 
@@ -264,7 +265,8 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
            from set in metric.Others.Concat(IsUpgrade ? OfLeader(metric) : [])
            where set is { CannotDiffer: false, IsCostOfChange: false, IsDiluted: false }
            where !set.IsAtMargin(metric.Margin)
-           where set.Verdict is VerdictKind.Undecided || (set.HoldsForMostRuns && set.Sample!.N < SequentialTest.MinForMean)
+           where set.Verdict is VerdictKind.Undecided
+               || (set.HoldsForMostRuns && set.Sample!.N < SequentialTest.MinForMean)
                || (set.Verdict is VerdictKind.Identical && Study.Seeds < SequentialTest.MinForMean
                    && !(set.IsWindowMetric && !set.Difference!.HasSpread))
            where !(metric.Metric == WindowMetrics.Halted && Decisive > 1
@@ -305,7 +307,8 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         IReadOnlyList<PairedVerdict> open = Open;
         if (open.Count == 0 || Study.Seeds >= max) return null;
         // Early estimates are rough, so each round at most doubles the seeds.
-        int likely = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical ? SequentialTest.MinForMean
+        int likely = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical
+            ? SequentialTest.MinForMean
             : set.SeedsNeeded ?? SeedsNeeded.Max);
         return Math.Clamp(likely, Study.Seeds + 1, Math.Min(max, Math.Max(MinSeeds, 2 * Study.Seeds)));
     }
@@ -331,11 +334,13 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         Judge(metric, differences, (_, _) => family, criteria);
 
     private static ComparedMetric Judge(
-        MetricComparison metric, Differences[][] differences, Func<int, int, HypothesisFamily> familyOf, Criteria criteria)
+        MetricComparison metric, Differences[][] differences,
+        Func<int, int, HypothesisFamily> familyOf, Criteria criteria)
     {
         Criterion criterion = criteria.Get(metric.Metric);
         double? margin = criteria.MarginOf(metric);
-        return new ComparedMetric(metric.Metric, criterion, margin, metric.Sets[0], [.. differences.Select((others, i) =>
+        return new ComparedMetric(metric.Metric, criterion, margin,
+            metric.Sets[0], [.. differences.Select((others, i) =>
             others.Select((pairs, k) => Judge(i, i + 1 + k, pairs)).ToArray())])
         { IsPrimary = criteria.IsPrimary(metric.Metric.Name) };
 
@@ -353,7 +358,8 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
                 MeanBeside = pairs.Typical is { } typical ? SetEstimate.Beside(typical, pairs.Sample!, margin) : null,
                 IsWindowMetric = pairs.IsWindowMetric,
                 AtWorst = family.LeadAtWorst(pairs),
-                Direction = verdict is VerdictKind.Undecided or VerdictKind.Equivalent ? family.DirectionOf(pairs, criterion)
+                Direction = verdict is VerdictKind.Undecided or VerdictKind.Equivalent
+                    ? family.DirectionOf(pairs, criterion)
                     : verdict.AsDirection(),
                 IsUnpaired = !criteria.ArePaired(set.Set, against.Set),
             };

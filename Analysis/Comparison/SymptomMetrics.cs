@@ -74,7 +74,8 @@ internal static class SymptomMetrics
         if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
         if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
-        return Symptoms.Detect(run).FirstOrDefault(runSymptom => OfWindow[metric.Name].Contains(runSymptom.Kind)) is { } symptom
+        return Symptoms.Detect(run)
+            .FirstOrDefault(runSymptom => OfWindow[metric.Name].Contains(runSymptom.Kind)) is { } symptom
             ? Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1)
             : null;
     }

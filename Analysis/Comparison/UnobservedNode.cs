@@ -42,7 +42,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (next is null) return false;
         bool isBehind = window.LastHeight is { } last ? next.StateHeight < last : next.Group?.IsStateOld is true;
-        return isBehind && run.Divergence!.Cases.Any(nodeCase => Matches(nodeCase.Node, next.Node) && nodeCase.BeganAt > window.LastEntry
+        return isBehind && run.Divergence!.Cases.Any(nodeCase => Matches(nodeCase.Node, next.Node)
+            && nodeCase.BeganAt > window.LastEntry
             && Absences.IsAwaited(run, plan, window, nodeCase, nodeCase.ObservedAt ?? nodeCase.BeganAt));
     }
 
@@ -62,9 +63,11 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         if (run.Divergence is not { } log) yield break;
         var rule = ExposureRule.Of(plan);
         foreach (DivergenceCase start in log.Cases.Where(nodeCase =>
-            nodeCase is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false } && rule.Replays(nodeCase)))
+            nodeCase is { Exposure.Until: null, EndedAt: null, Idle: null, WasDiverged: false }
+                && rule.Replays(nodeCase)))
         {
-            bool isRunning = run.Starts.Any(candidate => Matches(candidate.Node, start.Node) && candidate.EndedBy is null);
+            bool isRunning =
+                run.Starts.Any(candidate => Matches(candidate.Node, start.Node) && candidate.EndedBy is null);
             if (isRunning && Absences.Before(run, start) is var (since, cause))
                 yield return new AwaitedNode(Absences.IndexOf(plan, start), since, cause, start.BeganAt);
         }
@@ -74,7 +77,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (run.Divergence is not { } log) return null;
         if (absence.Start < end)
-            return log.Cases.LastOrDefault(nodeCase => Matches(nodeCase.Node, node.Name) && nodeCase.BeganAt == absence.Start);
+            return log.Cases.LastOrDefault(nodeCase => Matches(nodeCase.Node, node.Name)
+                && nodeCase.BeganAt == absence.Start);
         return log.NextStarts.FirstOrDefault(nodeCase => Matches(nodeCase.Node, node.Name)) is { } next
             ? next with { BeganAt = absence.Start }
             : null;
@@ -84,7 +88,8 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         Measurement run, RunSpec plan, DivergenceWindow window, int node, DivergenceCase? start)
     {
         if (run.Divergence is not { } log || !CanDiverge(plan, plan.Nodes[node].Role)) return false;
-        if (log.Cases.Any(nodeCase => nodeCase.Divergence is not null && Matches(nodeCase.Node, plan.Nodes[node].Name))) return false;
+        if (log.Cases.Any(nodeCase => nodeCase.Divergence is not null && Matches(nodeCase.Node, plan.Nodes[node].Name)))
+            return false;
         bool losesDisk =
             plan.NodeFaults.Any(fault => fault.Effect.Loses is DiskLoss.Everything && fault.Nodes.Contains(node));
         if (start is null || losesDisk) return true;

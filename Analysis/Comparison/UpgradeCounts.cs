@@ -10,14 +10,16 @@ internal static class UpgradeCounts
     /// <summary>A run's count and its worst case; null if it has no meaning under the run's plan.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
     /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
-    public static (CensoredValue Value, double Worst)? Count(CountedRun run, MetricDefinition metric, int nodes, bool isZero)
+    public static (CensoredValue Value, double Worst)? Count(CountedRun run,
+        MetricDefinition metric, int nodes, bool isZero)
     {
         if (nodes == 0 || (metric == ExposureMetrics.Starts && !run.Rule.EndsByItself)) return null;
         int count = metric == ExposureMetrics.Starts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
         int unobserved = run.UnobservedOf(Role.Execution);
         bool isFinal = isZero || (metric == ExposureMetrics.Diverged && count == nodes);
         if (isFinal || (!run.IsCutShort && unobserved == 0)) return (count, count);
-        return (new CensoredValue(count, CensoringKind.AtLeast), run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
+        return (new CensoredValue(count, CensoringKind.AtLeast),
+            run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
     }
 
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>

@@ -35,6 +35,7 @@ internal static class UplinkOverload
         };
 
         MetricValue[] Censor(IEnumerable<MetricValue> values) =>
-            [.. values.Select(value => Understates(run, value.Name) ? value with { Censoring = CensoringKind.AtLeast } : value)];
+            [.. values.Select(value => Understates(run, value.Name)
+                ? value with { Censoring = CensoringKind.AtLeast } : value)];
     }
 }

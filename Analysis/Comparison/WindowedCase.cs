@@ -115,11 +115,14 @@ internal sealed record WindowedCase(
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         HashSet<string> stuck = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
-        foreach (DivergenceCase nodeCase in run.Divergence!.Cases.Concat(unfinished.Where(candidate => candidate.BeganAt >= timeline.End)))
+        foreach (DivergenceCase nodeCase in
+            run.Divergence!.Cases.Concat(unfinished.Where(candidate => candidate.BeganAt >= timeline.End)))
         {
             bool isUnfinished = unfinished.Contains(nodeCase);
-            bool isAwaited = nodeCase.BeganAt > window.LastEntry && plan is not null && Absences.IsAwaited(run, plan, window,
-                nodeCase, nodeCase.ObservedAt ?? (isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt));
+            bool isAwaited = nodeCase.BeganAt > window.LastEntry && plan is not null
+                && Absences.IsAwaited(run, plan, window,
+                nodeCase,
+                nodeCase.ObservedAt ?? (isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt));
             bool hasDiverged = HasDiverged(nodeCase, isAwaited);
             CaseOutcome outcome = IsOutside(nodeCase, isAwaited) ? CaseOutcome.OutsideWindow
                 : isUnfinished ? CaseOutcome.Censored
@@ -137,7 +140,8 @@ internal sealed record WindowedCase(
             && (hasDiverged || (time.From <= followedUntil(nodeCase.Node) && !(time.Until < window.From)));
 
         bool IsStuck(DivergenceCase nodeCase) => nodeCase.IsStuck
-            && (nodeCase.Idle?.From <= followedUntil(nodeCase.Node) || (nodeCase.ObservedAt is null && !window.Precedes(nodeCase)));
+            && (nodeCase.Idle?.From <= followedUntil(nodeCase.Node)
+                || (nodeCase.ObservedAt is null && !window.Precedes(nodeCase)));
 
         bool HasDiverged(DivergenceCase nodeCase, bool isAwaited)
         {
@@ -152,7 +156,8 @@ internal sealed record WindowedCase(
         // Restarts, restores and copies count only if enough of the window remains to observe them. Other late cases,
         // such as upgrades, are censored instead.
         bool IsOutside(DivergenceCase nodeCase, bool isAwaited) => !isAwaited
-            && (nodeCase.BeganAt < window.From || window.Precedes(nodeCase) || (IsLate(nodeCase) && nodeCase.Kind.Traits().Recurs));
+            && (nodeCase.BeganAt < window.From || window.Precedes(nodeCase)
+                || (IsLate(nodeCase) && nodeCase.Kind.Traits().Recurs));
 
         CaseOutcome OutcomeOf(DivergenceCase nodeCase, bool hasDiverged, bool isAwaited)
         {

@@ -39,8 +39,8 @@ internal sealed class IdleRecorder
     }
 
     /// <summary>
-    /// Handles a node's notice. Call it after updating the node's cases, and before <see cref="ObservedState"/> records its new
-    /// image.
+    /// Handles a node's notice. Call it after updating the node's cases, and before <see cref="ObservedState"/> records
+    /// its new image.
     /// </summary>
     public void On(int node, Notice notice, SimTime at)
     {

@@ -198,5 +198,6 @@ internal sealed class UnplannedRuleChange : IOutcome
 
     public long Count { get; private set; }
 
-    public void End(ObservedState state, SimTime at) => Count = state.Specification.Network?.FirstSealedChange is null ? 0 : 1;
+    public void End(ObservedState state, SimTime at) =>
+        Count = state.Specification.Network?.FirstSealedChange is null ? 0 : 1;
 }

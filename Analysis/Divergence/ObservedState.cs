@@ -62,7 +62,8 @@ internal sealed class ObservedState
 
     /// <summary>How many of the <see cref="Changes"/> have activated.</summary>
     internal int Activations =>
-        specification.Changes.Count(change => ProgressOf(change).Passed is not null && specification.IsActivation(change));
+        specification.Changes.Count(change => ProgressOf(change).Passed is not null
+            && specification.IsActivation(change));
 
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; } = [];

@@ -25,7 +25,8 @@ internal sealed class RejectedLeaders
     {
         (finalized[(block.View, block.Proposer)], highest) = (block.Height, block.View);
         int[] rejecting =
-            [.. open.Where(entry => (entry.View, entry.Proposer) == (block.View, block.Proposer)).Select(entry => entry.Node)];
+            [.. open.Where(entry => (entry.View, entry.Proposer) == (block.View, block.Proposer))
+                .Select(entry => entry.Node)];
         open.RemoveAll(entry => entry.View <= block.View);
         return rejecting;
     }

@@ -9,7 +9,8 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
 {
     private readonly List<PhaseStart> phases = [];
     private readonly HashSet<(ulong Epoch, EpochPhase Before, EpochPhase After)> seen = [];
-    private readonly List<WavePeriod> waves = [.. rollouts.Select((rollout, i) => new WavePeriod(i, 0, rollout.From, null))];
+    private readonly List<WavePeriod> waves =
+        [.. rollouts.Select((rollout, i) => new WavePeriod(i, 0, rollout.From, null))];
 
     public IReadOnlyList<PhaseStart> Phases => [.. phases];
 

@@ -18,5 +18,6 @@ internal sealed record BiasedMetrics(HashSet<string> Unmeasured, HashSet<string>
     /// <summary>A value as a lower bound, if it is understated.</summary>
     /// <remarks>A run's own values stay exact, as their censoring also tells whether a stall outlasted it.</remarks>
     public CensoredValue Censor(string metric, CensoredValue value) =>
-        value.Censoring is CensoringKind.None && Understates(metric, value.Value) ? value with { Censoring = CensoringKind.AtLeast } : value;
+        value.Censoring is CensoringKind.None && Understates(metric, value.Value)
+            ? value with { Censoring = CensoringKind.AtLeast } : value;
 }

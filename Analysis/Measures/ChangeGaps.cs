@@ -17,7 +17,8 @@ internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
         return gaps is (0, 0, 0) ? null : gaps;
 
         int Nodes(ConfigOutcome outcome) => timeline.Events
-            .Where(entry => entry.Kind is TimelineEventKind.ConfigSet && RecordedTimeline.ConfigOf(entry).Outcome == outcome)
+            .Where(entry => entry.Kind is TimelineEventKind.ConfigSet
+                && RecordedTimeline.ConfigOf(entry).Outcome == outcome)
             .DistinctBy(entry => entry.Node).Count();
     }
 }

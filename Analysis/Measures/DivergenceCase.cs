@@ -111,8 +111,8 @@ internal sealed record DivergenceLog(
     internal IReadOnlyList<DivergenceCase> NextStarts { get; init; } = [];
 
     /// <summary>Distinct nodes that diverged at any time.</summary>
-    public int DivergedNodes => Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node)
-        .Distinct().Count();
+    public int DivergedNodes => Cases.Where(nodeCase => nodeCase.Divergence is not null)
+        .Select(nodeCase => nodeCase.Node).Distinct().Count();
 }
 
 /// <summary>When the first node saw an epoch enter a phase.</summary>

@@ -102,16 +102,19 @@ internal enum PreferredDirection
 internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, string Why)
 {
     /// <summary>The criterion for failure counts: every occurrence matters.</summary>
-    public static readonly Criterion NoneIsBest = Absolute(PreferredDirection.Lower, 0.01, "one case in 100 runs matters");
+    public static readonly Criterion NoneIsBest =
+        Absolute(PreferredDirection.Lower, 0.01, "one case in 100 runs matters");
 
     /// <summary>The criterion for counts of neutral events.</summary>
     public static readonly Criterion HowOften = Relative(PreferredDirection.Neither, 0.05, MarginReasons.Chosen);
 
     /// <summary>A criterion whose margin is relative to the baseline.</summary>
-    public static Criterion Relative(PreferredDirection direction, double share, string why) => new(direction, new Margin(share, true), why);
+    public static Criterion Relative(PreferredDirection direction, double share, string why) =>
+        new(direction, new Margin(share, true), why);
 
     /// <summary>A criterion whose margin is in the metric's unit.</summary>
-    public static Criterion Absolute(PreferredDirection direction, double width, string why) => new(direction, new Margin(width, false), why);
+    public static Criterion Absolute(PreferredDirection direction, double width, string why) =>
+        new(direction, new Margin(width, false), why);
 
     public string Direction => Preferred switch
     {
@@ -123,7 +126,8 @@ internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, st
     };
 
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
-    public CensoredValue Compared(CensoredValue value) => Preferred == PreferredDirection.Zero ? value.Magnitude : value;
+    public CensoredValue Compared(CensoredValue value) =>
+        Preferred == PreferredDirection.Zero ? value.Magnitude : value;
 
     /// <summary>
     /// The kind of bound to report when a metric's true value may be worse than measured: a lower bound if lower is

@@ -84,13 +84,15 @@ internal sealed class PeriodSums
         if (submitted == 0) return null;
         LatencySum reached = measure is ChangeMeasure.TransactionSeal ? sealedTransactions : finalTransactions;
         if (reached.Mean is not { } mean)
-            return new CensoredValue((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds, CensoringKind.AtLeast);
+            return new CensoredValue((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds,
+                CensoringKind.AtLeast);
 
         // The mean omits transactions that queue up or are lost. By chance, the counts differ by those in flight
         // at either end of the period: two Poisson numbers, of whose difference three standard deviations are allowed.
         double inFlight = submitted * usual / Length;
         double byChance = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
-        return new CensoredValue(mean, submitted - reached.Count > byChance ? CensoringKind.AtLeast : CensoringKind.None);
+        return new CensoredValue(mean, submitted - reached.Count > byChance
+            ? CensoringKind.AtLeast : CensoringKind.None);
     }
 
     private static SimTime? LastTimedBefore(IReadOnlyList<PerformanceBin> bins, int index)

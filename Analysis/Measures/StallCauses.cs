@@ -70,7 +70,8 @@ internal static class StallCauses
     private static CauseRow WithFaults(CauseRow row, FaultKinds faults)
     {
         if (faults is FaultKinds.None) return row;
-        string names = string.Join(" and ", FaultNames.Where(name => faults.HasFlag(name.Kind)).Select(faultName => faultName.Name));
+        string names = string.Join(" and ",
+            FaultNames.Where(name => faults.HasFlag(name.Kind)).Select(faultName => faultName.Name));
         return row with { Name = $"{row.Name} with {names}", Reason = $"{row.Reason} in a network with {names}" };
     }
 

@@ -54,7 +54,8 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
     public void Report(MetricSheet sheet)
     {
         Tally[] online =
-            [.. nodes.Where((tally, node) => tally.HasStarted && !tally.WasOffline && checkedNodes.IsHonest(new NodeId(node)))];
+            [.. nodes.Where((tally, node) => tally.HasStarted && !tally.WasOffline
+                && checkedNodes.IsHonest(new NodeId(node)))];
         (int blocks, double drawn) = (online.Sum(tally => tally.Blocks), online.Sum(tally => tally.Drawn));
         if (blocks == 0 || drawn < MinViews * online.Length) return;
         (double kept, double weight) = (online.Sum(tally => tally.Kept) / drawn, online.Sum(tally => tally.Weight));

@@ -26,13 +26,15 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             .. TooFew(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
             .. TooFew(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
         ];
-        OperatorWait[] named = [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(Named).OfType<OperatorWait>()];
+        OperatorWait[] named =
+            [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(Named).OfType<OperatorWait>()];
         waits.AddRange(named);
         waits.AddRange([.. from lost in disruptions
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
             let wait = Named(lost)
             where wait is { } ownWait && stalls.Any(stall => Spans(stall, ownWait))
-                && !waits.Exists(other => other.Stage is StalledStage.Execution && other.During.Overlaps(ownWait.During))
+                && !waits.Exists(other => other.Stage is StalledStage.Execution
+                    && other.During.Overlaps(ownWait.During))
             select wait!.Value with { Stage = StalledStage.Execution }]);
         return [.. waits, .. BackOffs(waits)];
 
@@ -66,7 +68,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod[] periods =
             [.. offline.All.Concat(offline.ShortenedLoadings).Where(period => Counts(spec.Nodes[period.Node]))];
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
-            .SelectMany(offlinePeriod => ((SimTime At, bool, OfflinePeriod)[])[(offlinePeriod.From, true, offlinePeriod), (EndOf(offlinePeriod), false, offlinePeriod)])
+            .SelectMany(offlinePeriod => ((SimTime At, bool, OfflinePeriod)[])[(offlinePeriod.From, true,
+                offlinePeriod), (EndOf(offlinePeriod), false, offlinePeriod)])
             .OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
@@ -82,10 +85,12 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod Decisive(OfflinePeriod ending, SimTime from)
         {
             if (ending.Kind is not WaitKind.Outage) return ending;
-            ulong inOutage = periods.Where(period => period.Kind is WaitKind.Outage && period.From <= from && from < EndOf(period))
+            ulong inOutage = periods
+                .Where(period => period.Kind is WaitKind.Outage && period.From <= from && from < EndOf(period))
                 .Aggregate(0UL, (sum, period) => sum + weightOf(spec.Nodes[period.Node]));
             if (total - inOutage < min) return ending;
-            return periods.Where(period => period.Kind is not WaitKind.Outage && period.From <= from && period.Until > ending.Until)
+            return periods.Where(period => period.Kind is not WaitKind.Outage
+                && period.From <= from && period.Until > ending.Until)
                 .MinBy(period => period.Until) ?? ending;
         }
     }
@@ -106,8 +111,10 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
         OfflinePeriod[] back = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
             .OrderBy(EndOf)];
-        if ((back.FirstOrDefault(period => !(period.Until < cleared)) ?? back.LastOrDefault()) is not { } last) return null;
-        SimTime since = periods.Select(period => period.From).Where(from => from <= stall.SeenAt).Append(last.From).Max();
+        if ((back.FirstOrDefault(period => !(period.Until < cleared)) ?? back.LastOrDefault()) is not { } last)
+            return null;
+        SimTime since = periods.Select(period => period.From).Where(from => from <= stall.SeenAt)
+            .Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
         bool isOfExecution = stall.Stage is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
         return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);

@@ -39,7 +39,8 @@ internal sealed class BurstRecovery(Workload workload)
     public CensoredValue? Longest(SimTime runEnd)
     {
         Reach(runEnd);
-        if (burstEnd is { } end && end != SimTime.Never) return new CensoredValue(LongestWith(end), CensoringKind.AtLeast);
+        if (burstEnd is { } end && end != SimTime.Never)
+            return new CensoredValue(LongestWith(end), CensoringKind.AtLeast);
         return longest;
     }
 

@@ -60,7 +60,8 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
     /// <param name="parameters">When the parameters of consensus nodes changed.</param>
     public LatencyAroundChange? Course(Measurement run, IReadOnlyList<SimTime> parameters, SimTime end)
     {
-        IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(change => change.PassedAt).OfType<SimTime>();
+        IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(change => change.PassedAt)
+            .OfType<SimTime>();
         Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];
         if (all is []) return null;
         return new ChangeSummary(run, performance.Bins, end).Summarize(all, parameters is [.., var last] ? last : null);

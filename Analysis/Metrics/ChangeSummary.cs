@@ -26,13 +26,14 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         RunPeriod[] joined = Joined(steps);
         ChangePhases phases = Phases(joined[0].From, joined[^1].Until);
         PeriodSums whole = Sums(new RunPeriod(0, last));
-        ChangeMeasure[] measures = [.. Enum.GetValues<ChangeMeasure>().Where(measure => whole.Mean(measure) is not null)];
+        ChangeMeasure[] measures =
+            [.. Enum.GetValues<ChangeMeasure>().Where(measure => whole.Mean(measure) is not null)];
         PeriodSums[] sliding = phases.During is not { } during ? []
             : PeriodSums.Sliding(bins, (int)during.From / Width, (int)(phases.After?.From ?? last) / Width);
         List<MeasureCurve> curves = [.. Curves(measures)];
         if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
-        return new LatencyAroundChange(joined, phases, [.. measures.Select(measure => Values(measure, phases, sliding))],
-            PointSeconds, curves)
+        return new LatencyAroundChange(joined, phases,
+            [.. measures.Select(measure => Values(measure, phases, sliding))], PointSeconds, curves)
         { ParametersChangedAt = parametersChangedAt?.TotalSeconds };
     }
 
@@ -78,7 +79,8 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
-        CensoringKind censoring = Mean(measure, phases.During! with { Until = last }, usual)?.Censoring ?? mean.Censoring;
+        CensoringKind censoring = Mean(measure, phases.During! with { Until = last }, usual)?.Censoring
+            ?? mean.Censoring;
         return new PhaseValues(measure, before, during, new CensoredValue(peak, censoring), after);
     }
 

@@ -105,7 +105,8 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         SimTime until = IsUnfinalized(at) ? finalizedAt : at;
         if (waiting[cluster] is ({ } since, var later) && since + Threshold <= until
             && (until < since + EndedOutages.Shortest || later + Threshold <= until))
-            stalls.Add(new Stall(StalledStage.Collection, since, until - since, IsOpen: censoring is not CensoringKind.None));
+            stalls.Add(
+                new Stall(StalledStage.Collection, since, until - since, IsOpen: censoring is not CensoringKind.None));
         waiting[cluster] = default;
     }
 }

@@ -29,7 +29,8 @@ internal sealed class ControllerRecorder
         hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
         {
-            hasOwnRule[node] = checkedNodes.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
+            hasOwnRule[node] =
+                checkedNodes.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
             configs[node] = checkedNodes.ParametersOf(new NodeId(node)).CruiseControl;
             // A node that is down from the start never reports a stop.
             SetOffline(node, committee.Contains(node) && checkedNodes.Spec.NodeFaults.Any(fault =>

@@ -17,7 +17,8 @@ internal sealed class CrashWatch(RunSpec spec)
     public IEnumerable<NodeCrashes> Summarize(Measurement run, bool hasStalls)
     {
         bool hasStopped = hasStalls || run.Halted is not null || run.UnsealedSince is not null
-            || run.Disruptions!.Any(disruption => disruption.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);
+            || run.Disruptions!
+                .Any(disruption => disruption.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);
         return counts.Where(count => count.Key.Cause is not null || !hasStopped)
             .GroupBy(count => (count.Key.Node, Cause: count.Key.Cause ?? CrashCause.OtherError), count => count.Value)
             .Select(same => new NodeCrashes(spec.Nodes[same.Key.Node].Name, same.Key.Cause, same.Sum()));

@@ -12,9 +12,11 @@ internal sealed class CurveRecorder(LatencyKind kind)
     private int used;
 
     public WaitCurve Curve => new(kind, (int)(width / SimDuration.NanosecondsPerSecond),
-        [.. points.Take(used).Select(point => (point.Sum / point.Weight, point.Weight > 0 ? point.Longest : double.NaN))])
+        [.. points.Take(used)
+            .Select(point => (point.Sum / point.Weight, point.Weight > 0 ? point.Longest : double.NaN))])
     {
-        Unfinished = [.. points.Take(used).Select(point => point.Open > 0 ? point.Open / (point.Open + point.Weight) : 0)],
+        Unfinished =
+            [.. points.Take(used).Select(point => point.Open > 0 ? point.Open / (point.Open + point.Weight) : 0)],
     };
 
     public void Add(SimTime began, SimDuration took, bool isOpen) =>

@@ -28,6 +28,7 @@ internal static class ExposureMetrics
         : metric;
 
     private static MetricDefinition Count(string name, string unit, string label, string meaning) =>
-        WindowMetrics.Get(name, unit, label, meaning, Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
+        WindowMetrics.Get(name, unit, label, meaning,
+            Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
         { Decimals = 2 };
 }

@@ -72,7 +72,8 @@ internal sealed class FateObserver : IMeter
         // A node that a fault holds offline is not due, and so hides no longer time.
         bool isOpen = returns.Any(entry => entry.Fate.CatchUp is null
             && (entry.Fate.BackAt is not null || !selection.IsHeldOffline(entry.Node, end)));
-        sheet.Put(CatchUpTime, new CensoredValue(longest.TotalSeconds, isOpen ? CensoringKind.AtLeast : CensoringKind.None));
+        sheet.Put(CatchUpTime,
+            new CensoredValue(longest.TotalSeconds, isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     /// <summary>The fates of a finished run, by node.</summary>
@@ -164,8 +165,8 @@ internal sealed class FateObserver : IMeter
 
         // Some random event is under way whenever a run ends. That says something only if it is overdue.
         SimDuration usual = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
-        return all.Where(entry => !entry.Fate.IsRandom || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind
-            || end - entry.Fate.BackAt > usual);
+        return all.Where(entry => !entry.Fate.IsRandom
+            || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind || end - entry.Fate.BackAt > usual);
     }
 
     /// <summary>Null if the event came to nothing, or the node's departure says all.</summary>

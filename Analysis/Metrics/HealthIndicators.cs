@@ -35,7 +35,8 @@ internal static class HealthIndicators
     /// </summary>
     private static CensoredValue? FallbackOf(Measurement run)
     {
-        Disruption[] periods = [.. (run.Disruptions ?? []).Where(disruption => disruption.Stage is StalledStage.Epochs)];
+        Disruption[] periods =
+            [.. (run.Disruptions ?? []).Where(disruption => disruption.Stage is StalledStage.Epochs)];
         return periods.Length == 0 ? null : new CensoredValue(periods.Sum(disruption => disruption.Held.TotalSeconds),
             periods.Any(disruption => disruption.During.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }

@@ -177,7 +177,8 @@ internal sealed class HealthObserver : IMeter
     private static IEnumerable<OperatorWait> Relevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
         waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
-                || disruptions.Any(disruption => disruption.Stage is not StalledStage.Epochs && wait.BearsOn(disruption.Stage, disruption.During)))
+                || disruptions.Any(disruption => disruption.Stage is not StalledStage.Epochs
+                    && wait.BearsOn(disruption.Stage, disruption.During)))
             .GroupBy(wait => (wait.Stage, wait.Effect))
             .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxKept))
             .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
@@ -187,7 +188,8 @@ internal sealed class HealthObserver : IMeter
         from stall in all
         where stall is { Stage: StalledStage.Sealing, IsOpen: false }
         let unfinalized = all.Where(other => other.Stage is StalledStage.Finalization
-            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During)).Sum(candidate => candidate.Length.Nanoseconds)
+            && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During))
+                .Sum(candidate => candidate.Length.Nanoseconds)
         let isKeptUp = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
         let drained = isKeptUp ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
         where stall.Length - new SimDuration(unfinalized) - drained >= EndedOutages.Shortest

@@ -82,7 +82,8 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
     private Gaps? Before(SimTime end, SimTime since) =>
         samples.LastOrDefault(gaps => since <= gaps.At && gaps.At + Period <= end)
-            ?? samples.FirstOrDefault(gaps => since <= gaps.At && gaps.At + Interval <= end && since + Threshold <= end);
+            ?? samples.FirstOrDefault(gaps => since <= gaps.At && gaps.At + Interval <= end
+                && since + Threshold <= end);
 
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
     private SimTime WorksSince(int node, SimTime end)

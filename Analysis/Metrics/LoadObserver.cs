@@ -86,7 +86,8 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
             load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(InRun));
         return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lags, steps)
         {
-            PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds).DefaultIfEmpty().Max(),
+            PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds)
+                .DefaultIfEmpty().Max(),
         };
 
         Outage InRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));

@@ -10,7 +10,12 @@ internal sealed class LossMetrics(TransactionAccount account)
         "Transactions that expired before they reached a finalized block, or were refused because their reference "
         + "block was too old, over the whole run. One that a full pool dropped counts only once it has expired.",
         Criterion.Absolute(PreferredDirection.Lower, 1, "one transaction"), CensoringPolicy.UpToTheEnd, 0)
-    { IsHiddenIfUnmeasured = true, IsTrouble = true, Headline = "expired transactions", Needs = Requirement.Transactions };
+    {
+        IsHiddenIfUnmeasured = true,
+        IsTrouble = true,
+        Headline = "expired transactions",
+        Needs = Requirement.Transactions
+    };
 
     public static readonly MetricDefinition Dropped = new("tx-dropped", "transactions",
         "Transactions that [full pools dropped](../load.md#lost-transactions) (`tx-limit` or `guarantee-limit`), and "
@@ -21,7 +26,8 @@ internal sealed class LossMetrics(TransactionAccount account)
     public static readonly MetricDefinition Lost = new("tx-lost", "share",
         "Share of all transactions of the run that were [refused or lost](../load.md#lost-transactions). A lost one is "
         + "in no finalized block, and has expired, or no node holds a copy.",
-        Criterion.Absolute(PreferredDirection.Lower, 0.001, "one transaction in a thousand"), CensoringPolicy.UpToTheEnd, 4)
+        Criterion.Absolute(PreferredDirection.Lower, 0.001, "one transaction in a thousand"),
+        CensoringPolicy.UpToTheEnd, 4)
     { IsHiddenIfUnmeasured = true, Label = "refused or lost share", Needs = Requirement.Transactions };
 
     private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];

@@ -81,7 +81,8 @@ internal sealed class OfflineNodes(RunSpec spec)
                 if (started.Reload is not StateReload.None) status.Reloads = (at, started.Reload);
                 if (started.Reload is not StateReload.NewDisk || !ShortensLoading(node)) break;
                 SimTime latest = at + spec.LongestLoad(ulong.MaxValue, StateReload.NewDisk);
-                status.Loading = new OfflinePeriod(node, at, StopCause.Plan) { Kind = WaitKind.Loading, Until = latest };
+                status.Loading = new OfflinePeriod(node, at, StopCause.Plan)
+                { Kind = WaitKind.Loading, Until = latest };
                 loadings.Add(status.Loading);
                 break;
             case Notice.Installed:

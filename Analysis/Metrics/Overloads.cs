@@ -17,7 +17,8 @@ internal static class Overloads
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
         (Outage During, LoadedStage First)[] stalls =
         [
-            .. disruptions.Where(disruption => disruption.Stage is not StalledStage.Collection && IsIndependent(disruption))
+            .. disruptions
+                .Where(disruption => disruption.Stage is not StalledStage.Collection && IsIndependent(disruption))
                 .Select(disruption => (disruption.During, FirstHeldUp(disruption))),
             .. Uncollected(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
         ];
@@ -26,7 +27,8 @@ internal static class Overloads
         Outage[] throttling =
         [
             .. throttled.Select(growth => growth.Overload.During),
-            .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle).Select(disruption => disruption.During),
+            .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle)
+                .Select(disruption => disruption.During),
         ];
         BacklogGrowth[] counted = [.. growths.Where(growth =>
             IsLarge(growth, run, StallsOf(growth.Overload.Stage).Concat(Upstream(growth.Overload, growths))))];
@@ -59,7 +61,8 @@ internal static class Overloads
         var blockers = disruptions.Where(disruption => disruption.Stage is StalledStage.Collection)
             .ToLookup(IsIndependent, disruption => disruption.During);
         var periods = measured
-            .Where(stall => stall.Stage is StalledStage.Collection && !blockers[false].Any(outage => stall.Overlaps(outage)))
+            .Where(stall => stall.Stage is StalledStage.Collection
+                && !blockers[false].Any(outage => stall.Overlaps(outage)))
             .Select(stall => stall.During!.Value).Concat(blockers[true]);
         // A cluster that never resumes must not hide the work that another one releases.
         return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);

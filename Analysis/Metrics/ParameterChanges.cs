@@ -9,7 +9,8 @@ internal sealed class ParameterChanges(RunSpec spec)
 {
     private readonly Parameters?[] flags = new Parameters?[spec.Nodes.Count];
     private readonly int?[] agreed = new int?[spec.Nodes.Count];
-    private readonly List<ConsensusRules> inactive = [.. spec.RulesByImage.Where(rules => rules.Activation is not null)];
+    private readonly List<ConsensusRules> inactive =
+        [.. spec.RulesByImage.Where(rules => rules.Activation is not null)];
     private readonly NodeSettings settings = new(spec);
     private int? newestAgreed;
 

@@ -26,7 +26,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// </summary>
     private SimTime? RepairedAt => run.Disruptions?
         .Where(disruption => disruption.Stage is StalledStage.Finalization)
-        .Where(disruption => disruption.WasDiagnosed || disruption.Obstacle.Cause is StallCause.ExecutionFork).Max(disruption => disruption.During.Until);
+        .Where(disruption => disruption.WasDiagnosed || disruption.Obstacle.Cause is StallCause.ExecutionFork)
+        .Max(disruption => disruption.During.Until);
 
     public RunPeriods Periods()
     {
@@ -52,9 +53,11 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
     private SettledAt? Settled()
     {
-        bool isLasting = disturbances.Any(disturbance => disturbance.From == lastEnd && disturbance.Kind is not DisturbanceKind.Activation);
+        bool isLasting = disturbances.Any(disturbance => disturbance.From == lastEnd
+            && disturbance.Kind is not DisturbanceKind.Activation);
         List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
-        if (disturbances.Where(disturbance => disturbance.AffectsConsensus).MaxBy(disturbance => disturbance.Until) is { Until: var start })
+        if (disturbances.Where(disturbance => disturbance.AffectsConsensus)
+            .MaxBy(disturbance => disturbance.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
                 recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
         else if (RepairedAt is { } repaired)
@@ -70,7 +73,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         double from = settled.Seconds;
         if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + Remaining / 2);
-        SimTime? first = log.Slices.FirstOrDefault(slice => slice.From > lastEnd && slice.From.TotalSeconds >= from)?.From;
+        SimTime? first =
+            log.Slices.FirstOrDefault(slice => slice.From > lastEnd && slice.From.TotalSeconds >= from)?.From;
         return (end - first)?.TotalSeconds >= ShortestAfter ? first : null;
     }
 
@@ -100,7 +104,8 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     {
         if (time < disturbances[0].From) return Period.Before;
         if (time >= after) return Period.After;
-        return disturbances.Any(disturbance => disturbance.From <= time && time < disturbance.Until) ? Period.During : Period.Recovery;
+        return disturbances.Any(disturbance => disturbance.From <= time && time < disturbance.Until)
+            ? Period.During : Period.Recovery;
     }
 
     /// <summary>A halted chain has no blocks to time, and an unfinished rollout has restarts to come.</summary>

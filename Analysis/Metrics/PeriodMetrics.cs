@@ -65,7 +65,8 @@ internal static class PeriodMetrics
         .. Shares.SelectMany(_ => OfBounds, (share, period) => In(share.Name, period)), RecoveryLength,
     ];
 
-    private static readonly Dictionary<string, PeriodMetric> ByName = Quantiles.ToDictionary(periodMetric => periodMetric.Metric.Name);
+    private static readonly Dictionary<string, PeriodMetric> ByName =
+        Quantiles.ToDictionary(periodMetric => periodMetric.Metric.Name);
 
     /// <summary>The whole-run metrics that have periods.</summary>
     public static IEnumerable<MetricDefinition> Latencies =>

@@ -32,7 +32,8 @@ internal sealed class PeriodObserver : IMeter
         this.spec = spec;
         planned = PlannedDisturbances.FindAll(spec);
         log = new WaitLog(
-            planned.SelectMany(disturbance => (SimTime[])[disturbance.From, disturbance.Until]), PlannedDisturbances.MayGetMore(spec));
+            planned.SelectMany(disturbance => (SimTime[])[disturbance.From, disturbance.Until]),
+            PlannedDisturbances.MayGetMore(spec));
         upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, Cut);
         parameters = new ParameterChanges(spec);
         arrivals = new ArrivalObserver(spec, log);
@@ -49,7 +50,8 @@ internal sealed class PeriodObserver : IMeter
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
         (recoveries, rules) = (consensus.Recoveries, divergence);
-        foreach (Disturbance disturbance in planned.Where(candidate => candidate.AffectsConsensus)) recoveries.Watch(disturbance.Until);
+        foreach (Disturbance disturbance in planned.Where(candidate => candidate.AffectsConsensus))
+            recoveries.Watch(disturbance.Until);
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
         // Without clients, the few transactions of governance would give a latency by chance.
@@ -88,7 +90,8 @@ internal sealed class PeriodObserver : IMeter
     public void Conclude(SimTime at, RunResult? result)
     {
         Holds = new RolloutHolds(spec, result?.Rollouts ?? [], rules, node => upgrade!.IsStopped(node));
-        IEnumerable<Disturbance> passing = planned.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
+        IEnumerable<Disturbance> passing =
+            planned.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
         recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
             .Where(disturbance => disturbance.From < at).Distinct().OrderBy(disturbance => disturbance.From)];
     }

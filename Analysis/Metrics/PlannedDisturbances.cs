@@ -11,7 +11,8 @@ internal static class PlannedDisturbances
     public static Disturbance[] FindAll(RunSpec spec) =>
     [
         .. Faults(spec).Concat(LoadSteps(spec)).Concat(LiveChanges(spec))
-            .Where(disturbance => disturbance.From > SimTime.Zero || (disturbance.IsTemporary && disturbance.Until < spec.Stop.Time)),
+            .Where(disturbance => disturbance.From > SimTime.Zero
+                || (disturbance.IsTemporary && disturbance.Until < spec.Stop.Time)),
         .. Recovery.StartsOffSchedule(spec)
             ? [new Disturbance(DisturbanceKind.BehindSchedule, SimTime.Zero, SimTime.Zero, AffectsConsensus: true)]
             : (Disturbance[])[],
@@ -23,7 +24,8 @@ internal static class PlannedDisturbances
         Period.Before => new("a run that is undisturbed at its start",
             spec => Array.TrueForAll(FindAll(spec), disturbance => disturbance.From > SimTime.Zero)),
         Period.During => new("a disturbance that ends, and not only an instant change",
-            spec => spec.Upgrade is not null || FindAll(spec) is [] || Array.Exists(FindAll(spec), disturbance => disturbance.IsTemporary)),
+            spec => spec.Upgrade is not null || FindAll(spec) is []
+                || Array.Exists(FindAll(spec), disturbance => disturbance.IsTemporary)),
         _ => null,
     };
 
@@ -49,7 +51,8 @@ internal static class PlannedDisturbances
     public static bool MayChangeConsensus(RunSpec spec)
     {
         if (spec.AgreedParameters.Count > 0) return true;
-        if (LiveChanges(spec).Any(disturbance => disturbance.AffectsConsensus && disturbance.Until > SimTime.Zero)) return true;
+        if (LiveChanges(spec).Any(disturbance => disturbance.AffectsConsensus && disturbance.Until > SimTime.Zero))
+            return true;
         return MayRestartConsensusBesideRollouts(spec)
             || spec.Upgrade?.Rollouts.Any(rollout => HasParticipant(spec, rollout.Nodes)) is true;
     }

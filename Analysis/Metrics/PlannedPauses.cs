@@ -70,7 +70,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         const ulong Usual = OperatorDelays.NineInTen;
         if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, SimDuration.Zero, pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
-        OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At && period.Cause is StopCause.Outdated
+        OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At
+            && period.Cause is StopCause.Outdated
             && spec.Nodes[period.Node].Role == pause.Role).DistinctBy(period => period.Node)];
         // Nodes whose image is on disk already only restart.
         bool isStaged = pause.Boundary is not null && stops.Length > 0

@@ -131,5 +131,6 @@ internal static class RateMetrics
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     private static IEnumerable<CaseGroup?> Splits(RatePerCase rate) => Groups
-        .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin).Select(group => (CaseGroup?)group).Prepend(null);
+        .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin)
+        .Select(group => (CaseGroup?)group).Prepend(null);
 }

@@ -19,7 +19,8 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 
     /// <summary>Whether the recovery counts from the last fault that ends, or else from a start off schedule.</summary>
     public static bool HasOneStart(IEnumerable<Disturbance> all) =>
-        all.Where(disturbance => disturbance.AffectsConsensus).Select(disturbance => disturbance.Kind).Distinct().ToArray()
+        all.Where(disturbance => disturbance.AffectsConsensus).Select(disturbance => disturbance.Kind)
+            .Distinct().ToArray()
             is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
 
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
@@ -67,17 +68,19 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
         if (isRecovered || byStart[last].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)
             sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
         else sheet.Put(Recovery.Unrecovered, new CensoredValue(0, CensoringKind.AtLeast));
-        sheet.Put(Recovery.Time, new CensoredValue(Seconds(worst, all, end), isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
+        sheet.Put(Recovery.Time,
+            new CensoredValue(Seconds(worst, all, end), isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
     }
 
     /// <summary>The length of one recovery. It ends early if a temporary disturbance takes over.</summary>
     private double Seconds(Disturbance ended, Disturbance[] all, SimTime end)
     {
         double until = byStart[ended.Until].Schedule.OffScheduleUntil(end);
-        Disturbance[] later = [.. all.Where(disturbance => disturbance.Until > ended.Until && disturbance.From.TotalSeconds < until)];
+        Disturbance[] later =
+            [.. all.Where(disturbance => disturbance.Until > ended.Until && disturbance.From.TotalSeconds < until)];
         if (IsTrial(ended)) return 0;
-        until = later.Where(disturbance => disturbance.IsTemporary || IsTrial(disturbance)).Select(disturbance => disturbance.From.TotalSeconds)
-            .Append(until).Min();
+        until = later.Where(disturbance => disturbance.IsTemporary || IsTrial(disturbance))
+            .Select(disturbance => disturbance.From.TotalSeconds).Append(until).Min();
         return Math.Max(0, until - ended.Until.TotalSeconds);
 
         // A setting that stays off schedule until operators replace it is like a temporary disturbance.

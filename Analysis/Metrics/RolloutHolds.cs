@@ -54,7 +54,8 @@ internal sealed class RolloutHolds(
     {
         int finalExits = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
         ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
-        return [.. observer.Log.Cases.Where(nodeCase => IsStuckOnImage(nodeCase) || KeepsExiting(nodeCase)).Select(nodeCase => nodeCase.Node)];
+        return [.. observer.Log.Cases.Where(nodeCase => IsStuckOnImage(nodeCase) || KeepsExiting(nodeCase))
+            .Select(nodeCase => nodeCase.Node)];
 
         // A node that runs without progress may only lack what a fault withholds, and would resume after it.
         bool IsStuckOnImage(DivergenceCase nodeCase) => nodeCase is { IsStuck: true, Idle.From: var since }

@@ -74,7 +74,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static bool Has(string metric) => metric == Drift.Name || metric == OffSchedule.Name;
 
     /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
-    public static double? Compute(IReadOnlyList<Measurement> runs) => runs.Average(In) is { } own ? Pooled(runs, own) : null;
+    public static double? Compute(IReadOnlyList<Measurement> runs) =>
+        runs.Average(In) is { } own ? Pooled(runs, own) : null;
 
     /// <summary>The drift of all runs together; null if it opposes the share by which some of them were off.</summary>
     public static double? Pooled(IReadOnlyList<Measurement> runs, double own)

@@ -126,7 +126,8 @@ internal sealed class TemporaryDisturbances
     /// </summary>
     public bool Fill(double disturbedSeconds, double seconds) => disturbedSeconds >= normalShare * seconds;
 
-    private static bool Overlaps(Window window, SimTime from, SimTime until) => window.From < until && from < window.Until;
+    private static bool Overlaps(Window window, SimTime from, SimTime until) =>
+        window.From < until && from < window.Until;
 
     private static bool AnyOverlaps(Window[] all, SimTime from, SimTime until)
     {

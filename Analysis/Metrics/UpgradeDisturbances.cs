@@ -70,7 +70,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         if (cause is StopCause.Crash) return false;
         // A random restore stops a node as a rollout does.
         return upgrade.Operators.Restores is null
-            || upgrade.Rollouts.Any(rollout => rollout.From <= at && rollout.Nodes.Contains(node) && rollout.Image > images[node]);
+            || upgrade.Rollouts.Any(rollout => rollout.From <= at && rollout.Nodes.Contains(node)
+                && rollout.Image > images[node]);
     }
 
     private void Started(int node, int image, SimTime at)

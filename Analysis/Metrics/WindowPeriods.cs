@@ -59,7 +59,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
             WaitWindows waits = log.WindowsOf(quantile.Kind);
             if (waits.FindHighest(quantile.Level, listWindows(waits.Until)) is not { } value) continue;
             // A halted chain has no blocks to time.
-            yield return quantile.ValueOf(run.Halted is null ? value : value with { Censoring = CensoringKind.AtLeast });
+            yield return quantile.ValueOf(run.Halted is null
+                ? value : value with { Censoring = CensoringKind.AtLeast });
         }
     }
 

@@ -91,7 +91,8 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
             // The sign test's e-value must pass Bonferroni's threshold for all pairs of arms.
             return 2 * fewer > pairs.Count
-                && SequentialTest.OfSigns(pairs.Count, fewer) * EquivalenceTest.Alpha >= all.Length * (all.Length - 1) / 2.0;
+                && SequentialTest.OfSigns(pairs.Count,
+                    fewer) * EquivalenceTest.Alpha >= all.Length * (all.Length - 1) / 2.0;
         }
     }
 }

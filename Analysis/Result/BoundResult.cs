@@ -64,7 +64,8 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
         get
         {
             if (Check.IsCancelled) return null;
-            if (!AppliesToEachRun) return Check.Estimate is { } estimate ? new CensoredValue(estimate.Value, estimate.Censoring) : (CensoredValue?)null;
+            if (!AppliesToEachRun) return Check.Estimate is { } estimate
+                ? new CensoredValue(estimate.Value, estimate.Censoring) : (CensoredValue?)null;
             // An unknown run may be the worst.
             return Verdict is BoundVerdict.Unknown && Check.Bound.Limit.IsMet(Check.Worst) ? null : Check.Worst;
         }

@@ -52,7 +52,8 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
     {
         double Compute(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
         return CensoredMean.High(
-            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed, (a, b) => Compute(a) - Compute(b)),
+            sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed,
+                (a, b) => Compute(a) - Compute(b)),
             OutageLength.Ceiling([.. sets[arm].Runs.Select(Compute)], terms.UnseenOutageSeconds)) < 0;
     }
 }

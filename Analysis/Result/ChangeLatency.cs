@@ -31,7 +31,8 @@ internal sealed record ChangeLatency(
     private static ChangeLatency Of(ScenarioResult result, ScopedRuns sample)
     {
         ChangePhases[] each = [.. sample.Runs.Where(IsMeasured).Select(run => run.Change!.Phases)];
-        ChangePhases phases = new(Typical(each.Select(changePhases => changePhases.Before)), Typical(each.Select(changePhases => changePhases.During)),
+        ChangePhases phases = new(Typical(each.Select(changePhases => changePhases.Before)),
+            Typical(each.Select(changePhases => changePhases.During)),
             Typical(each.Select(changePhases => changePhases.After)));
         RunKey key = sample.Runs[0].Key;
         ChangeLatency latency = new(sample.Scope.Set!, sample.Scope.Condition, sample.Runs.Count, phases,

@@ -18,12 +18,12 @@ internal sealed record CommonestCause(
     private static CommonestCause? Find(string set, IEnumerable<WindowedCase> cases, Role mainRole)
     {
         // The rates count the main role, whose divergences can also make verifiers misjudge chunks.
-        WindowedCase[]? diverged = cases.Where(windowed => windowed.DivergedInWindow).GroupBy(windowed => windowed.Case.Role)
-            .OrderByDescending(role => role.Key == mainRole).ThenByDescending(role => role.Count())
-            .FirstOrDefault()?.ToArray();
+        WindowedCase[]? diverged = cases.Where(windowed => windowed.DivergedInWindow)
+            .GroupBy(windowed => windowed.Case.Role).OrderByDescending(role => role.Key == mainRole)
+            .ThenByDescending(role => role.Count()).FirstOrDefault()?.ToArray();
         if (diverged is null) return null;
-        WindowedCase[][] byCause = [.. diverged.Where(windowed => windowed.Cause is not null).GroupBy(windowed => windowed.Cause)
-            .Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
+        WindowedCase[][] byCause = [.. diverged.Where(windowed => windowed.Cause is not null)
+            .GroupBy(windowed => windowed.Cause).Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
         if (byCause is not [var commonest, .. var others]) return null;
         int unexplained = diverged.Count(windowed => windowed.Cause is null);
         if (commonest.Length <= unexplained + (others.FirstOrDefault()?.Length ?? 0)) return null;

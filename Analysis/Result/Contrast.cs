@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Result;
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
-public sealed record Contrast(string Metric, string Unit, string Condition, string Set, string Reference, VerdictKind Verdict)
+public sealed record Contrast(string Metric, string Unit, string Condition,
+    string Set, string Reference, VerdictKind Verdict)
 {
     /// <summary>A change within this share of the margin is about as large.</summary>
     private const double AboutMargin = 0.25;
@@ -21,7 +22,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
 
     /// <summary>Whether there is no verdict, and censored or missing values may hide a difference of any size.
     /// </summary>
-    internal bool IsOpenAndCensored => Verdict is VerdictKind.Incomplete || (Verdict is VerdictKind.Undecided && IsMeanCensored);
+    internal bool IsOpenAndCensored =>
+        Verdict is VerdictKind.Incomplete || (Verdict is VerdictKind.Undecided && IsMeanCensored);
 
     /// <summary>Whether that is so, and the set's own value is only a bound.</summary>
     internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not CensoringKind.None };
@@ -144,7 +146,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     /// metrics of an upgrade's observation window the CI must also lie within the equivalence margin.
     /// </summary>
     internal bool IsEqual => AreTwins || Verdict is VerdictKind.Equivalent
-        || (Verdict is VerdictKind.Identical && !(IsWindowMetric && (Difference!.Low < -Margin || Difference.High > Margin)));
+        || (Verdict is VerdictKind.Identical
+            && !(IsWindowMetric && (Difference!.Low < -Margin || Difference.High > Margin)));
 
     /// <summary>Whether there are several pairs, and all differ in the same direction.</summary>
     internal bool IsUnanimous => Pairs > 1 && Math.Max(Higher, Lower) == Pairs;
@@ -215,7 +218,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     {
         Set = Reference,
         Reference = Set,
-        Verdict = Verdict is VerdictKind.Better ? VerdictKind.Worse : Verdict is VerdictKind.Worse ? VerdictKind.Better : Verdict,
+        Verdict = Verdict is VerdictKind.Better ? VerdictKind.Worse : Verdict is VerdictKind.Worse
+            ? VerdictKind.Better : Verdict,
         Direction = Direction?.Opposite(),
         Compared = (Compared.Reference, Compared.Set),
         AtWorst = AtWorst with { Sign = -AtWorst.Sign },
@@ -291,8 +295,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition, stri
     }
 
     /// <summary>Compares two sets in the selected metrics, under every condition or variant.</summary>
-    internal static IEnumerable<Contrast> Between(IEnumerable<VariantComparison> conditions, string set, string reference,
-        Func<StudyComparison, IEnumerable<ComparedMetric>> metrics) =>
+    internal static IEnumerable<Contrast> Between(IEnumerable<VariantComparison> conditions, string set,
+        string reference, Func<StudyComparison, IEnumerable<ComparedMetric>> metrics) =>
         from variant in conditions
         let at = variant.Judged.IndexOf(set)
         let other = variant.Judged.IndexOf(reference)

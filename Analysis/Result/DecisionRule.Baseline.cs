@@ -47,7 +47,8 @@ internal sealed partial class DecisionRule
     {
         // A set that gains on one rival by being slower may gain on the baseline for the same reason.
         IEnumerable<string> slower = FalseGains(front, eligible).Select(gain => gain.Set);
-        string[] others = [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
+        string[] others =
+            [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
         string[] improvers = Array.FindAll(others, BeatsIncumbent);
         ILookup<string, Contrast> versus = others.SelectMany(set => Aims(set, Incumbent)).ToLookup(aim => aim.Set);
         BaselineStanding standing = new(Incumbent)

@@ -37,7 +37,8 @@ internal sealed partial class DecisionRule
     /// <param name="conditions">The sets in each condition or model variant.</param>
     /// <param name="limits">The results of the limit checks; null without limits.</param>
     /// <param name="competes">Which sets take part; null for all. The verdicts on their pairs stay the same.</param>
-    public DecisionRule(IReadOnlyList<VariantComparison> conditions, Shortlist? limits, Func<string, bool>? competes = null)
+    public DecisionRule(IReadOnlyList<VariantComparison> conditions, Shortlist? limits,
+        Func<string, bool>? competes = null)
     {
         this.conditions = conditions;
         this.limits = limits;
@@ -94,7 +95,8 @@ internal sealed partial class DecisionRule
                let set = front[at]
                select set == Baseline ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
         ];
-        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front, [.. pairs.Select(pair => pair.Aims)]);
+        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front,
+            [.. pairs.Select(pair => pair.Aims)]);
         (string? leader, string? reference) =
             outcome is DecisionOutcome.Winner && front is [var only] ? (only, ReferenceOf(only, eligible))
             : outcome is DecisionOutcome.Winner ? (front[0], Incumbent)
@@ -169,7 +171,8 @@ internal sealed partial class DecisionRule
 
         // An estimate from half of the runs or fewer does not describe the set.
         static bool Lacks(VariantComparison variant, ComparedMetric metric, string set) =>
-            variant.Judged.FigureOf(metric, set) is not { Estimate: { } known } estimate || 2 * known.N <= estimate.Runs;
+            variant.Judged.FigureOf(metric, set) is not { Estimate: { } known } estimate
+                || 2 * known.N <= estimate.Runs;
     }
 
     private DecisionOutcome OutcomeOf(SetPlace?[] excluded, string[] eligible, string[] front, Contrast[][] pairs)
@@ -218,7 +221,8 @@ internal sealed partial class DecisionRule
     /// </summary>
     private SetPlace PlaceAtWorst(PlacedSet set, string[] eligible) =>
         set.Place is SetPlace.Winner || set.IsRuledOut ? set.Place
-        : limits?.Sets.Any(standing => standing.Set == set.Set && standing.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
+        : limits?.Sets.Any(standing => standing.Set == set.Set
+            && standing.Breaches.Any(breach => breach.IsBeyondAtWorst)) is true
             ? SetPlace.BreaksLimit
         : Trails(set.Set, eligible) ? SetPlace.Beaten
         : set.Place;
@@ -230,8 +234,9 @@ internal sealed partial class DecisionRule
             || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
                 && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
 
-    private int MissingEstimates(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
-        .Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
+    private int MissingEstimates(string set) =>
+        conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
+            .Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
 
     private int RunsWithSymptoms(string set) => conditions.Sum(variant => variant.Judged.IndexOf(set) is >= 0 and var at
         ? variant.Judged.Groups[at].Runs.Count(run => run[HealthObserver.Symptoms.Name] > 0)
@@ -332,7 +337,8 @@ internal sealed partial class DecisionRule
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(variant, set)) return double.PositiveInfinity;
+        if (estimate is { Span: null, Censoring: not CensoringKind.None } && IsCutShort(variant, set))
+            return double.PositiveInfinity;
         double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
         value = Faster(variant, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;

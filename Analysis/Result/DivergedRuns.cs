@@ -10,7 +10,8 @@ internal sealed class DivergedRuns
 
     private readonly (VariantComparison There, ComparedMetric Share)[] conditions;
 
-    private DivergedRuns((VariantComparison There, ComparedMetric Share)[] conditions, IEnumerable<(string, string)> listed)
+    private DivergedRuns((VariantComparison There, ComparedMetric Share)[] conditions,
+        IEnumerable<(string, string)> listed)
     {
         this.conditions = conditions;
         Listed = [.. listed.SelectMany(Everywhere).OfType<Contrast>()];

@@ -53,7 +53,8 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
             int[] present = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
             if (present.Length < point.Count() && Competing(present, result.BestInFlowGo ?? all) is [_, ..] own)
                 yield return new DowntimeRanking(point.Key, IsInFlowGo: true, own);
-            if (Competing(point, all) is [_, ..] any) yield return new DowntimeRanking(point.Key, IsInFlowGo: false, any);
+            if (Competing(point, all) is [_, ..] any)
+                yield return new DowntimeRanking(point.Key, IsInFlowGo: false, any);
         }
 
         string PointOf(int i) => string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));

@@ -43,10 +43,12 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <param name="variants">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
-    internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> variants, string set, string reference) =>
+    internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> variants,
+        string set, string reference) =>
     [
         .. variants.SelectMany(variant => Under(variant, set, reference))
-            .OrderBy(drawback => drawback.Kind).ThenByDescending(drawback => IsSevere(MetricCatalogue.Named(drawback.Contrast.Metric)))
+            .OrderBy(drawback => drawback.Kind)
+            .ThenByDescending(drawback => IsSevere(MetricCatalogue.Named(drawback.Contrast.Metric)))
             // More blocks follow from the set and not from a condition, so the base case tells them.
             .ThenByDescending(drawback => drawback.Kind is DrawbackKind.MoreBlocks ? 0 : drawback.Contrast.Size)
             .DistinctBy(drawback => drawback.Contrast.Metric),
@@ -109,7 +111,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             && contrast.Difference is { Censoring: CensoringKind.None } more && (contrast.IsSignificant || more.Low > 0)
             && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
         if (hasMoreBlocks && ownTiming.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
-        IEnumerable<double> requested = ownTiming.Behind(metric).Zip(other.Behind(metric), (input, usual) => input - usual);
+        IEnumerable<double> requested = ownTiming.Behind(metric)
+            .Zip(other.Behind(metric), (input, usual) => input - usual);
         return requested.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
     }
 

@@ -31,7 +31,8 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
             .. from ownScope in study
                where ownScope.Runs.Any(run => FailedShare(run) > Margin)
                from rival in study
-               where rival.Scope.Set != ownScope.Scope.Set && rival.Scope with { Set = ownScope.Scope.Set } == ownScope.Scope
+               where rival.Scope.Set != ownScope.Scope.Set
+                   && rival.Scope with { Set = ownScope.Scope.Set } == ownScope.Scope
                select Compare(ownScope, rival),
         ];
         ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(loss => loss.P)];
@@ -48,7 +49,8 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
         double[] excess = [.. ownScope.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
         if (excess is [] || excess.Average() <= Margin) return null;
-        return new ExcessLoss(ownScope, rival, TestMean(excess), 2 * excess.Average() > ownScope.Runs.Average(FailedShare));
+        return new ExcessLoss(ownScope, rival, TestMean(excess),
+            2 * excess.Average() > ownScope.Runs.Average(FailedShare));
     }
 
     private static double TestMean(double[] excess)

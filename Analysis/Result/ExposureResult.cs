@@ -15,7 +15,8 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
     public static ExposureResult? Of(ArmExposure? arm) => arm is null ? null : new(arm.Source, arm.GrowsWithWindow,
         IntervalEstimate.Of(arm.Diverged, ExposureMetrics.Diverged)!,
         IntervalEstimate.Of(arm.Starts, ExposureMetrics.Starts), RateResult.Of(arm.Risk),
-        [.. arm.Kinds.Select(exposure => new StartRisk(exposure.Kind, RateResult.Of(exposure.Risk)!, exposure.DivergedNodes))]);
+        [.. arm.Kinds.Select(
+            exposure => new StartRisk(exposure.Kind, RateResult.Of(exposure.Risk)!, exposure.DivergedNodes))]);
 }
 
 /// <summary>The mean calculated risk of the cases behind a rate. It ranks nothing.</summary>

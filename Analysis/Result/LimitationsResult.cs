@@ -57,7 +57,8 @@ public sealed record MechanismResult
     /// </summary>
     public required IReadOnlyList<OrderingResult> Orderings { get; init; }
 
-    internal OrderingResult[] With(OrderingOutcome outcome) => [.. Orderings.Where(ordering => ordering.Outcome == outcome)];
+    internal OrderingResult[] With(OrderingOutcome outcome) =>
+        [.. Orderings.Where(ordering => ordering.Outcome == outcome)];
 }
 
 /// <summary>How each upgrade mechanism fares under every ordering of one node's events.</summary>

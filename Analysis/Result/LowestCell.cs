@@ -20,10 +20,13 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
         if (swept.Length < MinCells) return null;
         string metric = SweepCurve.MetricsOf(result)[0];
-        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder).FirstOrDefault(estimates => estimates.Length > 0, []);
+        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder)
+            .FirstOrDefault(estimates => estimates.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
-        MetricEstimate[] lowest = [.. cells.Where(metricEstimate => metricEstimate.Compared!.Censoring is CensoringKind.None)
-            .GroupBy(metricEstimate => metricEstimate.Compared!.Value).MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
+        MetricEstimate[] lowest = [.. cells
+            .Where(metricEstimate => metricEstimate.Compared!.Censoring is CensoringKind.None)
+            .GroupBy(metricEstimate => metricEstimate.Compared!.Value)
+            .MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 
         MetricEstimate? estimate = cells.FirstOrDefault(metricEstimate => metricEstimate.Set == ownCell?.Value);

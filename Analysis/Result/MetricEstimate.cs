@@ -98,7 +98,8 @@ public sealed record MetricEstimate(
     string Metric, string Unit, string Set, string Condition, IntervalEstimate? Estimate)
 {
     /// <summary>The caveats that must accompany the estimate.</summary>
-    public IReadOnlyList<Qualifier> Qualifiers => [.. Qualification.Classify(Estimate?.Censoring, Condition), .. OfStudy];
+    public IReadOnlyList<Qualifier> Qualifiers =>
+        [.. Qualification.Classify(Estimate?.Censoring, Condition), .. OfStudy];
 
     /// <summary>The caveats that stem from the study's setup, such as time compression.</summary>
     internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];

@@ -23,7 +23,8 @@ internal sealed record MetricLead(
         string[] eligible, string[] ruledOut, string baseline, Func<string, string, Contrast?> between)
     {
         string[] all = [.. eligible, .. ruledOut];
-        IEnumerable<string> compared = eligible.Where(set => Versus(set, all).Any(contrast => contrast.SetValue is not null));
+        IEnumerable<string> compared =
+            eligible.Where(set => Versus(set, all).Any(contrast => contrast.SetValue is not null));
         string? leader = compared.Where(set => Versus(set, [baseline]).Any(IsWin))
             .Concat(compared.Where(set => Versus(set, eligible).Any(IsWin))).Concat(compared)
             .FirstOrDefault(IsUnbeaten) ?? compared.FirstOrDefault();
@@ -39,5 +40,6 @@ internal sealed record MetricLead(
                 .OfType<Contrast>();
     }
 
-    private static bool IsWin(Contrast contrast) => contrast.Verdict is VerdictKind.Better || contrast.IsBetterAtWorst is true;
+    private static bool IsWin(Contrast contrast) =>
+        contrast.Verdict is VerdictKind.Better || contrast.IsBetterAtWorst is true;
 }

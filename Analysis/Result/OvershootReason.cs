@@ -28,7 +28,8 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     {
         SetRecovery[] sets = [.. result.Sets.Select(set => SetRecovery.Measure(result, set, condition))
             .OfType<SetRecovery>()];
-        SetRecovery? first = sets.Where(recovery => decision.PlaceOf(recovery.Set).IsEligible).MinBy(recovery => recovery.Time.Value);
+        SetRecovery? first = sets.Where(recovery => decision.PlaceOf(recovery.Set).IsEligible)
+            .MinBy(recovery => recovery.Time.Value);
         if (first is not { Time.Censoring: CensoringKind.None, Overshoot.Censoring: CensoringKind.None }) return null;
         SetRecovery? later = first.Set == result.Sets[0] ? sets.MaxBy(recovery => recovery.Time.Value)
             : Array.Find(sets, recovery => recovery.Set == result.Sets[0]);

@@ -62,7 +62,8 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
     /// </summary>
     private ParameterSweep WithRange(Decision decision, string baseline)
     {
-        string[] meeting = [.. decision.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set).Intersect(Sets)];
+        string[] meeting =
+            [.. decision.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set).Intersect(Sets)];
         if (meeting is []) return this;
 
         string start = meeting.Contains(baseline) ? baseline : meeting[0];

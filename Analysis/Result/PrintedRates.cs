@@ -50,7 +50,8 @@ internal static class PrintedRates
     {
         if (metric == ExposureMetrics.Diverged) return arm.Exposure?.Diverged;
         if (metric == ExposureMetrics.Starts) return arm.Exposure?.Starts;
-        return RateMetrics.Find(metric.Name) is { } rate ? RatioOfSums.Compute(arm.Find(rate)) : ShareOf(arm, metric.Name);
+        return RateMetrics.Find(metric.Name) is { } rate
+            ? RatioOfSums.Compute(arm.Find(rate)) : ShareOf(arm, metric.Name);
     }
 
     private static Estimate? ShareOf(DivergenceArm arm, string metric) => CountOf(arm, metric) is not { } count ? null

@@ -35,7 +35,8 @@ internal static class Qualification
 {
     /// <summary>The qualifiers that follow from censoring and the condition.</summary>
     public static Qualifier[] Classify(CensoringKind? censoring, string? condition = null) => Present(
-        (Qualifier.LowerBound, censoring is CensoringKind.AtLeast), (Qualifier.UpperBound, censoring is CensoringKind.AtMost),
+        (Qualifier.LowerBound, censoring is CensoringKind.AtLeast),
+        (Qualifier.UpperBound, censoring is CensoringKind.AtMost),
         (Qualifier.UntilHalt, censoring is CensoringKind.InPart),
         (Qualifier.Condition, condition is not (null or VariantComparison.BaseCase)));
 

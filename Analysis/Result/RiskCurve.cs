@@ -40,7 +40,8 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     /// <summary>The range of a time axis: from a minute to a day, and wider if a start lies outside that.</summary>
     public static (double From, double Until) Span(IEnumerable<RiskCurve> curves)
     {
-        double[] times = [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
+        double[] times =
+            [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
         (double min, double max) = (times.Min(), times.Max());
         return (Steps.LastOrDefault(step => step <= min, min), Steps.FirstOrDefault(step => step >= max, max));
     }
@@ -72,7 +73,8 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     /// <summary>Arms that differ only in what follows a start repeat it.</summary>
     private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(exposedStart =>
-        (exposedStart.Start.Run.Seed, exposedStart.Start.Case.Node, exposedStart.Start.Case.BeganAt, exposedStart.SecondsBehind, exposedStart.Start.Outcome))];
+        (exposedStart.Start.Run.Seed, exposedStart.Start.Case.Node, exposedStart.Start.Case.BeganAt,
+            exposedStart.SecondsBehind, exposedStart.Start.Outcome))];
 
     private static IEnumerable<RiskBin> BinsOf(ExposedStart[] starts)
     {

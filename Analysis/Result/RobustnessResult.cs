@@ -15,15 +15,16 @@ public sealed record RobustnessResult(
 {
     /// <summary>The tested sets that lose under no condition or model variant. None is robust unless each variant
     /// reaches every set, some variant changes a run, and the sets can differ.</summary>
-    public IReadOnlyList<string> Robust => Cases.Any(variant => variant.IsUntested) || (Cases.Count > 1 && DistinctCases == 1)
-        || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
+    public IReadOnlyList<string> Robust => Cases.Any(variant => variant.IsUntested)
+        || (Cases.Count > 1 && DistinctCases == 1) || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
 
     /// <summary>The cases that tested something. The others repeat the runs and losses of an earlier case, or do not
     /// reach every set and have no loser.</summary>
     internal IReadOnlyList<RobustnessCase> Counted =>
     [
         .. Cases.Where(variant => !variant.IsUntested || variant.Losses.Count > 0)
-            .DistinctBy(variant => (variant.Digests ?? variant.Name, string.Join('\n', variant.Losses.Select(loss => loss.Set)))),
+            .DistinctBy(variant =>
+                (variant.Digests ?? variant.Name, string.Join('\n', variant.Losses.Select(loss => loss.Set)))),
     ];
 
     internal int DistinctCases => Counted.Count;
@@ -98,7 +99,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
 
     /// <param name="ranking">The metrics that rank the sets in any case. Their periods follow the primary metrics.
     /// </param>
-    internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among, MetricDefinition[] ranking)
+    internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among,
+        MetricDefinition[] ranking)
     {
         StudyComparison comparison = variant.Judged;
         Decision decision = new DecisionRule([variant], null, set => among.Contains(set)).Decide();
@@ -115,7 +117,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
             ],
             [
                 .. from metric in comparison.Primary.Union(
-                       ranking.Where(candidate => RunPeriods.Has(candidate.Name)).Select(comparison.Find).OfType<ComparedMetric>())
+                       ranking.Where(candidate => RunPeriods.Has(candidate.Name)).Select(comparison.Find)
+                           .OfType<ComparedMetric>())
                    from set in among
                    let estimate = comparison.FigureOf(metric, set)
                    where estimate is not null
@@ -153,7 +156,7 @@ public sealed record WorstCase(
     internal static WorstCase Of(SetAcrossVariants set, MetricDefinition metric)
     {
         VariantSetResult worst = set.Worst;
-        return new WorstCase(set.Set, metric.Name, worst.Variant.Name, IntervalEstimate.Of(worst.Figure.Estimate, metric),
-            worst.Broken.All, worst.Figure.Runs);
+        return new WorstCase(set.Set, metric.Name, worst.Variant.Name,
+            IntervalEstimate.Of(worst.Figure.Estimate, metric), worst.Broken.All, worst.Figure.Runs);
     }
 }

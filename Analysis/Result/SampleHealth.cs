@@ -57,8 +57,8 @@ internal sealed record FatesResult(
     ulong Seed, long Sealed, long Refused, long Lost, long UnderWay, IReadOnlyList<Loss> Losses);
 
 /// <summary>An entry of a run's list of stalls. Times are real.</summary>
-internal sealed record StallResult(ulong Seed, StalledStage Stage, double? StartSeconds, double Seconds, CensoringKind Bound,
-    string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
+internal sealed record StallResult(ulong Seed, StalledStage Stage, double? StartSeconds, double Seconds,
+    CensoringKind Bound, string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
 {
     public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,
         stall.Length.Seconds.Value, stall.Length.Seconds.Censoring, NameOf(stall.Cause?.Cause), stall.Ending,
@@ -81,8 +81,8 @@ internal sealed record OverloadResult(ulong Seed, string? Stage, string? Cause, 
 
 /// <summary>A symptom of some runs. Its size, cause and nodes are those of the example, the worst run.</summary>
 /// <param name="Code">The code of its finding.</param>
-internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, double? Size, CensoringKind Bound, string? Cause,
-    IReadOnlyList<string> Nodes, bool IsConsequence, bool IsUnderstated, RunKey Example)
+internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, double? Size, CensoringKind Bound,
+    string? Cause, IReadOnlyList<string> Nodes, bool IsConsequence, bool IsUnderstated, RunKey Example)
 {
     public static SymptomResult Of(SharedSymptom symptom)
     {
@@ -90,6 +90,7 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
         Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
         return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.Each.Count, worst.Size?.Value,
             worst.Size?.Censoring ?? CensoringKind.None, StallResult.NameOf(cause),
-            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(runSymptom => runSymptom.IsUnderstated), worst.Run.Key);
+            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(runSymptom => runSymptom.IsUnderstated),
+            worst.Run.Key);
     }
 }

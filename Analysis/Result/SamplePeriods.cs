@@ -15,7 +15,8 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public double? DisturbedFrom => Typical(run => run.Disturbances[0].From);
 
     /// <summary>When the last one ends, or else the run.</summary>
-    public double? DisturbedUntil => Typical(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
+    public double? DisturbedUntil =>
+        Typical(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
 
     /// <summary>Null if no run has that period.</summary>
     public double? AfterFrom => Typical(run => run.AfterFrom);
@@ -74,7 +75,8 @@ internal sealed record SamplePeriods(string Set, string Condition)
     internal IntervalEstimate? In(string latency, Period period)
     {
         MetricDefinition metric = PeriodMetrics.In(latency, period);
-        CensoredValue[] values = [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
+        CensoredValue[] values =
+            [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
         Estimate? median = EndlessQuantiles.Marked(Median.Compute(values, metric.Unit), Measured, metric.Name);
         return IntervalEstimate.Of(median, metric);
     }

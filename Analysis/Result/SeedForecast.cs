@@ -16,7 +16,8 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
 
     /// <summary>The comparison that takes longest, of those that should settle a rival. If none should, it is one that
     /// shows why. Null if nothing is open.</summary>
-    public Contrast? Telling => Rivals.Select(Decisive).OfType<Contrast>().MaxBy(contrast => contrast.SeedsToDecide ?? 0);
+    public Contrast? Telling =>
+        Rivals.Select(Decisive).OfType<Contrast>().MaxBy(contrast => contrast.SeedsToDecide ?? 0);
 
     /// <summary>Whether more seeds bear on a comparison. Rare halts would need hundreds.</summary>
     public static bool IsOpen(Contrast aim) =>
@@ -35,5 +36,6 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
             ?? open.MaxBy(contrast => contrast.SeedsToDecide);
     }
 
-    private static bool PointsToDifference(Contrast contrast) => Math.Abs(contrast.MeanDifference ?? 0) > (contrast.Margin ?? 0);
+    private static bool PointsToDifference(Contrast contrast) =>
+        Math.Abs(contrast.MeanDifference ?? 0) > (contrast.Margin ?? 0);
 }

@@ -57,7 +57,8 @@ public sealed record VariedInputs(IReadOnlyList<string> Simulated, IReadOnlyList
 /// <param name="Reference">The baseline.</param>
 /// <param name="Assumed">The verdict with the scenario's own inputs.</param>
 /// <param name="Verdict">The verdict under the variant.</param>
-public sealed record EstimatedReversal(string Variant, string Set, string Reference, VerdictKind Assumed, VerdictKind Verdict);
+public sealed record EstimatedReversal(string Variant, string Set, string Reference,
+    VerdictKind Assumed, VerdictKind Verdict);
 
 /// <summary>A variant that could not be planned, with the error.</summary>
 public sealed record SkippedVariant(string Variant, string Reason);
@@ -135,5 +136,6 @@ public sealed record VariantEffect(
     /// <inheritdoc cref="Contrast.IsOfMostRuns"/>
     internal bool HoldsForMostRuns { get; init; }
 
-    internal bool IsDecided => Verdict is not (null or VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided);
+    internal bool IsDecided =>
+        Verdict is not (null or VerdictKind.NotMeasured or VerdictKind.Incomplete or VerdictKind.Undecided);
 }

@@ -27,14 +27,16 @@ internal static class SetSymptoms
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
-            where !rival.Symptoms.Any(sharedSymptom => Rivals(sharedSymptom, symptom.Symptom) || Hides(sharedSymptom, symptom.Symptom))
+            where !rival.Symptoms.Any(sharedSymptom => Rivals(sharedSymptom, symptom.Symptom)
+                || Hides(sharedSymptom, symptom.Symptom))
             where !StallsAlike(rival, symptom.Symptom)
             select rival.Scope.Set!;
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
-            result.SymptomsOf(set).Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied && !result.AllSetsHave(scopedSymptom));
+            result.SymptomsOf(set)
+                .Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied && !result.AllSetsHave(scopedSymptom));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
         public bool MayBeBest(string set) => !result.AvoidableSymptomsOf(set).Any() && !result.LosesMore(set);
@@ -72,13 +74,17 @@ internal static class SetSymptoms
 
     /// <summary>In a halt, transactions stay under way, so a rival would gain by halting.</summary>
     private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
-        !rival.Symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt or SymptomKind.Fork) && !rival.Runs.Any(EndsStuck)
-        && result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == rival.Scope.Set) is not { IsEligible: false };
+        !rival.Symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt or SymptomKind.Fork)
+        && !rival.Runs.Any(EndsStuck)
+        && result.Decision?.Ranking.FirstOrDefault(
+            placedSet => placedSet.Set == rival.Scope.Set) is not { IsEligible: false };
 
     /// <summary>Whether transactions still wait for a stopped stage or access node when the run ends.</summary>
-    private static bool EndsStuck(Measurement run) => RunStalls.FindAll(run).Any(stall => stall.IsOpen && stall.IsOutage)
+    private static bool EndsStuck(Measurement run) => RunStalls.FindAll(run)
+        .Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(disruption =>
-            disruption is { Stage: StalledStage.Clients, During.Until: null } && disruption.Held.TotalSeconds >= RunStall.Minute);
+            disruption is { Stage: StalledStage.Clients, During.Until: null }
+                && disruption.Held.TotalSeconds >= RunStall.Minute);
 
     /// <summary>A stall of 59 s is no symptom, but it does not show that one of 61 s can be avoided.</summary>
     private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)

@@ -166,7 +166,8 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
 
     internal static RoleRates Of(RoleDivergence role) => new(
         role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed), [.. role.Kinds.Select(CaseRate.Of)],
-        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value), role.MedianTimeToDetection?.Censoring ?? CensoringKind.None)
+        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value),
+        role.MedianTimeToDetection?.Censoring ?? CensoringKind.None)
     {
         Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
         ByConstruction = role.ByConstruction,

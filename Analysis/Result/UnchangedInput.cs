@@ -50,5 +50,6 @@ internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
 
     /// <summary>The names of the conditions and model variants that changed no run.</summary>
     public IEnumerable<string> Variants =>
-        Inputs.Where(input => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant).Select(input => input.Name);
+        Inputs.Where(input => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant)
+            .Select(input => input.Name);
 }

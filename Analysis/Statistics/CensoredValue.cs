@@ -41,7 +41,8 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
     };
 
     /// <summary>This value minus another.</summary>
-    internal CensoredValue Less(CensoredValue other) => new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
+    internal CensoredValue Less(CensoredValue other) =>
+        new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
 
     /// <summary>A number rounded as it is printed.</summary>
     internal static double Printed(double value, int decimals) =>

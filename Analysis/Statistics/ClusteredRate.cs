@@ -64,7 +64,8 @@ internal static class KaplanMeier
     /// <param name="times">At least one; censored ones are lower bounds.</param>
     public static CensoredValue Median(IReadOnlyList<CensoredValue> times)
     {
-        CensoredValue[] ordered = [.. times.OrderBy(time => time.Value).ThenBy(time => time.Censoring != CensoringKind.None)];
+        CensoredValue[] ordered =
+            [.. times.OrderBy(time => time.Value).ThenBy(time => time.Censoring != CensoringKind.None)];
         double survival = 1;
         for (int i = 0; i < ordered.Length; i++)
         {

@@ -33,7 +33,8 @@ internal static class EquivalenceTest
         if (!sample.HasError) return VerdictKind.Undecided;
         bool isEquivalent = margin is { } width && SequentialTest.IsEquivalent(sample, width);
         if (sample is { Mean: 0, HasSpread: false, Censoring: CensoringKind.None }) return VerdictKind.Identical;
-        if (isEquivalent) return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
+        if (isEquivalent)
+            return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
         if (!(adjustedP <= Alpha)) return VerdictKind.Undecided;
         return isHigherGood is not { } higher || typical * sample.Mean < 0 ? VerdictKind.Differs
             : sample.Mean > 0 == higher ? VerdictKind.Better

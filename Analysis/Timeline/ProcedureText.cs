@@ -8,7 +8,8 @@ internal static class ProcedureText
     /// <summary>Formats a procedure's notice as a clause.</summary>
     public static string Describe(Notice notice, RunSpec spec) => notice switch
     {
-        Notice.ProcedureReached { Stage: ProcedureStage.Began } reached => $"{Name(reached.Rollout, spec)} begins its rollout",
+        Notice.ProcedureReached { Stage: ProcedureStage.Began } reached =>
+            $"{Name(reached.Rollout, spec)} begins its rollout",
         Notice.ProcedureReached { Stage: ProcedureStage.Overran } reached =>
             $"{Name(reached.Rollout, spec)} has used up the time that 'within' allows",
         Notice.ProcedureReached reached => $"{Name(reached.Rollout, spec)} ends",

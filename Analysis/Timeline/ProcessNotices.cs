@@ -38,7 +38,8 @@ internal static class ProcessNotices
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
         Notice.StoppedAtBoundary stopped => FormattableString.Invariant(
             $"stops at a version boundary: its image is too old for height {stopped.Boundary.Value}"),
-        Notice.Draining drain => DrainText.Describe(drain.Step) + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
+        Notice.Draining drain => DrainText.Describe(drain.Step)
+            + (directory.Spec.Upgrade?.Drain is null ? " (" : " (drain ")
             + FormattableString.Invariant($"at height {drain.Boundary.Value})"),
         Notice.ProcedureReached or Notice.ProcedureNote or Notice.PausePlanned =>
             $"is told: {ProcedureText.Describe(notice, directory.Spec)}",

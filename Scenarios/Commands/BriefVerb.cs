@@ -36,7 +36,8 @@ internal static class BriefVerb
         };
         Option<string> strategy = new("--strategy")
         {
-            Description = $"The upgrade strategy: {string.Join(", ", StrategyRunbook.All.Select(runbook => runbook.Name))}.",
+            Description =
+                $"The upgrade strategy: {string.Join(", ", StrategyRunbook.All.Select(runbook => runbook.Name))}.",
             Required = true,
         };
         Option<string> window = new("--window")
@@ -133,7 +134,8 @@ internal static class BriefVerb
             RttMatrix regions = parsed.GetValue(rtt) is { } table
                 ? RttMatrix.Read(InputFile.Read(table, table, problem => new ScenarioException(problem)))
                 : RttMatrix.Aws;
-            RunbookRequest request = new(Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
+            RunbookRequest request = new(
+                Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
                 PlaybookOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
                 Clock.Read(at.Name, parsed.GetValue(at)), null, ProfileOf(parsed.GetRequiredValue(profile)),
                 (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), 1, 1000, 10));
@@ -151,7 +153,8 @@ internal static class BriefVerb
 
             if (parsed.GetValue(replay) is { } log)
             {
-                if (request.Strategy is not ByHeight) throw new ScenarioException("--replay-log requires --strategy hcu");
+                if (request.Strategy is not ByHeight)
+                    throw new ScenarioException("--replay-log requires --strategy hcu");
                 if (parsed.GetValue(affected) is not null)
                     throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
                 ReplayLog counts = InputFile.Opened(log, log, said => new ScenarioException($"--replay-log: {said}"),
@@ -161,7 +164,8 @@ internal static class BriefVerb
 
             if (parsed.GetValue(procedure) is { } name) request = request with { Chosen = TimingOf(request, name) };
             if (parsed.GetValue(loading) is { } time) request = request with { LoadState = LoadingOf(request, time) };
-            if (parsed.GetValue(bugShare) is { } rarest) request = request with { BugShare = BugShareOf(request, rarest) };
+            if (parsed.GetValue(bugShare) is { } rarest)
+                request = request with { BugShare = BugShareOf(request, rarest) };
             request = request.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
             if (request.At?.AddSeconds(request.Strategy.OpenFor(request).TotalSeconds) < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
@@ -171,7 +175,8 @@ internal static class BriefVerb
                     request, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
                 Versions = parsed.GetValue(snapshot) is { } saved ? SnapshotReader.Versions(saved) : null,
             };
-            if (parsed.GetValue(protocol) is { } next) request = request with { ProtocolVersion = VersionOf(request, next) };
+            if (parsed.GetValue(protocol) is { } next)
+                request = request with { ProtocolVersion = VersionOf(request, next) };
             RunOptions options = making.Parse(parsed, list, new Selection(null, null, null)) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
@@ -234,7 +239,8 @@ internal static class BriefVerb
         return usable.Contains(name)
             ? name
             : throw new ScenarioException(
-                $"--profile: '{name}' is not a built-in profile with all five roles; {Suggestions.Allowed(name, usable)}");
+                $"--profile: '{name}' is not a built-in profile with all five roles; "
+                    + $"{Suggestions.Allowed(name, usable)}");
     }
 
     /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>

@@ -70,7 +70,8 @@ internal static partial class CompletionVerb
             output.Write(Scripts.TryGetValue(wanted, out string? script)
                 ? script.ReplaceLineEndings("\n")
                 : throw new ScenarioException(
-                    $"completion: '{wanted}' is not a supported shell; {Suggestions.Allowed(wanted, [.. Scripts.Keys])}"));
+                    $"completion: '{wanted}' is not a supported shell; "
+                        + $"{Suggestions.Allowed(wanted, [.. Scripts.Keys])}"));
             return ExitCode.Ok;
         });
         return verb;

@@ -56,7 +56,8 @@ internal static class ShardsVerb
             }
 
             PlanNotes.Print(study.Sample, error);
-            foreach (var scenario in study.Sample.Select(run => run.Scenario).DistinctBy(candidate => candidate.IdleKeys))
+            foreach (var scenario in study.Sample.Select(run => run.Scenario)
+                .DistinctBy(candidate => candidate.IdleKeys))
                 error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
             output.Write(ShardScript.All.First(script => script.Name == wanted).Text(study));
             return ExitCode.Ok;

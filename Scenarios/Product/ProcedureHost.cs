@@ -24,7 +24,8 @@ internal sealed partial class ProcedureHost : IProcedureHost
     {
         this.create = create;
         foreach (PropertyInfo property in properties.Where(candidate =>
-            candidate.SetMethod is { IsPublic: true, IsStatic: false } && SettingTypes.Contains(candidate.PropertyType)))
+            candidate.SetMethod is { IsPublic: true, IsStatic: false }
+                && SettingTypes.Contains(candidate.PropertyType)))
             Settings[JsonNamingPolicy.KebabCaseLower.ConvertName(property.Name)] = property;
     }
 

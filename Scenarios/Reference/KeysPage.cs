@@ -24,7 +24,8 @@ internal sealed class KeysPage
     private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
         .Select(studyDefault => (studyDefault.Path, Text: $"in a study, {studyDefault.InStudy}"))
         .Concat(StudyDefaults.All.Where(studyDefault => studyDefault.StudyPath is not null)
-            .Select(studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.Otherwise}")))
+            .Select(
+                studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.Otherwise}")))
         .ToDictionary(entry => KeyPath.FieldAt(ScenarioFormat.Section, entry.Path)!, entry => entry.Text);
 
     /// <summary>Known once all sections are written.</summary>

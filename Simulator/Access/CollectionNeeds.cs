@@ -64,7 +64,8 @@ internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose 
         int kept = 0;
         for (int i = 0; i < needed.Count; i++)
         {
-            if (requested.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, node)) requested.Add(needed[i]);
+            if (requested.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, node))
+                requested.Add(needed[i]);
             else needed[kept++] = needed[i];
         }
 

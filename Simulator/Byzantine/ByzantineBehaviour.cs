@@ -26,7 +26,8 @@ internal abstract partial record ByzantineBehaviour(NodeSet Nodes)
 /// <param name="behaviours">The run's Byzantine behaviours.</param>
 /// <param name="minTimeout">The minimum view timeout of every node.</param>
 internal sealed class ByzantineFactory(
-    IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> identities, IReadOnlyList<ByzantineBehaviour> behaviours, SimDuration minTimeout)
+    IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeId> identities,
+    IReadOnlyList<ByzantineBehaviour> behaviours, SimDuration minTimeout)
 {
     public IReadOnlyList<NodeSpec> Nodes => nodes;
 
@@ -55,7 +56,11 @@ internal sealed class ByzantineFactory(
 internal sealed class Twin(ICore honest, ulong salt) : ByzantineCore(honest)
 {
     public override Disk? Disk => base.Disk is { } disk
-        ? disk with { Unpublished = [.. disk.Unpublished.Select(proposal => proposal with { Block = proposal.Block.Version(salt) })] }
+        ? disk with
+        {
+            Unpublished =
+                [.. disk.Unpublished.Select(proposal => proposal with { Block = proposal.Block.Version(salt) })]
+        }
         : null;
 
     protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into) =>

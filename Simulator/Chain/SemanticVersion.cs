@@ -53,7 +53,8 @@ internal sealed class SemanticVersion : IComparable<SemanticVersion>
     public SemanticVersion WithoutBuild()
     {
         string tag = Cut(text, '+').Before;
-        string suffix = BuildSuffixes.FirstOrDefault(buildSuffix => tag.EndsWith(buildSuffix, StringComparison.Ordinal)) ?? "";
+        string suffix = BuildSuffixes.FirstOrDefault(buildSuffix => tag.EndsWith(buildSuffix, StringComparison.Ordinal))
+            ?? "";
         return Parse(tag[..^suffix.Length]) ?? this;
     }
 

@@ -23,8 +23,8 @@ internal sealed class ClusterReplica
     /// <param name="store">The node's stored collections.</param>
     /// <param name="disk">The node's persisted state of this chain.</param>
     /// <param name="isFirst">Whether the cluster starts with the run.</param>
-    public ClusterReplica(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store, ClusterReplicaDisk disk,
-        bool isFirst)
+    public ClusterReplica(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store,
+        ClusterReplicaDisk disk, bool isFirst)
     {
         (this.self, this.shared) = (self, shared);
         (start, Cluster) = (disk, disk.Cluster);
@@ -160,7 +160,8 @@ internal sealed record ClusterReplicaDisk(ClusterId Cluster, Disk Chain, Ledger 
 /// <param name="Main">Its index of the finalized main chain.</param>
 /// <param name="Store">Its stored collections.</param>
 /// <param name="Replicas">The states of its cluster replicas, oldest first.</param>
-internal sealed record CollectionDisk(MainChain Main, CollectionStore Store, IReadOnlyList<ClusterReplicaDisk> Replicas);
+internal sealed record CollectionDisk(MainChain Main, CollectionStore Store,
+    IReadOnlyList<ClusterReplicaDisk> Replicas);
 
 /// <summary>
 /// Tells whether a cluster member is ejected, as of a cluster block's reference block on the main chain.

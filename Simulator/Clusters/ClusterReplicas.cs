@@ -30,7 +30,8 @@ internal sealed class ClusterReplicas
             return;
         }
 
-        foreach (ClusterReplicaDisk disk in written) open.Add(new ClusterReplica(self, shared, main, store, disk, false));
+        foreach (ClusterReplicaDisk disk in written)
+            open.Add(new ClusterReplica(self, shared, main, store, disk, false));
     }
 
     /// <summary>The running replicas, oldest first.</summary>

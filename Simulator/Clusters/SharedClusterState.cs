@@ -89,7 +89,8 @@ internal sealed class SharedClusterState
         PeerTable members = TableOf(cluster);
         var others = new Peers(peerDraws.About(key).About((ulong)cluster.Index), () => members, self);
         SimDuration age = isFirst
-            ? new SimDuration(KeyedRandom.Below(elapsed.Draw(key, (ulong)cluster.Index), config.PollInterval.Nanoseconds))
+            ? new SimDuration(
+                KeyedRandom.Below(elapsed.Draw(key, (ulong)cluster.Index), config.PollInterval.Nanoseconds))
             : SimDuration.Zero;
         return new SyncStart(config, ledger, others, age);
     }

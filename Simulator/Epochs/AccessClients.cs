@@ -84,7 +84,8 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     }
 
     private static NodeId? Drawn(Head head, ulong draw) =>
-        head.State.Active(Role.Access) is { Count: > 0 } nodes ? nodes[(int)KeyedRandom.Below(draw, nodes.Count)] : null;
+        head.State.Active(Role.Access) is { Count: > 0 } nodes
+            ? nodes[(int)KeyedRandom.Below(draw, nodes.Count)] : null;
 
     private bool Serves(NodeId? node) => node is { } knownNode && StateOf(knownNode) == EndpointState.Serving;
 

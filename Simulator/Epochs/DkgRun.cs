@@ -26,8 +26,8 @@ internal sealed class DkgRun
     /// <param name="head">The finalized block at which it begins, in the setup phase.</param>
     /// <param name="secret">Represents the node's secret.</param>
     /// <param name="access">The node's access nodes for this DKG.</param>
-    public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head, KeyedRandom.Purpose draws,
-        ulong secret, AccessClients access)
+    public DkgRun(SimTime now, NodeId self, DkgSpec spec, IContractReader contracts, Head head,
+        KeyedRandom.Purpose draws, ulong secret, AccessClients access)
     {
         (this.spec, this.contracts, Access) = (spec, contracts, access);
         ServiceEvent.EpochSetup next = head.State.Epochs.Next!.Setup;

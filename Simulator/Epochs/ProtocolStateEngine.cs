@@ -142,7 +142,8 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         try
         {
             ulong signal = ((KeyValueSnapshot)before).Readiness is null ? 0 : support.NewestRead;
-            TransitionResult transition = TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
+            TransitionResult transition =
+                TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
             return new Payload.Main(
                 built.Guarantees, built.Receipts, built.Seals, built.LastSeal, transition.Snapshot, signal);
         }

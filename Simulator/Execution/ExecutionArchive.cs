@@ -154,7 +154,8 @@ internal sealed record ExecutionDisk(
         for (int i = 0; i < entries.Length; i++)
             entries[i] = new Entry(snapshot.Segment[i], i == 0 ? seal.Result : null, true);
         return new ExecutionDisk(entries, [.. snapshot.BeforeSpork
-            .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(guarantee => guarantee.Collection)], seal, []);
+            .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(guarantee => guarantee.Collection)],
+            seal, []);
     }
 
     /// <summary>Copies this disk without the results above the last one that matches its seal.</summary>

@@ -274,8 +274,8 @@ internal static class BlockExecution
     /// <param name="calls">The block's system contract calls, in order.</param>
     /// <param name="machine">The node's virtual machine.</param>
     /// <returns>The result; null if the block crashes the process.</returns>
-    public static ExecutionResult? Execute(PlannedBlock planned, ExecutionResult previous, IReadOnlyList<ContractCall> calls,
-        VirtualMachine machine, SharedResults? shared = null)
+    public static ExecutionResult? Execute(PlannedBlock planned, ExecutionResult previous,
+        IReadOnlyList<ContractCall> calls, VirtualMachine machine, SharedResults? shared = null)
     {
         ReadOnlySpan<Guarantee> guarantees = planned.Guarantees.Items();
         var chunks = new Chunk[guarantees.Length + 1];

@@ -119,7 +119,8 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
 
         internal override string Label => Name;
 
-        public override Copies Strike(in LinkFaultInput message, Copies copies) => copies with { First = SimTime.Never };
+        public override Copies Strike(in LinkFaultInput message, Copies copies) =>
+            copies with { First = SimTime.Never };
     }
 
     /// <summary>Messages take longer.</summary>

@@ -23,7 +23,8 @@ internal sealed class LeaderChoice
     {
         (this.rules, this.epochs, this.constants) = (rules, epochs, constants ?? SafetyConstants.FlowGo);
         if (rules.Activation is { Before: var before }) beforeActivation = new(before, epochs, node, constants);
-        if (rules.Leaders is { } rule) guardedRule = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
+        if (rules.Leaders is { } rule)
+            guardedRule = new GuardedRule<ILeaderRule>("leader", rule, node, isStateless: true);
         else if (rules.LeaderPenalty > 0) reputation = new(rules.LeaderPenalty, rules.PenaltyOutlastsVotes);
     }
 

@@ -14,7 +14,8 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
         {
             int member = input.Draw(attempt);
             LeaderFailures failures = input.FailuresOf(member);
-            if (!IsRecent(failures, input) || (failures.HasVotedSince && !(outlastsVotes && FitsInThird(failures, input))))
+            if (!IsRecent(failures, input)
+                || (failures.HasVotedSince && !(outlastsVotes && FitsInThird(failures, input))))
                 return member;
         }
 

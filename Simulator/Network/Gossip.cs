@@ -45,8 +45,8 @@ internal sealed class Gossip
     /// messages.</param>
     /// <param name="takesShortcuts">Whether outdated routes may be repaired, and their arrays reused.</param>
     public Gossip(GossipSpec spec, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<NodeFault> faults,
-        NodeSet?[] firstHops, Audiences audiences, Links links, ActiveLinkFaults linkFaults, ulong[] keys, KeyedRandom random,
-        Action<int, Notice> report, bool takesShortcuts)
+        NodeSet?[] firstHops, Audiences audiences, Links links, ActiveLinkFaults linkFaults, ulong[] keys,
+        KeyedRandom random, Action<int, Notice> report, bool takesShortcuts)
     {
         (this.spec, this.firstHops, this.audiences) = (spec, firstHops, audiences);
         this.report = report;

@@ -18,7 +18,8 @@ internal sealed class PeerStates
     private int nextBoundary;
     private SimTime periodStart;
 
-    public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom random, ActiveLinkFaults linkFaults, IReadOnlyList<NodeFault> faults)
+    public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom random,
+        ActiveLinkFaults linkFaults, IReadOnlyList<NodeFault> faults)
     {
         (Keys, this.linkFaults, heartbeat) = (keys, linkFaults, spec.Heartbeat.Nanoseconds);
         KeyedRandom.Purpose phase = random.For("gossip heartbeat");

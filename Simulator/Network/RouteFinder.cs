@@ -18,7 +18,8 @@ internal readonly record struct RouteQuery(
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
 /// and the per-hop cost. The mesh and the online nodes are those at publication time.</remarks>
-internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults linkFaults, PeerStates peers, KeyedRandom random)
+internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults linkFaults,
+    PeerStates peers, KeyedRandom random)
 {
     private const long Million = 1_000_000;
     private const long Unreached = long.MaxValue;

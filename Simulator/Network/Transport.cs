@@ -31,7 +31,8 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 /// <remarks>Most timeout objects arrive after the receiver has left their view, and many are already stale when sent.
 /// Those copies occupy the sender's uplink but are not delivered, which changes nothing observable.</remarks>
 internal sealed class Transport(
-    EventScheduler scheduler, Links links, OutboundQueues queues, ActiveLinkFaults linkFaults, Audiences audiences, BroadcastOrder order,
+    EventScheduler scheduler, Links links, OutboundQueues queues, ActiveLinkFaults linkFaults, Audiences audiences,
+    BroadcastOrder order,
     StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
     private readonly bool isQuiet = linkFaults.HasNoFaults && schedule is null && listener is null;
@@ -146,7 +147,8 @@ internal sealed class Transport(
         SimTime at, int from, int[] targets, Message message, in Links.Sending sending, out Published published)
     {
         published = default;
-        return gossip is not null && gossip.TryPublish(scheduler.Now, at, from, targets, message, sending, out published);
+        return gossip is not null
+            && gossip.TryPublish(scheduler.Now, at, from, targets, message, sending, out published);
     }
 
     /// <summary>Delivers a published message to one target. Link faults are part of its route.</summary>

@@ -197,7 +197,8 @@ internal sealed class ParameterRegister(CheckedNodes checkedNodes) : NoticeObser
 /// This tracker checks nothing and runs before the oracles. Only pipeline engines, operators and outages stop a
 /// process.
 /// </remarks>
-internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stabilization) : NoticeObserver(checkedNodes)
+internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stabilization)
+    : NoticeObserver(checkedNodes)
 {
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         checkedNodes.Spec is { Pipeline: null, Upgrade: null, Outages: null }

@@ -15,7 +15,8 @@ internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
     private readonly Dictionary<int, Collected> clusters = [];
     private Height highest;
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated), typeof(Notice.OfCluster)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
+        [typeof(Notice.Incorporated), typeof(Notice.OfCluster)];
 
     public override bool ObservesRepeats => false;
 

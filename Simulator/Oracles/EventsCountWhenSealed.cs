@@ -30,7 +30,8 @@ internal sealed class EventsCountWhenSealed(CheckedNodes cast) : FinalizedStates
         foreach (NodeId node in step.After.Epochs.Current.Ejected)
         {
             if (!step.Before.IsEjected(node) && !SealsEjection(step, node))
-                throw Broken(entry, step.View, $"{CheckedNodes.NameOf(node)} is ejected", "the block seals no such event");
+                throw Broken(entry, step.View, $"{CheckedNodes.NameOf(node)} is ejected",
+                    "the block seals no such event");
         }
     }
 

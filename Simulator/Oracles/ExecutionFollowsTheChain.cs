@@ -17,9 +17,11 @@ internal sealed class ExecutionFollowsTheChain : Oracle
 
     public ExecutionFollowsTheChain(CheckedNodes checkedNodes)
         : base(
-    "A node executes only certified blocks, each after its parent and from its own result for the parent.", checkedNodes)
+    "A node executes only certified blocks, each after its parent and from its own result for the parent.",
+    checkedNodes)
     {
-        if (checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc)) ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
+        if (checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc))
+            ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
         records = new Record?[checkedNodes.Nodes];
         for (int node = 0; node < records.Length; node++)
         {

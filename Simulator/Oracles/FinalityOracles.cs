@@ -64,7 +64,8 @@ internal sealed class Agreement(CheckedNodes checkedNodes) : Oracle(
 /// A block without its own proof passes if a descendant with one is finalized in the same step.
 /// </summary>
 internal sealed class FinalityHasProof(CheckedNodes checkedNodes, KnownBlocks blocks) : Oracle(
-    "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).", checkedNodes)
+    "A block is finalized only if it or a descendant has a certified child in the next view (2-chain rule).",
+    checkedNodes)
 {
     private readonly ByView<BlockId> proven = new();
     private ulong highest;
@@ -158,7 +159,8 @@ internal sealed class FinalizationAdvances : Oracle
         isOwed = stabilization.IsLivenessOwed && cruise.MaxViewDuration + network + network < pacemaker.MaxTimeout;
     }
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
+        [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
 
     public override bool ObservesRepeats => false;
 
@@ -226,7 +228,8 @@ internal sealed class FinalizationGap(CheckedNodes checkedNodes, Stabilization s
     private SimDuration timeout;
     private ulong excused;
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
+        [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
 
     public override bool ObservesRepeats => false;
 

@@ -21,7 +21,8 @@ internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization s
     private ulong promised;
     private SimTime owedFrom;
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
+        [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
 
     /// <summary>How often a lagging node was checked against a deadline.</summary>
     internal int JudgedAfterAbsence { get; private set; }
@@ -65,7 +66,8 @@ internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization s
             (Block block, SimTime made, _) = promises.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (stabilization.WasThere(new NodeId(node)) && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
+                if (stabilization.WasThere(new NodeId(node))
+                    && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
                     && finalized[node].View < block.View) throw Behind(at, node, block);
             }
         }
@@ -99,7 +101,8 @@ internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization s
         return min;
     }
 
-    private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at, CheckedNodes.NameOf(new NodeId(node)),
+    private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at,
+        CheckedNodes.NameOf(new NodeId(node)),
         block.View, "another node finalized it", $"this node's finalized view is {finalized[node].View}");
 
     private static Block[] Repeated(Block block, int count)

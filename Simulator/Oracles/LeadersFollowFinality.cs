@@ -5,7 +5,8 @@ namespace FlowSim.Oracles;
 /// with a leader rule need it: flow-go's leaders depend on no block.
 /// </summary>
 internal sealed class LeadersFollowFinality(CheckedNodes checkedNodes) : Oracle(
-    "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.", checkedNodes)
+    "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.",
+    checkedNodes)
 {
     private readonly Height[] finalized = new Height[checkedNodes.Nodes];
 

@@ -61,7 +61,8 @@ internal sealed class PublicationTimes(CheckedNodes cast) : Oracle(
         built.TryAdd(due.Block.View, (entry.Node, due.Target, entry.At), out _);
         built.Prune(due.Block.View);
         SimTime couldBuild = entry.At - due.Wait;
-        SimTime expected = TargetUnder(CheckedNodes.ParametersOf(entry.Node).CruiseControl, entry.Node, due.Block, couldBuild);
+        SimTime expected = TargetUnder(CheckedNodes.ParametersOf(entry.Node).CruiseControl,
+            entry.Node, due.Block, couldBuild);
         foreach (CruiseControlConfig earlier in replaced.Since(entry.Node, due.Block.Qc.View))
         {
             if (TargetUnder(earlier, entry.Node, due.Block, couldBuild) == due.Target) expected = due.Target;

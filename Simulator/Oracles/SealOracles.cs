@@ -7,7 +7,8 @@ internal sealed class SealedBelowFinal : Oracle
 
     public SealedBelowFinal(CheckedNodes checkedNodes)
         : base(
-    "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.", checkedNodes)
+    "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.",
+    checkedNodes)
     {
         ofRoot = Seal.OfRoot(checkedNodes.Root);
         lastSealed = new Height[checkedNodes.Nodes];

@@ -60,7 +60,8 @@ internal sealed class SealsAreEarned : Oracle
         {
             case Notice.Executed { Result: var result }:
                 if (MeritsOf(result.Id, result.Height, entry.At)?.Executors is { } executors
-                    && !executors.Contains(CheckedNodes.IdentityOf(entry.Node))) executors.Add(CheckedNodes.IdentityOf(entry.Node));
+                    && !executors.Contains(CheckedNodes.IdentityOf(entry.Node)))
+                    executors.Add(CheckedNodes.IdentityOf(entry.Node));
                 break;
             case Notice.Approved { Approval: var approval }:
                 merits.Find(approval.ResultId.Value)?.Approvals.Add(KeyOf(approval.Chunk, approval.Approver));

@@ -66,7 +66,8 @@ internal sealed class Stabilization
         PacemakerConfig patience = checkedNodes.Spec.Parameters.Pacemaker;
         SimDuration round = patience.MaxTimeout + patience.MaxRebroadcastInterval + LongestDelay + LongestDelay;
         LongestView = round + round;
-        SimDuration broadcast = Links.WithoutNodes(checkedNodes.Spec.Network).LongestBroadcast(checkedNodes.Spec.Nodes.Count);
+        SimDuration broadcast = Links.WithoutNodes(checkedNodes.Spec.Network)
+            .LongestBroadcast(checkedNodes.Spec.Nodes.Count);
         isTimely = checkedNodes.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
             && broadcast < checkedNodes.Spec.Parameters.CruiseControl.MinViewDuration
             && checkedNodes.Spec.Parameters.Rules is not { HasUserRule: true };
@@ -117,11 +118,13 @@ internal sealed class Stabilization
     /// <summary>A timeout that no view with healthy leaders outlasts in a network without faults.</summary>
     internal static SimDuration AmpleTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
         + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters).SelectMany(spec.WithLiveExtremes)
-            .Max(parameters => SimDuration.Max(parameters.CruiseControl.MaxViewDuration, parameters.CruiseControl.FallbackProposalDelay));
+            .Max(parameters => SimDuration.Max(parameters.CruiseControl.MaxViewDuration,
+                parameters.CruiseControl.FallbackProposalDelay));
 
     /// <summary>The same for the views of a cluster.</summary>
     internal static SimDuration AmpleClusterTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
-        + spec.Pipeline!.OfNodes.Select(switches => switches.Spec).Append(spec.Pipeline).Max(pipeline => pipeline.Clusters.ProposalDelay);
+        + spec.Pipeline!.OfNodes.Select(switches => switches.Spec).Append(spec.Pipeline)
+            .Max(pipeline => pipeline.Clusters.ProposalDelay);
 
     /// <summary>Whether no fault could have made a node miss a message.</summary>
     public bool WasThere(NodeId node) => Get(node) == Attendance.There;
@@ -238,8 +241,8 @@ internal sealed class Stabilization
     }
 
     /// <summary>
-    /// Whether the members that know a view's epoch, and whose <c>OfflineInference</c> is no worse than the given one, form a
-    /// quorum.
+    /// Whether the members that know a view's epoch, and whose <c>OfflineInference</c> is no worse than the given one,
+    /// form a quorum.
     /// </summary>
     private bool HasQuorum(Attendance atMost, View known)
     {
@@ -271,7 +274,8 @@ internal sealed class Stabilization
 
 /// <summary>Tracks committee changes, joins and ejections, which decide whether healthy nodes form a quorum.</summary>
 /// <remarks>This tracker checks nothing and runs before the oracles.</remarks>
-internal sealed class CommitteeChanges(CheckedNodes checkedNodes, Stabilization stabilization) : NoticeObserver(checkedNodes)
+internal sealed class CommitteeChanges(CheckedNodes checkedNodes, Stabilization stabilization)
+    : NoticeObserver(checkedNodes)
 {
     private readonly HashSet<NodeId> ejected = [];
     private View highest;

@@ -95,7 +95,8 @@ internal sealed class TimeoutsFollowFailures : Oracle
         : base(
     "A timeout lies within the configured limits and grows with failed views as configured.", checkedNodes)
     {
-        parameters = [.. Enumerable.Range(0, checkedNodes.Nodes).Select(node => checkedNodes.ParametersOf(new NodeId(node)))];
+        parameters =
+            [.. Enumerable.Range(0, checkedNodes.Nodes).Select(node => checkedNodes.ParametersOf(new NodeId(node)))];
         expected = Array.ConvertAll(parameters, parameter => new TimeoutController(parameter.Pacemaker));
         (ruled, isUnknown) = (new UserTimeouts?[checkedNodes.Nodes], new bool[checkedNodes.Nodes]);
     }
@@ -111,7 +112,8 @@ internal sealed class TimeoutsFollowFailures : Oracle
         {
             rounds = new TimeoutController(parameters[node].Pacemaker);
             ConsensusRules rules = CheckedNodes.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
-            ruled[node] = rules.Timeouts is { } rule ? new UserTimeouts(rule, CheckedNodes.NameOf(entry.Node), entry.At) : null;
+            ruled[node] = rules.Timeouts is { } rule
+                ? new UserTimeouts(rule, CheckedNodes.NameOf(entry.Node), entry.At) : null;
             isUnknown[node] = (rules.Timeouts is not null && !CheckedNodes.IsPunctual(entry.Node))
                 || (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
             return;

@@ -86,7 +86,8 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilizatio
     private View highest = cast.Root.View;
     private SimTime rose;
 
-    public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.EnteredView), typeof(Notice.TimedOut)];
+    public override IReadOnlyList<Type> ObservedNotices { get; } =
+        [typeof(Notice.EnteredView), typeof(Notice.TimedOut)];
 
     public override bool ObservesRepeats => false;
 

@@ -14,7 +14,8 @@ internal sealed class ViewsOnlyRise : Oracle
 
     public ViewsOnlyRise(CheckedNodes checkedNodes, KnownBlocks blocks)
         : base(
-    "A node's current view only increases and stays above its finalized view, and it acts in no other view.", checkedNodes)
+    "A node's current view only increases and stays above its finalized view, and it acts in no other view.",
+    checkedNodes)
     {
         this.blocks = blocks;
         current = new View[checkedNodes.Nodes];

@@ -129,7 +129,8 @@ internal static class VersionUpgradeMachine
         {
             if (events[i] is not T requested) continue;
             EventVerdict verdict = Judge(requested, before, threshold, view);
-            if (verdict == EventVerdict.Processed) upgrade = new VersionUpgrade(requested.NewVersion, requested.ActiveView);
+            if (verdict == EventVerdict.Processed)
+                upgrade = new VersionUpgrade(requested.NewVersion, requested.ActiveView);
             outcomes.Add(new EventOutcome(StateMachineKind.VersionUpgrade, i, verdict));
         }
 

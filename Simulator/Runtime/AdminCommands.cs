@@ -75,7 +75,8 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
     {
         if (!IsReachable(now, node)) return ConfigOutcome.Missed;
         if (value.Setting is not (LiveSetting.MinSealingLag or LiveSetting.MaxSealingLag)) return ConfigOutcome.Applied;
-        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node), (throttle, liveValue) => throttle.With(liveValue));
+        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node),
+            (throttle, liveValue) => throttle.With(liveValue));
         return wanted.MinLag > wanted.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
     }
 

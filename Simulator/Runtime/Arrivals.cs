@@ -36,8 +36,8 @@ internal sealed class Arrivals
     private Quantiles? gap;
     private KeyedRandom.Purpose draws;
 
-    public Arrivals(EventScheduler scheduler, Workload? workload, IReadOnlyList<NodeSpec> population, KeyedRandom random,
-        IReadOnlyList<GovernanceAct>? governance = null)
+    public Arrivals(EventScheduler scheduler, Workload? workload, IReadOnlyList<NodeSpec> population,
+        KeyedRandom random, IReadOnlyList<GovernanceAct>? governance = null)
     {
         this.scheduler = scheduler;
         this.workload = workload ?? new Workload { CallsPerThousandSeconds = 0 };

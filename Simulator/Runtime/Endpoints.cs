@@ -5,12 +5,14 @@ namespace FlowSim;
 
 /// <summary>Derives the state of gRPC endpoints from the nodes' processes and the link faults.</summary>
 /// <param name="clock">The true time.</param>
-internal sealed class Endpoints(ProcessTable processTable, ActiveLinkFaults linkFaults, Func<SimTime> clock) : IEndpoints
+internal sealed class Endpoints(ProcessTable processTable, ActiveLinkFaults linkFaults, Func<SimTime> clock)
+    : IEndpoints
 {
     public EndpointState StateOf(NodeId server, NodeId client)
     {
         (int to, int from, SimTime now) = (server.Index, client.Index, clock());
-        if (!processTable.IsUp(to) || processTable.ChainOf(to) is null || linkFaults.Cuts(now, from, to) || linkFaults.Cuts(now, to, from))
+        if (!processTable.IsUp(to) || processTable.ChainOf(to) is null || linkFaults.Cuts(now, from, to)
+            || linkFaults.Cuts(now, to, from))
             return EndpointState.Unreachable;
         return processTable.StandsUntil(to) > now ? EndpointState.Silent : EndpointState.Serving;
     }

@@ -69,7 +69,8 @@ internal sealed partial class EventLoop
         bool takesShortcuts = hooks.KeepsNodes && scheduler.SortsInsertions;
         if (spec.Network.Gossip is { } pubsub)
             gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
-                ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links, linkFaults, keys, random,
+                ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links,
+                linkFaults, keys, random,
                 (node, notice) => observers.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
             { Traffic = new RelayTraffic(spec.Nodes.Count, spec.TrafficChanges) };
         transport = new Transport(scheduler, links, new OutboundQueues(spec.Nodes.Count), linkFaults, audiences,
@@ -79,9 +80,11 @@ internal sealed partial class EventLoop
         alarms = new TimerScheduler(scheduler, spec.Nodes.Count);
         arrivals = new Arrivals(scheduler, spec.Pipeline?.Workload, spec.Nodes, random, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
-        processes = new Processes(spec, scheduler, boot, processTable, observers, Reset, arrivals, calls, hooks.HasCaughtUp);
+        processes = new Processes(spec, scheduler, boot, processTable, observers,
+            Reset, arrivals, calls, hooks.HasCaughtUp);
         arrivals.Begin(processes.HoldsAnnouncement);
-        if (passages is null) inboxes = TimeoutInboxes.Of(spec, hooks, scheduler, processTable, links, processing, work);
+        if (passages is null)
+            inboxes = TimeoutInboxes.Of(spec, hooks, scheduler, processTable, links, processing, work);
         transport.Gatherer = inboxes;
         if (passages is not null || !takesShortcuts || !DeferredDelivery.IsPossible(spec)) return;
         transport.Mailboxes = new Mailboxes(scheduler, spec.Nodes.Count);
@@ -300,7 +303,8 @@ internal sealed partial class EventLoop
     /// <summary>Classifies a message before validation, and reports it if it is discarded.</summary>
     private FilterResult Classify(int node, int from, Message message)
     {
-        FilterResult filterResult = processTable.CoreOf(node).Filter(audiences.IdentityOf(from), message, asksAdmission);
+        FilterResult filterResult = processTable.CoreOf(node)
+            .Filter(audiences.IdentityOf(from), message, asksAdmission);
         if (filterResult is FilterResult.Nothing or FilterResult.NothingEver)
             passages?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
         return filterResult;

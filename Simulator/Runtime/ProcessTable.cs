@@ -193,6 +193,7 @@ internal sealed class NodeDisk
     {
         if (Written is not { } written || OfRole is not OpenDatabase open) return Written;
         ExecutionDisk copy = open.Copy();
-        return written with { Engine = written.Engine is ProtocolStateDisk keeper ? keeper with { Role = copy } : copy };
+        return written with
+        { Engine = written.Engine is ProtocolStateDisk keeper ? keeper with { Role = copy } : copy };
     }
 }

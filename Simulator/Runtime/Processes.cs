@@ -35,7 +35,8 @@ internal sealed class Processes
     /// <param name="forget">Drops a process's pending work.</param>
     /// <param name="arrivals">Sends governance's transactions.</param>
     /// <param name="calls">Shows a watchdog when a user's procedure runs.</param>
-    public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory boot, ProcessTable processTable, RunObservers observers, Action<int> forget,
+    public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory boot, ProcessTable processTable,
+        RunObservers observers, Action<int> forget,
         Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
     {
         (this.spec, this.scheduler, this.boot, this.processTable) = (spec, scheduler, boot, processTable);
@@ -52,9 +53,10 @@ internal sealed class Processes
                 new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest,
                     spec.Pipeline?.Sealing.RequiredExecutors ?? 1),
                 // Without a pipeline, an execution node only follows the chain.
-                node => processTable.CoreOf(node).Executor is { } engine ? engine.Executed : processTable.ChainOf(node)?.Height,
-                new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest), processTable.LagsInCluster,
-                hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
+                node => processTable.CoreOf(node).Executor is { } engine
+                    ? engine.Executed : processTable.ChainOf(node)?.Height,
+                new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest),
+                processTable.LagsInCluster, hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
             observers.Runbook = operations.Runbook;
             observers.Recoveries = operations.Recoveries;
             observers.Drain = operations.Drain;
@@ -81,7 +83,8 @@ internal sealed class Processes
         new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Take)
             .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsUnaffected);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
-            new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed), operations!, Take, IsUnaffected).Begin();
+            new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed),
+                operations!, Take, IsUnaffected).Begin();
         EpochTiming epoch = spec.Epochs[^1];
         observers.Restarts = operations?.BeginRestarts(
             SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views),
@@ -202,9 +205,11 @@ internal sealed class Processes
             return image => (needed.IsOfExecution ? image.Execution : image.Protocol).Reads(needed.Version);
         if (why is not Notice.StoppedAtBoundary stop) return null;
         if (installations!.ImageOf(node) is not { Version: not null } ownImage) return null;
-        if (processTable.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons }) return null;
+        if (processTable.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons })
+            return null;
 
-        StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role, ownImage, Rank.Among(spec.Nodes)[node]);
+        StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role,
+            ownImage, Rank.Among(spec.Nodes)[node]);
         string? required = SealedBeacons.RequiredAtStop(beacons, ownImage, stop.Boundary, control?.Beyond ?? 0);
         return required is null ? null : image => image.Version is null || image.Meets(required);
     }
@@ -323,7 +328,8 @@ internal sealed class Processes
         bool exists = processTable.TryRestore(node, backup);
         if (!exists) boot.BeginAtRoot(node, processTable);
         processTable.DiskOf(node).Reload = StateReload.NewDisk;
-        Report(now, node, new Notice.Restored(processTable.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
+        Report(now, node,
+            new Notice.Restored(processTable.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
     }
 
     /// <summary>Copies another node's disk to a node, unless either has never run.</summary>

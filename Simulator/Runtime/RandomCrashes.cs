@@ -17,7 +17,8 @@ internal sealed class RandomCrashes(
     /// both.</summary>
     /// <param name="outages">Fixed-length outages; null for none.</param>
     /// <param name="crashes">Crash rates; a crashed node is down for an ordinary restart.</param>
-    /// <param name="isUnaffected">Whether to skip a role's crash at a given time; later crashes keep their times.</param>
+    /// <param name="isUnaffected">Whether to skip a role's crash at a given time; later crashes keep their times.
+    /// </param>
     public void Begin(Outages? outages, IReadOnlyList<CrashRate> crashes, Func<Role, SimTime, bool> isUnaffected)
     {
         foreach (CrashRate rate in crashes)

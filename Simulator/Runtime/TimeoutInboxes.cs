@@ -33,7 +33,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     private bool isBehind;
 
     private TimeoutInboxes(
-        RunSpec spec, EventScheduler scheduler, ProcessTable processTable, Links links, Processing processing, WorkScheduler work)
+        RunSpec spec, EventScheduler scheduler, ProcessTable processTable, Links links,
+        Processing processing, WorkScheduler work)
     {
         (this.scheduler, this.processTable, this.processing, this.work) = (scheduler, processTable, processing, work);
         inboxes = new TimeoutInbox[spec.Nodes.Count];
@@ -65,8 +66,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     /// <remarks>A Byzantine node, or one that lost its safety data, may send objects whose rejection is reported. After
     /// a spork, objects of two chains may mix. With ejections or message formats, whether an object is read depends on
     /// when it is processed.</remarks>
-    public static TimeoutInboxes? Of(RunSpec spec, TestHooks hooks, EventScheduler scheduler, ProcessTable processTable, Links links,
-        Processing processing, WorkScheduler work) =>
+    public static TimeoutInboxes? Of(RunSpec spec, TestHooks hooks, EventScheduler scheduler, ProcessTable processTable,
+        Links links, Processing processing, WorkScheduler work) =>
         spec is { Liars.Count: 0, MayEject: false } && hooks.KeepsNodes && spec.Upgrade is not { MaySpork: true }
         && spec.Upgrade?.AllImagesRead(MessageKind.Timeout) != false
         && spec.Nodes.All(node => node.TwinOf is null)
@@ -115,7 +116,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         }
 
         ref Vigil vigil = ref vigils[node];
-        if (processTable.ReplicaOf(node)?.CountsTimeoutsOf is not { } view || timeout.View > view || vigil.Ahead > view.Value)
+        if (processTable.ReplicaOf(node)?.CountsTimeoutsOf is not { } view
+            || timeout.View > view || vigil.Ahead > view.Value)
             return false;
         if (entry.Class == EventClass.Arrival)
         {
@@ -177,7 +179,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         int node = done.Node;
         ref Vigil vigil = ref vigils[node];
-        ulong view = processTable.StandsUntil(node) > done.At ? 0 : processTable.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
+        ulong view = processTable.StandsUntil(node) > done.At
+            ? 0 : processTable.ReplicaOf(node)?.CountsTimeoutsOf?.Value ?? 0;
         if (done.Payload is Message.Timeout { View.Value: var sent }) vigil.Ahead = Math.Max(vigil.Ahead, sent);
         if (vigil.Ahead > view) view = 0;
         if (done.Class == EventClass.Order || (view == 0 && vigil.View > 0)) Recall(node, done);
@@ -205,7 +208,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
     {
         int node = next.Node;
         isBehind = next.Class != EventClass.Order && next.Payload is not Message.Timeout
-            && processTable.ReplicaOf(node) is { LearnsFromTimeouts: false } && entries.IsSafe(vigils[node].View, next.At);
+            && processTable.ReplicaOf(node) is { LearnsFromTimeouts: false }
+            && entries.IsSafe(vigils[node].View, next.At);
         if (!isBehind) CatchUp(node, next);
     }
 

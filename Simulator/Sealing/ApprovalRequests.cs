@@ -20,8 +20,8 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     /// <summary>How many of the lowest unsealed heights never have their requests suspended.</summary>
     private const ulong ProbedHeights = 20;
 
-    private readonly KeyedRandom.Purpose blackouts = start.Random.For("blackout of an approval request").About(start.Key)
-        .About(unchecked((ulong)startedAt.Nanoseconds));
+    private readonly KeyedRandom.Purpose blackouts = start.Random.For("blackout of an approval request")
+        .About(start.Key).About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly PriorityQueue<Lack, (SimTime Until, long Order)> waiting = new();
     private readonly PriorityQueue<Suspended, (ulong Height, long Order)> suspended = new();

@@ -131,7 +131,8 @@ internal sealed class SealCandidates
                 return;
             }
 
-            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Known.Result), RequiredApprovals);
+            incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Known.Result),
+                RequiredApprovals);
             if (incorporated.IsApproved) Offer(incorporated, false, into);
         }
     }

@@ -153,7 +153,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         (KeyedRandom.Purpose turns, ulong[] keys) = (random.For("turn in a drain"), NodeSpec.Keys(context.Nodes));
         foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
         {
-            SimTime due = now + new SimDuration(KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
+            SimTime due = now
+                + new SimDuration(KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1));
             verifiers.Add((node, place < drain.Absent ? due + drain.AbsentFor : due,
                 context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
         }
@@ -161,7 +162,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private void RestartVerifiers(SimTime now)
     {
-        foreach ((int node, _, OpenActions.Entry action) in verifiers.Where(verifier => IsDue(verifier.Node, verifier.Due)))
+        foreach ((int node, _, OpenActions.Entry action) in
+            verifiers.Where(verifier => IsDue(verifier.Node, verifier.Due)))
         {
             action.Done();
             if (!IsOld(node)) continue;
@@ -177,7 +179,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private void AwaitVerifiers(SimTime now)
     {
-        int[] old = [.. verifiers.Select(verifier => verifier.Node), .. Old(Role.Verification).Where(node => !TakesPart(node))];
+        int[] old = [.. verifiers.Select(verifier => verifier.Node),
+            .. Old(Role.Verification).Where(node => !TakesPart(node))];
         bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(node =>
             context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node))) > tolerated();
         Busy(now);

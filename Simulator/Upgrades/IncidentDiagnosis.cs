@@ -29,7 +29,8 @@ internal sealed class IncidentDiagnosis(
     private bool maySpork = context.Spec.Strategy.Spork is null;
 
     /// <summary>The nodes whose logs are read and that can be repaired: all but those of late operators.</summary>
-    private IEnumerable<int> All => Enumerable.Range(0, context.Nodes.Count).Where(number => !context.Late.IsAbsent(number));
+    private IEnumerable<int> All =>
+        Enumerable.Range(0, context.Nodes.Count).Where(number => !context.Late.IsAbsent(number));
 
     public bool HasFailedNodes => All.Any(HasFailed);
 

@@ -114,7 +114,8 @@ public sealed class OperatedNode
 
     /// <summary>A uniformly distributed time, which depends only on the seed, the purpose and the node.</summary>
     public TimeSpan Draw(string purpose, TimeSpan most) => Operators.SpanOf(new SimDuration(KeyedRandom.Below(
-        run.Random.For(purpose).Draw(Mix64.OfText(Name)), Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
+        run.Random.For(purpose).Draw(Mix64.OfText(Name)),
+        Operators.DurationOf(most, "a draw's limit").Nanoseconds + 1)));
 
     /// <summary>Stops the node, and starts it with the rollout's image.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>

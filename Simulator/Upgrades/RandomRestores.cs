@@ -29,7 +29,8 @@ internal sealed record RestoreRate(
 
     /// <summary>The age of the backup for a restore, which may reach back before the run.</summary>
     internal SimDuration DrawAge(KeyedRandom.Purpose ages, ulong count) =>
-        YoungestBackup + new SimDuration(KeyedRandom.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
+        YoungestBackup
+            + new SimDuration(KeyedRandom.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
 
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
     internal static KeyedRandom.Purpose AgesUnder(KeyedRandom random) => random.For(Ages);

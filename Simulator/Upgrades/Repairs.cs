@@ -36,7 +36,8 @@ internal sealed partial class Repairs(
     /// <summary>Whether emergency sealing is allowed, and has not been tried yet.</summary>
     public bool MayEmergencySeal => context.Spec.Runbook!.TriesEmergencySealing && !hasEmergencySealer;
 
-    private IEnumerable<int> Executing => diagnosis.NodesOf(Role.Execution).Concat(diagnosis.NodesOf(Role.Verification));
+    private IEnumerable<int> Executing =>
+        diagnosis.NodesOf(Role.Execution).Concat(diagnosis.NodesOf(Role.Verification));
 
     /// <summary>The consensus node to restart with emergency sealing, if any is up. The heaviest leads, and so proposes
     /// seals, most often.</summary>
@@ -253,7 +254,8 @@ internal sealed partial class Repairs(
         ActAt(now + context.Delays.Response(node, occasion), node, orders, isHeld);
 
     /// <param name="keepsLog">Whether the node keeps its results, so that what its log says of them stays true.</param>
-    private void ActAt(SimTime at, int node, Func<SimTime, NodeCommand[]?> orders, bool isHeld = false, bool keepsLog = false)
+    private void ActAt(SimTime at, int node, Func<SimTime, NodeCommand[]?> orders,
+        bool isHeld = false, bool keepsLog = false)
     {
         actsAt[node] = at;
         turns.Stops(node, at);

@@ -32,8 +32,8 @@ internal sealed record RestartPlan(NodeSet Nodes)
 /// restart is skipped if its node is down, but a time offline is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
 /// <param name="isUnaffected">Whether to skip a role's random restart at a given time.</param>
-internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime, KeyedRandom random,
-    Func<Role, SimTime, bool> isUnaffected)
+internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime,
+    KeyedRandom random, Func<Role, SimTime, bool> isUnaffected)
 {
     private readonly ulong[] keys = NodeSpec.Keys(context.Nodes);
 
@@ -73,7 +73,8 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// A fraction of a block is rounded at random, which preserves the mean.</remarks>
     private Height LastHeight(int node, Height upgrade)
     {
-        long rounding = KeyedRandom.Below(random.For("blocks missed in an outage").Draw(keys[node]), blockTime.Nanoseconds);
+        long rounding = KeyedRandom.Below(random.For("blocks missed in an outage").Draw(keys[node]),
+            blockTime.Nanoseconds);
         ulong missed = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
         return new Height(upgrade.Value - ulong.Min(missed + 1, upgrade.Value));
     }
@@ -83,7 +84,8 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     /// does not depend on how long before it the run begins.</remarks>
     private SimTime FirstReturn(int node, SimDuration uptime)
     {
-        long phase = KeyedRandom.Below(random.For("phase of the outages").Draw(keys[node]), (uptime + Lasting).Nanoseconds);
+        long phase = KeyedRandom.Below(random.For("phase of the outages").Draw(keys[node]),
+            (uptime + Lasting).Nanoseconds);
         return phase < Lasting.Nanoseconds ? new SimTime(phase) : SimTime.Zero;
     }
 

@@ -30,7 +30,8 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random
     /// <summary>Ends a launch: the process came up, refused to start, or was killed.</summary>
     public void End(int node) => launches[node] = null;
 
-    private Launch? Find(int node, Image image) => ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;
+    private Launch? Find(int node, Image image) =>
+        ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;
 
     /// <summary>One process's start-up.</summary>
     internal sealed class Launch(Image image, SimTime ready)

@@ -281,7 +281,8 @@ internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : St
             KeyValueSnapshot.DefaultVersion + 1, .. images.Select(image => image.Protocol.NewestRead + 1),
             .. images.SelectMany(image => image.Behaviours).Select(entry => entry.ProtocolVersion).OfType<ulong>(),
         ];
-        return [.. SpecifiedChange.OfProtocol(images, versions.Where(version => version > KeyValueSnapshot.DefaultVersion))];
+        return [.. SpecifiedChange.OfProtocol(images,
+            versions.Where(version => version > KeyValueSnapshot.DefaultVersion))];
     }
 }
 

@@ -51,7 +51,8 @@ internal sealed record UpgradeSpec
     internal bool MaySpork => Strategy.Spork is not null || Runbook is not null;
 
     /// <summary>How many versions above the first image's are released or rolled out.</summary>
-    internal int NewVersions => Releases.Select(release => release.Image).Concat(Rollouts.Select(rollout => rollout.Image))
+    internal int NewVersions => Releases.Select(release => release.Image)
+        .Concat(Rollouts.Select(rollout => rollout.Image))
         .Select(image => Images[image].Version).Where(version => version?.CompareTo(Images[0].Version) > 0)
         .DistinctBy(version => version!.WithoutBuild().ToString()).Count();
 

@@ -32,7 +32,8 @@ internal sealed class VersionPlan
     {
         (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
         change = IsRolling ? null
-            : upgrade.Strategy.Changes(upgrade.Images, calls).FirstOrDefault(specifiedChange => specifiedChange.Image > 0);
+            : upgrade.Strategy.Changes(upgrade.Images, calls)
+                .FirstOrDefault(specifiedChange => specifiedChange.Image > 0);
         scheduled = calls.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
             .FirstOrDefault(candidate => change?.IsAnnouncedBy(candidate) == true)?.ActiveView;
         IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
@@ -110,7 +111,8 @@ internal sealed class VersionPlan
     {
         if (image == runbook.Fix) return ImageKind.Fix;
         if (image == runbook.Release || image == 0) return image == 0 ? ImageKind.Previous : ImageKind.Release;
-        int Against(int other) => upgrade.Images[image].Version is { } ownVersion && upgrade.Images[other].Version is { } version
+        int Against(int other) => upgrade.Images[image].Version is { } ownVersion
+            && upgrade.Images[other].Version is { } version
             ? ownVersion.CompareTo(version)
             : -1;
         return Against(0) == 0 ? ImageKind.Previous : Against(runbook.Release) >= 0 ? ImageKind.Release

@@ -42,7 +42,8 @@ internal sealed class AvailableImages(UpgradeSpec spec)
             .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
             .. installed.Where(entry => entry.Node == node).Select(entry => entry.Had),
         ];
-        Choice[] suitable = [.. all.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];
+        Choice[] suitable =
+            [.. all.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];
         return suitable.LastOrDefault(choice => choice.Since <= now) ?? suitable.FirstOrDefault();
     }
 

@@ -198,7 +198,8 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     public FilterResult Filter(Message message) => message switch
     {
         Message.Pipeline.ChunkDataResponse response =>
-            queue.Find(response.ResultId, response.Chunk) is { HasData: false } ? FilterResult.Reading : FilterResult.Nothing,
+            queue.Find(response.ResultId, response.Chunk) is { HasData: false }
+                ? FilterResult.Reading : FilterResult.Nothing,
         Message.Pipeline.ApprovalRequest => FilterResult.Reading,
         _ => FilterResult.NothingEver,
     };

@@ -32,7 +32,8 @@ public class WheelBenchmarks
     }
 
     private void Push() => scheduler.Push(
-        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))), EventClass.Arrival, 0, 0, null);
+        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))),
+        EventClass.Arrival, 0, 0, null);
 }
 
 /// <summary>What a draw costs.</summary>

@@ -32,7 +32,8 @@ internal static class Shorthands
     {
         public static IReadOnlyList<Chart> PicturesOf(
             StudyComparison comparison, IReadOnlyList<Measurement> runs, ConditionChart? costs) =>
-            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(comparison.Study)]).OfType<Chart>()];
+            [.. ((Chart?[])[SoftwareIn(runs), costs, TimeSeriesChart.Of(runs), StageLatencyChart.Of(comparison.Study)])
+                .OfType<Chart>()];
 
         public static PageScenario Of(string question, StudyComparison comparison, IReadOnlyList<Measurement> runs,
             ConditionChart? costs, IReadOnlySet<string> named, PageCommand repeat) =>
@@ -66,8 +67,8 @@ internal static class Shorthands
 
     public static ReplayChart? SoftwareIn(IReadOnlyList<Measurement> runs) =>
         ReplayChart.WithTimeline(runs) is [_, ..] shown
-            ? ReplayChart.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)], ["set"],
-                set => [set])
+            ? ReplayChart.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)],
+                ["set"], set => [set])
             : null;
 
     private static ScenarioResult Framed(DivergenceResult rates) =>

@@ -11,7 +11,8 @@ internal static class BoundLines
 
     private static IEnumerable<LabelledLine> Verdicts(ScenarioResult result, IEnumerable<BoundResult> bound) =>
         from alike in bound.GroupBy(boundResult => boundResult.Set).Select(Worst)
-            .GroupBy(boundResult => (boundResult.Verdict, boundResult.Cause)).OrderByDescending(same => same.Key.Verdict)
+            .GroupBy(boundResult => (boundResult.Verdict, boundResult.Cause))
+            .OrderByDescending(same => same.Key.Verdict)
         select new LabelledLine(Strings.NameOf(alike.Key.Verdict), Line(result, [.. alike]));
 
     private static BoundResult Worst(IEnumerable<BoundResult> bounds) => bounds.MaxBy(bound =>

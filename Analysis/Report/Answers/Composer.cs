@@ -14,7 +14,8 @@ internal static class Composer
         Outcomes outcomes = new(result, answer.Diagnostics);
         KeyTable? results = KeyLegend.AddedTo(ResultsTable.Build(result, answer, new SetDescriptions(source)));
         return new AnswerParts(answer.Title,
-            [.. answer.Diagnostics.Where(finding => finding.Severity is FindingSeverity.Error).Select(finding => finding.Line)],
+            [.. answer.Diagnostics.Where(finding => finding.Severity is FindingSeverity.Error)
+                .Select(finding => finding.Line)],
             answer.Lines, HasResults(answer, result) ? results : null,
             new OutcomeTable(outcomes.WithControl()).Table(), [.. assumptions],
             [.. NextSteps.List(result, answer, outcomes)])

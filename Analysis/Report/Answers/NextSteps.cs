@@ -36,7 +36,8 @@ internal static class NextSteps
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
                 yield return new("verdict", $"write 'decides: [{ChooseDeciding(result, metric)}]' in the scenario");
         }
-        else if (levels.Append(result).Select(Forecast).MaxBy(entry => entry?.Seeds ?? (entry is null ? -1 : 0)) is { } open)
+        else if (levels.Append(result).Select(Forecast)
+            .MaxBy(entry => entry?.Seeds ?? (entry is null ? -1 : 0)) is { } open)
         {
             yield return ToDecide(open.Told, open.Seeds);
         }
@@ -58,7 +59,8 @@ internal static class NextSteps
         {
             if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(reported)}");
             // --until-decided would stop at once, as it accepts a significant direction.
-            if (reported.IsAtMargin) return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
+            if (reported.IsAtMargin)
+                return new("decide", Command("run", result.Scenario, Invariant($" --seeds {seeds}")));
             string compare = Command("compare", result.Scenario, context.Seeds);
             return new("decide", Invariant($"{compare} --until-decided {seeds}"));
         }
@@ -74,7 +76,8 @@ internal static class NextSteps
         if (result.Decision is not { Forecast.Telling: { } reported } decision || !CanCompare(result)) return null;
         if (NoVerdict.Obstacle(result, decision) is not null) return null;
         // So few runs cannot give any verdict, and are no basis for saying that none will.
-        if (result.Seeds < decision.FewestSeeds) return (reported, Math.Max(reported.SeedsToDecide ?? 0, decision.FewestSeeds));
+        if (result.Seeds < decision.FewestSeeds)
+            return (reported, Math.Max(reported.SeedsToDecide ?? 0, decision.FewestSeeds));
         return (reported, reported.SeedsToDecide);
     }
 
@@ -89,7 +92,8 @@ internal static class NextSteps
     private static bool IsBeyondSeeds(ScenarioResult result, Decision decision)
     {
         if (decision.Winners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
-        bool needsSeeds = new RankingWriter(result, decision).NeedsSeeds || result.BestInFlowGo?.SeedsNeeded is not null;
+        bool needsSeeds = new RankingWriter(result, decision).NeedsSeeds
+            || result.BestInFlowGo?.SeedsNeeded is not null;
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;
     }
 

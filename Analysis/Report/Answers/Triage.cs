@@ -28,7 +28,8 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
     {
         SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
             .Select(scopedSymptom => scopedSymptom.Symptom.Kind).Order()];
-        FindingGroup[] found = [.. groups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
+        FindingGroup[] found =
+            [.. groups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
         SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
         if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
         bool studiesDivergence = result.HasCells || result.Subject.IsUpgrade() || result.Divergence is null;

@@ -16,7 +16,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private readonly ResultCells cells = new(result);
 
-    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds.Where(bound => bound.Key is BoundKey.Limits)
+    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds
+        .Where(bound => bound.Key is BoundKey.Limits)
         .ToLookup(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));
 
     /// <summary>The rows of one block, and the margin of their changes. These share one unit, so that each can be
@@ -94,7 +95,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not VerdictKind.NotMeasured } change) return null;
-        return change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null ? null : change;
+        return change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null
+            ? null : change;
     }
 
     private Contrast? ContrastOf(EstimateKey key)
@@ -120,7 +122,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private bool HasChange(BlockRow row, Contrast? change)
     {
-        if (change is null or { Difference: null or { Censoring: CensoringKind.InPart } } or { AreTwins: true }) return false;
+        if (change is null or { Difference: null or { Censoring: CensoringKind.InPart } } or { AreTwins: true })
+            return false;
         if (change is { Verdict: VerdictKind.Identical, IsEqual: true } or { IsEndless: true }) return false;
         return row.Bar is not null && IsPrinted(change);
     }
@@ -129,7 +132,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private bool IsPrinted(Contrast change)
     {
         if (change.Metric == ScheduleDrift.Drift.Name) return false;
-        return isDetailed || !(change.IsWindowMetric && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
+        return isDetailed
+            || !(change.IsWindowMetric && (change.Unit is "share" || ExposureMetrics.IsCount(change.Metric)));
     }
 
     private Contrast ForDisplay(Contrast change) => ExposureValues.ForDisplay(result, change);
@@ -141,7 +145,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } metricEstimate) return row;
         if (metricEstimate.VersusBaseCase is not { Censoring: not CensoringKind.InPart } change) return row;
         if (ReportedMetrics.IsAboutNodes(key.Metric) || row.Bar is null) return row;
-        FormattedValue value = new MetricFormatter(key.Metric, [metricEstimate.Estimate?.Value], change.Value).Format(change, isSigned: true);
+        FormattedValue value = new MetricFormatter(key.Metric, [metricEstimate.Estimate?.Value],
+            change.Value).Format(change, isSigned: true);
         return With(row, value) with { Verdict = ContrastText.NotTested };
     }
 

@@ -44,7 +44,8 @@ internal sealed class BlockSets(ScenarioResult result)
 
         if (result.Decision is not { } decision) return All;
         string?[] references = [result.Sets[0], result.Lowest?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
-        IEnumerable<string> best = references.OfType<string>().Union(decision.Ranking.Select(placedSet => placedSet.Set));
+        IEnumerable<string> best = references.OfType<string>()
+            .Union(decision.Ranking.Select(placedSet => placedSet.Set));
         return [.. All.Intersect(best.Take(MaxRanked))];
     }
 
@@ -98,13 +99,15 @@ internal sealed class BlockSets(ScenarioResult result)
     /// <summary>What rules a set out. The Answer ranks the others.</summary>
     private string Standing(string set)
     {
-        if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size) return CommitteeText.Standing(size);
+        if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
+            return CommitteeText.Standing(size);
         if (set == RankingLeaders.RecommendedByTune(result)) return "recommended";
         return result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == set) switch
         {
             null or { IsEligible: true } => "",
             { Place: >= SetPlace.BreaksLimit } => "ruled out",
-            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) => "not ranked",
+            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
+                "not ranked",
             _ => ResultTables.PlaceText(result, set),
         };
     }

@@ -37,14 +37,16 @@ internal static class PairedChange
 
     /// <summary>Whether the change would look like an error beside the two values.</summary>
     public static bool DiffersFromMedians(Contrast change) =>
-        change is { Difference: { Statistic: Statistic.Median } paired, Compared: ({ } estimate, { Value: > 0 } baseline) }
+        change is
+        { Difference: { Statistic: Statistic.Median } paired, Compared: ({ } estimate, { Value: > 0 } baseline) }
         && Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
 
     /// <summary>The margin of a block's changes, in their unit. The levels of a curve each have their own. Empty for
     /// none.</summary>
     public static string Margin(Contrast[] changes, bool isInPercent)
     {
-        double[] sizes = [.. changes.Select(contrast => contrast.Margin / (isInPercent ? contrast.Compared.Reference!.Value : 1))
+        double[] sizes = [.. changes
+            .Select(contrast => contrast.Margin / (isInPercent ? contrast.Compared.Reference!.Value : 1))
             .OfType<double>()];
         if (sizes is []) return "";
         Notation notation =

@@ -72,14 +72,16 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
             from row in block.Rows
             select row.Cells.Prepend(block.Title + PlainTable.GroupMark + row.Label).ToArray();
         string[] header = ["", "value", "CI", ResultTables.Change, "CI of the change", "verdict"];
-        return new SummaryTable(Caption(blocks), header, [.. lines], [.. MethodNotes(blocks), .. KeyLegend.Describe(blocks)])
+        return new SummaryTable(Caption(blocks), header, [.. lines],
+            [.. MethodNotes(blocks), .. KeyLegend.Describe(blocks)])
         { Blocks = blocks };
     }
 
     private ResultBlock[] Blocks(IEnumerable<BlockSubject> subjects, string[] shown)
     {
         if (result.Sets.Count > 1) return [.. subjects.Select(subject => BySet(subject, shown))];
-        return [.. subjects.GroupBy(subject => PeriodMetrics.Plain(subject.Metric), (metric, same) => OfOnlySet(metric, same))];
+        return [.. subjects.GroupBy(subject => PeriodMetrics.Plain(subject.Metric),
+            (metric, same) => OfOnlySet(metric, same))];
     }
 
     private ResultBlock BySet(BlockSubject subject, string[] shown)

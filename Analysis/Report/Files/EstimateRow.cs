@@ -24,7 +24,8 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
     public (string Set, string Condition, string Metric) Key => (Set, Condition, Metric);
 
     public static EstimateRow Of(MetricEstimate metricEstimate) =>
-        Of(metricEstimate.Set, metricEstimate.Condition, MetricCatalogue.Named(metricEstimate.Metric)) with { Unit = metricEstimate.Unit, Estimate = metricEstimate.Estimate };
+        Of(metricEstimate.Set, metricEstimate.Condition, MetricCatalogue.Named(metricEstimate.Metric)) with
+        { Unit = metricEstimate.Unit, Estimate = metricEstimate.Estimate };
 
     /// <summary>A metric's row without a value, from which to derive its parts.</summary>
     public static EstimateRow Of(string set, string condition, MetricDefinition metric) =>

@@ -43,9 +43,11 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> Beside(MetricEstimate estimate)
     {
         EstimateRow row = Of(estimate);
-        if (row.Source!.Criterion.Preferred is PreferredDirection.Zero) yield return row.Part("absolute", estimate.Compared);
+        if (row.Source!.Criterion.Preferred is PreferredDirection.Zero)
+            yield return row.Part("absolute", estimate.Compared);
         if (estimate is { SkewedMean: { } mean, Estimate: { } median })
-            yield return row.Part("mean", new(mean, Statistic.Mean, median.Runs) { Censoring = estimate.MeanCensoring });
+            yield return row.Part("mean",
+                new(mean, Statistic.Mean, median.Runs) { Censoring = estimate.MeanCensoring });
         yield return row.Share("runs-with-any", estimate.RunsWithAny);
         if (result.KeyMetrics.Select(PeriodMetrics.Plain)
             .Contains(PeriodMetrics.Plain(estimate.Metric)))
@@ -84,7 +86,8 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         yield return Tally(mechanism.Name, "orderings:unsafe", mechanism.With(OrderingOutcome.Diverges).Length, all);
         yield return Tally(mechanism.Name, "orderings:stuck", mechanism.With(OrderingOutcome.Stuck).Length, all);
         if (mechanism.ExecutionPausedSeconds is { } paused)
-            yield return RowOf(mechanism.Name, WindowMetrics.Paused.Name).Part("as-planned", new(paused, Statistic.Mean, 1));
+            yield return RowOf(mechanism.Name, WindowMetrics.Paused.Name)
+                .Part("as-planned", new(paused, Statistic.Mean, 1));
     }
 
     /// <summary>A share of cases that were all tried. They are no random sample, so it has no interval.</summary>

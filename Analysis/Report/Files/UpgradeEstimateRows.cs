@@ -62,7 +62,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         yield return PerUpgrade(ExposureMetrics.Diverged, "other", ExposureTable.OtherNodes(arm));
 
         EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
-            .Part(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = ownExposure.Diverged.Censoring });
+            .Part(name,
+                new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = ownExposure.Diverged.Censoring });
     }
 
     private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
@@ -87,7 +88,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         Measurement[] runs = [.. sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null)];
         if (runs is []) yield break;
         LivenessRow seen = new(sample.Scope.Set!, runs);
-        FormattedValue longest = FormattedValue.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
+        FormattedValue longest =
+            FormattedValue.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
         yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Censoring);
         yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);
         if (seen.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, seen.Missed);
@@ -104,7 +106,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         EstimateRow WithAny(MetricDefinition metric, int affected) =>
             RowOf(metric).Share("runs-with-any", AmongRuns(affected, runs.Length));
 
-        EstimateRow Extreme(MetricDefinition metric, string end, double value, CensoringKind censoring = CensoringKind.None) =>
+        EstimateRow Extreme(MetricDefinition metric, string end, double value,
+            CensoringKind censoring = CensoringKind.None) =>
             RowOf(metric).Part(end, new(value, default, runs.Length) { Censoring = censoring }) with { Extreme = end };
     }
 
@@ -132,8 +135,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     {
         (string Name, int Runs)[] outcomes =
         [
-            ("dispute", rollout.RunsWithDispute), ("divergence", rollout.RunsWithDivergence), ("stall", rollout.RunsWithStall),
-            ("halt", rollout.RunsWithHalt),
+            ("dispute", rollout.RunsWithDispute), ("divergence", rollout.RunsWithDivergence),
+            ("stall", rollout.RunsWithStall), ("halt", rollout.RunsWithHalt),
         ];
         return outcomes.Select(outcome =>
             OfShare(rollout.Set, BaseCase, $"rule-rollout:{outcome.Name}", AmongRuns(outcome.Runs, rollout.Runs)));
@@ -142,7 +145,8 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     private IEnumerable<EstimateRow> FromSchedule(ScheduleEstimate estimate)
     {
         EstimateRow row = new(
-            estimate.Set, BaseCase, $"{WindowMetrics.Diverged.Name}:from-schedule", "share", WithoutRuns(estimate.Share));
+            estimate.Set, BaseCase, $"{WindowMetrics.Diverged.Name}:from-schedule",
+            "share", WithoutRuns(estimate.Share));
         return estimate.Inputs.SelectMany(input => input.Levels,
             (input, level) => row.Part($"{input.Name}={level.Name}", WithoutRuns(level.Share))).Prepend(row);
 

@@ -37,14 +37,16 @@ internal static class AffectedRuns
         (string Name, RunKey[] Runs)[] causes = ByCause(rule, all);
         if (causes is [])
         {
-            bool isOld = rule.Rank is OutcomeRank.Halt && all.Any(occurrence => occurrence.Runs.Any(run => run.Digest is not null));
+            bool isOld = rule.Rank is OutcomeRank.Halt
+                && all.Any(occurrence => occurrence.Runs.Any(run => run.Digest is not null));
             return isOld ? " The build that simulated these runs stored no causes." : "";
         }
 
         if (causes is [var only] && !all.SelectMany(occurrence => occurrence.Keys).Except(only.Runs).Any())
             return only.Name is Unknown ? $" Cause {Unknown}." : $" Cause: {only.Name}.";
         if (all.Any(occurrence => occurrence.Scope != all[0].Scope)) return "";
-        return $" Causes: {string.Join(", ", causes.Select(cause => $"{cause.Name} ({Count(cause.Runs.Length, "run")})"))}.";
+        return $" Causes: "
+            + $"{string.Join(", ", causes.Select(cause => $"{cause.Name} ({Count(cause.Runs.Length, "run")})"))}.";
     }
 
     /// <summary>What held up most of the affected runs, after a comma; null if that is not known.</summary>
@@ -70,7 +72,8 @@ internal static class AffectedRuns
     /// <param name="command">The command that tells a run's story.</param>
     public static IEnumerable<string> Hints(IEnumerable<FindingGroup> findings, Func<RunKey, string> command) =>
         Examples(findings).Select(example =>
-            $"Story of a run ({string.Join(", ", example.Of.Select(finding => finding.Code))}): {command(example.Run)}");
+            $"Story of a run ({string.Join(", ", example.Of.Select(finding => finding.Code))}): "
+                + $"{command(example.Run)}");
 
     /// <summary>The run that <c>explain</c> takes for the worst, among those that have a symptom or a finding; null
     /// if no finding is about runs.</summary>

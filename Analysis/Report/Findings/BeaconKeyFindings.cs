@@ -19,7 +19,8 @@ internal static class BeaconKeyFindings
     /// <summary>Null if the records have only the number of nodes.</summary>
     public static string? Reason(Occurrence[] occurrences)
     {
-        KeyLack[] reasons = [.. occurrences.SelectMany(occurrence => occurrence.Runs).SelectMany(run => run.Health?.Keyless?.Each ?? [])
+        KeyLack[] reasons = [.. occurrences.SelectMany(occurrence => occurrence.Runs)
+            .SelectMany(run => run.Health?.Keyless?.Each ?? [])
             .CountBy(node => node.Why).OrderByDescending(same => same.Value).Select(same => same.Key)];
         return reasons is [] ? null : $", {(reasons is [_] ? "" : "mainly ")}{CauseText.WhyKeyless(reasons[0])}";
     }

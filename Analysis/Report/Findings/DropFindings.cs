@@ -21,7 +21,8 @@ internal static class DropFindings
             Detail = (shares.Length > 1 ? "up to " : "") + MetricFormatter.Percent(shares.Max()),
         };
 
-    public static RichText Dropped(Occurrence[] occurrences) => $"{ProblemLabels.LargestShare(occurrences)} of transactions {Predicate}";
+    public static RichText Dropped(Occurrence[] occurrences) =>
+        $"{ProblemLabels.LargestShare(occurrences)} of transactions {Predicate}";
 
     public static RichText Say(FindingText text) => SymptomFindings.SayShare(text, Predicate);
 }

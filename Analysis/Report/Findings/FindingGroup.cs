@@ -47,11 +47,13 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
         };
 
     /// <summary>The same finding, for some of its occurrences.</summary>
-    public FindingGroup WithOccurrences(Occurrence[] occurrences, ScenarioResult result, bool isShort) => Of(Rule, occurrences, result, isShort);
+    public FindingGroup WithOccurrences(Occurrence[] occurrences, ScenarioResult result, bool isShort) =>
+        Of(Rule, occurrences, result, isShort);
 
     /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
     public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
-        .GroupBy(occurrence => occurrence.Scope).Select(same => WithOccurrences([.. same], result, isShort: false).Line);
+        .GroupBy(occurrence => occurrence.Scope)
+        .Select(same => WithOccurrences([.. same], result, isShort: false).Line);
 
     private static bool IsNote(Occurrence[] found) =>
         found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);
@@ -61,7 +63,8 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     /// <param name="setOf">Maps a label to its set.</param>
     public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
         from occurrence in Occurrences
-        select new ResultFinding(Code, Severity, occurrence.Scope with { Set = setOf(occurrence.Scope.Set) }, occurrence.Evidence)
+        select new ResultFinding(Code, Severity, occurrence.Scope with { Set = setOf(occurrence.Scope.Set) },
+            occurrence.Evidence)
         {
             Status = occurrence.Status,
             Message = Rule.Say(new FindingText(result, [occurrence], isShort: false)).Text,

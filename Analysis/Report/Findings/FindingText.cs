@@ -27,7 +27,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     {
         bool isShared = all.Select(occurrence => occurrence.Detail).Distinct().Count() == 1;
         Occurrence[] named = [.. all.Take(isShort ? Strings.MaxNamedSets : all.Count)];
-        List<RichText> places = [.. named.Select(occurrence => Runs(result, occurrence) + (isShared ? "" : Parenthesized(occurrence.Detail)))];
+        List<RichText> places = [.. named.Select(
+            occurrence => Runs(result, occurrence) + (isShared ? "" : Parenthesized(occurrence.Detail)))];
         if (named.Length < all.Count) places.Add($"in {Count(all.Count - named.Length, "more case")}");
         return Joined(places, "and") + When() + (isShared ? Parenthesized(all[0].Detail) : "");
     }
@@ -53,7 +54,8 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
     private static RichText Parenthesized(RichText? detail) => detail is null ? "" : Say($" ({detail})");
 
     private RichText When() =>
-        (all.Min(occurrence => occurrence.Evidence.FirstSeconds), all.Max(occurrence => occurrence.Evidence.LastSeconds)) switch
+        (all.Min(occurrence => occurrence.Evidence.FirstSeconds),
+            all.Max(occurrence => occurrence.Evidence.LastSeconds)) switch
         {
             (_, 0) => ", from the start",
             ({ } first, { } last) => Say($", at {Notation.ForTime(last).Range(first, last)}"),

@@ -89,8 +89,10 @@ internal static class HaltFindings
     }
 
     /// <summary>The stages that halted for good; null if some halt has an <see cref="Ending"/>.</summary>
-    public static RichText? Halted(Occurrence[] occurrences) => occurrences.Any(occurrence => Ending(occurrence) is not null) ? null
-        : ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause is "sealing" ? "sealing" : "finalization") + " halted";
+    public static RichText? Halted(Occurrence[] occurrences) => occurrences.Any(
+        occurrence => Ending(occurrence) is not null) ? null
+        : ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause is "sealing"
+            ? "sealing" : "finalization") + " halted";
 
     /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
     public static string? Ending(Occurrence occurrence) => occurrence.Evidence.Cause switch
@@ -103,16 +105,19 @@ internal static class HaltFindings
 
     public static IEnumerable<string> Remarks(FindingGroup halts)
     {
-        if (halts.Occurrences.Any(occurrence => occurrence.Evidence.OfRuns > 1)) yield return "A halt can hide later problems.";
+        if (halts.Occurrences.Any(occurrence => occurrence.Evidence.OfRuns > 1))
+            yield return "A halt can hide later problems.";
         if (halts.Occurrences.Select(occurrence => occurrence.Proviso).Distinct().ToArray() is [{ } shared])
             yield return $"Where sealing halted, {shared}.";
     }
 
     public static RichText Stalled(Occurrence[] occurrences)
     {
-        bool isOpen = occurrences.All(occurrence => occurrence.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
+        bool isOpen =
+            occurrences.All(occurrence => occurrence.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
         return $"{ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!.Split('-')[0])} stalled "
-            + Say($"{(isOpen ? "until the end, " : "")}for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
+            + Say($"{(isOpen ? "until the end, " : "")}for "
+            + $"{FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
     }
 
     /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
@@ -120,7 +125,8 @@ internal static class HaltFindings
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         from same in sample.Runs.SelectMany(RunStalls.Outages)
-            .Where(stall => stall is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
+            .Where(
+                stall => stall is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
             .GroupBy(stall => (stall.IsOpen, stall.Stage)).OrderBy(same => same.Key)
         select OfStalls(sample, same, NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : ""));
 
@@ -177,7 +183,8 @@ internal static class HaltFindings
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
             Status = result.Problems.Where(problem => problem.IsInDivergence && problem.IsHalt
-                && ProblemFindings.Detect(problem).Scope == place.Scope).Select(problem => problem.Status).DefaultIfEmpty().Max(),
+                && ProblemFindings.Detect(problem).Scope == place.Scope).Select(problem => problem.Status)
+                    .DefaultIfEmpty().Max(),
             Detail = FindingText.Details(
                 kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"

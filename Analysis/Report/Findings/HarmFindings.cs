@@ -35,7 +35,8 @@ internal static class HarmFindings
 
     public static RichText CollectionStalled(Occurrence[] occurrences) =>
         Say($"collection stalled for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}")
-        + (occurrences.All(occurrence => occurrence.Evidence.Cause is "to-the-end") ? " (still at the end of a run)" : "");
+        + (occurrences.All(occurrence => occurrence.Evidence.Cause is "to-the-end")
+            ? " (still at the end of a run)" : "");
 
     public static RichText RanOffSchedule(Occurrence[] occurrences)
     {
@@ -43,7 +44,8 @@ internal static class HarmFindings
         if (occurrences.All(occurrence => occurrence.Size is not null))
             return $"the epoch ran {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))} {side}";
         if (FindEpochError(occurrences) is { } error) return $"the epoch ended {error.Plainly} {side}";
-        if (occurrences.Any(occurrence => occurrence.Evidence.Value is null || occurrence.Size is not null)) return "the epoch ran off schedule";
+        if (occurrences.Any(occurrence => occurrence.Evidence.Value is null || occurrence.Size is not null))
+            return "the epoch ran off schedule";
         return $"the epoch was on course to end {ProblemLabels.LargestShare(occurrences)} {side}";
     }
 
@@ -60,7 +62,8 @@ internal static class HarmFindings
     /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>
     private static FormattedValue? FindEpochError(Occurrence[] occurrences)
     {
-        CensoredValue?[] errors = [.. occurrences.SelectMany(occurrence => occurrence.Runs).Select(ScheduleSymptom.FindEpochError)];
+        CensoredValue?[] errors =
+            [.. occurrences.SelectMany(occurrence => occurrence.Runs).Select(ScheduleSymptom.FindEpochError)];
         return errors is [] || errors.Contains(null) ? null
             : FormattedValue.Longest(errors.Select(error => error!.Value.Magnitude));
     }

@@ -25,7 +25,8 @@ internal static class LossFindings
         LossText.HasLoss(run) && run.Health!.LateShare < UnsealedText.Negligible);
 
     public static RichText Say(FindingText text) =>
-        text.InRuns($"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(occurrence => occurrence.Runs)))},");
+        text.InRuns(
+            $"{MetricFormatter.Capitalized(LossText.Clause(text.All.SelectMany(occurrence => occurrence.Runs)))},");
 
     private static Occurrence InSample(ScopedRuns sample)
     {
@@ -39,7 +40,8 @@ internal static class LossFindings
         return new(sample.Scope, evidence)
         {
             IsIn = LossText.HasLoss,
-            Size = FormattedValue.Largest(fates.Select(transactionFates => new FormattedValue(transactionFates.Failed, Notation.Count))),
+            Size = FormattedValue.Largest(
+                fates.Select(transactionFates => new FormattedValue(transactionFates.Failed, Notation.Count))),
         };
     }
 }

@@ -53,7 +53,8 @@ internal static class NoEffectFindings
         if (input is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
         var differing = result.LevelsOf(input.Name).Zip(result.LevelsOf(reference))
             .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
-        if (differing is not [({ ForDisplay.Nodes: { } nodes }, var other)] || nodes != other.ForDisplay.Nodes) return null;
+        if (differing is not [({ ForDisplay.Nodes: { } nodes }, var other)] || nodes != other.ForDisplay.Nodes)
+            return null;
         return $"the shares round down to the same {nodes.Text()}";
     }
 
@@ -67,7 +68,8 @@ internal static class NoEffectFindings
         && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
             && input.Name == problem.Condition);
 
-    private static bool IsVariant(UnchangedInput input) => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
+    private static bool IsVariant(UnchangedInput input) =>
+        input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant;
 
     public static bool IsFinding(ScenarioResult result, UnchangedInput input) =>
         input.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;

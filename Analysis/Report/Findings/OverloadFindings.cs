@@ -11,10 +11,12 @@ internal static class OverloadFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result)
     {
-        List<Occurrence> trends = [.. ProblemFindings.Overloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
+        List<Occurrence> trends =
+            [.. ProblemFindings.Overloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
         foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings.In(result, SymptomKind.Overload))
         {
-            foreach (var stage in symptom.Runs.SelectMany(run => run.Health!.Overloads, (run, overload) => (run.Key, overload))
+            foreach (var stage in symptom.Runs
+                .SelectMany(run => run.Health!.Overloads, (run, overload) => (run.Key, overload))
                 .GroupBy(pair => pair.overload.Stage).OrderBy(same => same.Key))
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
@@ -34,7 +36,8 @@ internal static class OverloadFindings
         [
             .. from stage in text.All.Where(occurrence => !occurrence.IsTrendOnly)
                    .GroupBy(occurrence => OverloadText.Clause([occurrence.Overload!]))
-               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(occurrence => occurrence.IsLowerBound)
+               select text.For(stage)
+                   .InRuns(MetricFormatter.Capitalized(stage.Key), stage.Any(occurrence => occurrence.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null),
         ];
@@ -45,7 +48,8 @@ internal static class OverloadFindings
 
     /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
     public static string? Name(Occurrence[] occurrences) =>
-        occurrences.Any(found => found.Overload is null) ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
+        occurrences.Any(found => found.Overload is null)
+            ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
 
     /// <summary>The same with the capacity.</summary>
     public static RichText? Overloaded(Occurrence[] occurrences)
@@ -54,7 +58,8 @@ internal static class OverloadFindings
         if (occurrences.MaxBy(occurrence => occurrence.Overload!.Load)!.Overload is { Stage: LoadedStage.Gossip } gossip
             && occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
             return RichText.Say($"{OverloadText.Clause([gossip])} ({OverloadText.Rates(gossip)})");
-        RichText[] capacities = [.. occurrences.Select(occurrence => (RichText)OverloadText.Capacity(occurrence.Overload!)).Distinct()];
+        RichText[] capacities =
+            [.. occurrences.Select(occurrence => (RichText)OverloadText.Capacity(occurrence.Overload!)).Distinct()];
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
 

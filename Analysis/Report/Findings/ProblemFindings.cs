@@ -45,7 +45,8 @@ internal static class ProblemFindings
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
     {
         ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
-        Occurrence[] found = [.. SymptomFindings.Detect(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
+        Occurrence[] found =
+            [.. SymptomFindings.Detect(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
         if (found is []) return failing.Select(Detect);
         return found.Select(seal =>
             Fails(result.AsSampled(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
@@ -74,7 +75,8 @@ internal static class ProblemFindings
         let occurrence = Detect(problem with { Detail = Reversal(result, problem)?.Text })
         select occurrence with
         {
-            Detail = $"The verdict is not robust{(occurrence.Scope.Set is { } set ? $": {set}" : " in")} {occurrence.Detail}.",
+            Detail = $"The verdict is not robust{(occurrence.Scope.Set is { } set ? $": {set}" : " in")} "
+                + $"{occurrence.Detail}.",
         };
 
     /// <summary>What reverses a verdict, with the labels that the result gives its sets.</summary>
@@ -96,7 +98,8 @@ internal static class ProblemFindings
             Detail = problem.Metric is null
                 ? Say($"{MetricFormatter.Capitalized(occurrence.Detail!)} {FindingText.Runs(result, occurrence)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")
-                : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity {FindingText.Runs(result, occurrence)}"
+                : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity "
+                    + $"{FindingText.Runs(result, occurrence)}"
                     + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")
                     + "length of the run and are lower bounds.",
         };

@@ -37,7 +37,8 @@ internal static class ProblemLabels
         bool isEachInAll = occurrences.GroupBy(nameOf).All(same => Runs(same) == Runs(occurrences));
         return Joined(occurrences.Select(nameOf).Distinct().Order(StringComparer.Ordinal), isEachInAll ? "and" : "or");
 
-        static int Runs(IEnumerable<Occurrence> all) => all.SelectMany(occurrence => occurrence.Affected).Distinct().Count();
+        static int Runs(IEnumerable<Occurrence> all) =>
+            all.SelectMany(occurrence => occurrence.Affected).Distinct().Count();
     }
 
     /// <summary>The largest share. That of one run, or the pooled drift of one set, is exact.</summary>

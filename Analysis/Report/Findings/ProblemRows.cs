@@ -12,7 +12,8 @@ internal sealed record RunCount(int Runs, int OfRuns, RunKey? Example, bool IsLo
 }
 
 /// <summary>A finding, or one of its kinds or causes, with the affected runs of each set and condition.</summary>
-internal sealed record ProblemRow(FindingGroup Finding, string Label, IReadOnlyDictionary<FindingScope, RunCount> Counts)
+internal sealed record ProblemRow(FindingGroup Finding, string Label,
+    IReadOnlyDictionary<FindingScope, RunCount> Counts)
 {
     public bool IsPart { get; init; }
 
@@ -52,12 +53,15 @@ internal static class ProblemRows
     }
 
     public static Dictionary<FindingScope, RunCount> Counts(ScenarioResult result, IEnumerable<Occurrence> all) =>
-        all.GroupBy(occurrence => result.AsSampled(occurrence.Scope)).ToDictionary(same => same.Key, same => Count([.. same]));
+        all.GroupBy(occurrence => result.AsSampled(occurrence.Scope))
+            .ToDictionary(same => same.Key, same => Count([.. same]));
 
     private static RunCount Count(Occurrence[] same)
     {
-        int max = same.Max(occurrence => occurrence.Evidence.Runs!.Value), total = same.Max(occurrence => occurrence.Evidence.OfRuns!.Value);
-        RunKey? example = same.SelectMany(occurrence => occurrence.Runs).MaxBy(Symptoms.Severity)?.Key ?? same[0].Unmeasured;
+        int max = same.Max(occurrence => occurrence.Evidence.Runs!.Value),
+            total = same.Max(occurrence => occurrence.Evidence.OfRuns!.Value);
+        RunKey? example = same.SelectMany(occurrence => occurrence.Runs).MaxBy(Symptoms.Severity)?.Key
+            ?? same[0].Unmeasured;
         if (same.Length == 1 || max == total) return new RunCount(max, total, example);
         if (same.Any(occurrence => occurrence.Affected.Length != occurrence.Evidence.Runs))
             return new(max, total, example, IsLowerBound: true);
@@ -77,6 +81,7 @@ internal static class ProblemRows
             .OrderByDescending(entry => entry.Runs.Length)
             .DistinctBy(entry => entry.Name)
             .Select(cause => new ProblemRow(whole.Finding, $"cause: {cause.Name}", byName[cause.Name].ToDictionary(
-                entry => entry.Scope, entry => new RunCount(entry.Runs.Length, whole.Counts[entry.Scope].OfRuns, entry.Runs[0]))));
+                entry => entry.Scope,
+                entry => new RunCount(entry.Runs.Length, whole.Counts[entry.Scope].OfRuns, entry.Runs[0]))));
     }
 }

@@ -38,7 +38,8 @@ internal static class ProblemScopes
         return
             from set in sets
             let scope = whole.Scope with { Set = set.Key }
-            let runs = result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.AsSampled(scope))?.Runs ?? []
+            let runs = result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.AsSampled(scope))?.Runs
+                ?? []
             select whole with
             {
                 Scope = scope,
@@ -80,7 +81,8 @@ internal static class ProblemScopes
         {
             Scope = Wider(occurrence.Scope),
             Evidence =
-                occurrence.Evidence with { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Wider(occurrence.Scope)].Count()) },
+                occurrence.Evidence with
+                { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Wider(occurrence.Scope)].Count()) },
         };
     }
 }

@@ -27,7 +27,8 @@ internal static class RuleFindings
             yield return new Occurrence(sample.Scope,
                 new FindingEvidence(affected, sample.Runs.Count) { Cause = rule, Value = ends.Sum(end => end.Share) })
             {
-                Affected = [.. sample.Runs.Where(run => run.Clamps is { } clamps && selector(clamps).Raised + selector(clamps).Lowered > 0)
+                Affected = [.. sample.Runs
+                    .Where(run => run.Clamps is { } clamps && selector(clamps).Raised + selector(clamps).Lowered > 0)
                     .Select(run => run.Key)],
                 Detail = $"The {rule} rule of {sample.Scope.Set} was clamped " + RichText.Join(" and ",
                     ends.Where(end => end.Share > 0).Select(entry =>

@@ -115,7 +115,8 @@ internal static class StudyFindings
     {
         { Tune: { } tune } => tune.Chosen.Select(proposedSet => proposedSet.Set).DefaultIfEmpty(tune.Today),
         { Sets.Count: 1 } => result.Sets,
-        { Committees: { } sizes } => sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
+        { Committees: { } sizes } =>
+            sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
         { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
         _ => result.Sets.Where(set => LimitText.Select(result, set).All(limit => limit.State is not LimitState.Broken)),
@@ -145,7 +146,8 @@ internal static class StudyFindings
         from operators in result.LargeOperators
         let set = result.Arms.FirstOrDefault(arm => arm.Set == operators.Set)?.Label ?? operators.Set
         select new Occurrence(new FindingScope(set, operators.Condition),
-            new FindingEvidence(operators.Runs, operators.OfRuns) { Value = operators.Chance, Cause = operators.All[0].Name })
+            new FindingEvidence(operators.Runs, operators.OfRuns)
+            { Value = operators.Chance, Cause = operators.All[0].Name })
         {
             IsIn = run => run.Key == operators.Example,
             Large = operators,
@@ -154,9 +156,12 @@ internal static class StudyFindings
     public static RichText SayLargeOperators(FindingText text) =>
         OperatorText.Sentences([.. text.All.Select(occurrence => occurrence.Large!)]);
 
-    public static IEnumerable<Occurrence> Overrides(ScenarioResult result) => result.OverriddenConditions.Select(cancelled =>
-        new Occurrence(new FindingScope(cancelled.Set, cancelled.Variant), new FindingEvidence { Cause = cancelled.Keys }));
+    public static IEnumerable<Occurrence> Overrides(
+        ScenarioResult result) => result.OverriddenConditions.Select(cancelled =>
+        new Occurrence(new FindingScope(cancelled.Set, cancelled.Variant),
+            new FindingEvidence { Cause = cancelled.Keys }));
 
     public static RichText SayOverrides(FindingText text) => OverrideText.Say(
-        text.All.Select(occurrence => new CancelledOverride(occurrence.Scope.Condition!, occurrence.Scope.Set!, occurrence.Evidence.Cause!)));
+        text.All.Select(occurrence =>
+            new CancelledOverride(occurrence.Scope.Condition!, occurrence.Scope.Set!, occurrence.Evidence.Cause!)));
 }

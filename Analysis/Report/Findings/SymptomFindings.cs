@@ -32,9 +32,10 @@ internal static class SymptomFindings
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static RichText SayShare(FindingText text, string predicate) =>
         text.For(text.All.Select(occurrence => text.All.All(other => Equals(other.Detail, occurrence.Detail))
-            ? occurrence with { Detail = null } : occurrence)).InRuns((text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "")
-            + Say($"{MetricFormatter.Percent(text.All.Max(occurrence => occurrence.Evidence.Value!.Value))} of transactions "
-            + $"{predicate}"));
+            ? occurrence with { Detail = null } : occurrence))
+                .InRuns((text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "")
+            + Say($"{MetricFormatter.Percent(text.All.Max(occurrence => occurrence.Evidence.Value!.Value))} of "
+            + $"transactions {predicate}"));
 
     public static string EndOfFallback(Occurrence[] occurrences)
     {
@@ -65,7 +66,8 @@ internal static class SymptomFindings
 
     public static Occurrence Detect(ScopedRuns sample, SharedSymptom symptom)
     {
-        ILookup<RunKey, Blocker?> causes = symptom.Each.ToLookup(runSymptom => runSymptom.Run.Key, runSymptom => runSymptom.Cause);
+        ILookup<RunKey, Blocker?> causes =
+            symptom.Each.ToLookup(runSymptom => runSymptom.Run.Key, runSymptom => runSymptom.Cause);
         bool hasCause = !symptom.IsConsequence && symptom.Each.Any(runSymptom => runSymptom.Cause is not null);
         Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
         {
@@ -74,9 +76,11 @@ internal static class SymptomFindings
             FollowsDivergence = symptom.FollowsDivergence,
             IsExplained = symptom.IsConsequence,
             IsConsequence = symptom.IsConsequence
-                && (symptom.Kind is SymptomKind.CrashLoop || symptom.Each.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
+                && (symptom.Kind is SymptomKind.CrashLoop
+                    || symptom.Each.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
         };
-        (double largest, int nodes) = (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count));
+        (double largest, int nodes) =
+            (symptom.Worst.Size?.Value ?? 0, symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count));
         string upTo = symptom.Each.Count > 1 ? "up to " : "";
         string[] names = [.. symptom.Each.SelectMany(runSymptom => runSymptom.Nodes).Distinct()];
         int max = symptom.Each.Max(runSymptom => runSymptom.Nodes.Count);
@@ -90,7 +94,8 @@ internal static class SymptomFindings
                 With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
             SymptomKind.StuckNodes => With(nodes, null, who),
             SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
-            SymptomKind.UnverifiedSeals => Unverified([.. symptom.Each.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),
+            SymptomKind.UnverifiedSeals =>
+                Unverified([.. symptom.Each.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),
             _ => found,
         };
 

@@ -49,7 +49,8 @@ internal static class UnfinishedFindings
 
     public static IEnumerable<string> Remedies(FindingGroup finding) => finding.Occurrences.GroupBy(LeadOf).SelectMany(
         same => Advice([.. same]) is { } advice ? [$"Some nodes were not back at the end; {advice}."]
-            : same.DistinctBy(occurrence => occurrence.Evidence.Cause).Select(occurrence => $"{same.Key}: {occurrence.Detail}."));
+            : same.DistinctBy(occurrence => occurrence.Evidence.Cause)
+                .Select(occurrence => $"{same.Key}: {occurrence.Detail}."));
 
     private static bool Is(Occurrence occurrence, ProblemKind kind) => occurrence.Evidence.Cause == NameOf(kind);
 }

@@ -14,7 +14,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
     private HashSet<string?> Troubled => field ??=
     [
         .. FindingCatalogue.DetectAll(result, isShort: true).Where(finding => finding.CountsRuns)
-            .SelectMany(finding => ProblemScopes.BySet(result, finding).Occurrences, (_, occurrence) => occurrence.Scope.Set),
+            .SelectMany(finding => ProblemScopes.BySet(result, finding).Occurrences,
+                (_, occurrence) => occurrence.Scope.Set),
         .. result.Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set),
     ];
 
@@ -28,7 +29,8 @@ internal sealed class UnjudgedLevels(ScenarioResult result)
 
     /// <summary>The length with which the runs would show the first problem; null if they are long enough.</summary>
     public double? NeededSeconds() => result is not { Curve: not null, Arms: [] } ? null : Unjudged
-        .SelectMany(entry => new[] { 2 * entry.Run.Periods?.End.TotalSeconds, AmpleViews * entry.Run[ViewTimes.Mean.Name] })
+        .SelectMany(
+            entry => new[] { 2 * entry.Run.Periods?.End.TotalSeconds, AmpleViews * entry.Run[ViewTimes.Mean.Name] })
         .Max();
 
     /// <summary>Null if all levels before the first problem could be judged.</summary>

@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report;
 internal static class UpgradeFindings
 {
     public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result) => InArms(result,
-        arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals, (arm, occurrence) => Late(occurrence, arm.LateWrongSeals));
+        arm => arm.RunsWithWrongSeal.Events + arm.LateWrongSeals,
+        (arm, occurrence) => Late(occurrence, arm.LateWrongSeals));
 
     public static IEnumerable<Occurrence> EpochFallbacks(ScenarioResult result) => InArms(result,
         arm => arm.RunsInFallback.Events + arm.LateFallbacks, (arm, occurrence) => Late(occurrence, arm.LateFallbacks));
@@ -40,7 +41,8 @@ internal static class UpgradeFindings
         {
             Detail = "they reported chunk faults, or a state that differs from the seals",
         }),
-        .. OfNodes(result, arm => arm.Cases.Where(windowed => windowed.DivergedInWindow)).Select(occurrence => occurrence with
+        .. OfNodes(result, arm => arm.Cases.Where(windowed => windowed.DivergedInWindow))
+            .Select(occurrence => occurrence with
         {
             IsInAnswer = result.Subject.IsUpgrade() || result.RareCause is not null,
         }),
@@ -52,7 +54,8 @@ internal static class UpgradeFindings
         where nodeCase.Divergence is not null
         group nodeCase by nodeCase.Kind into same
         select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(candidate => candidate.Divergence!.Height),
-            [.. same.Select(candidate => new CauseNode(candidate.Node, NameOf(NodeStallState.Diverged), candidate.Image)).Distinct()]);
+            [.. same.Select(candidate =>
+                new CauseNode(candidate.Node, NameOf(NodeStallState.Diverged), candidate.Image)).Distinct()]);
 
     public static IEnumerable<Occurrence> StuckNodes(ScenarioResult result) =>
         OfNodes(result, arm => arm.Cases.Where(windowed => windowed.Case.IsStuck), windowed => !windowed.StuckInWindow);

@@ -18,7 +18,8 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     {
         ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
         return result.Downtime is not { } terms ? null : new(terms.Chances,
-            [.. terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not CensoringKind.None,
+            [.. terms.Arms.Select(
+                arm => new WeightedArm(arm.Set, arm.MeanSeconds, arm.Censoring is not CensoringKind.None,
                 SymptomLabel.Format(result.AvoidableSymptomsOf(arm.Set))))],
             terms.Contests, [.. new DowntimeText(result).BreakEvens().Select(entry => entry.Text)]);
     }

@@ -29,7 +29,8 @@ internal static class ChangeChart
     public static Overview AddedTo(Overview overview, ScenarioResult result)
     {
         if (Build(result) is not { } chart) return overview;
-        bool leads = LatencySubject.IsAboutLatency(result) && result.Samples.Any(sample => sample.Scope.Condition is null
+        bool leads = LatencySubject.IsAboutLatency(result)
+            && result.Samples.Any(sample => sample.Scope.Condition is null
             && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
         // Whoever names a period of undisturbed runs asks about their switchovers.
         if (!leads && PeriodTopic.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };

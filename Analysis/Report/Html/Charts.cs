@@ -63,7 +63,8 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     internal ChartRow With(string problems) => this with { Problems = Joined(Problems, problems) };
 
     /// <summary>Lists the remarks that are not empty.</summary>
-    internal static string Joined(params string[] remarks) => string.Join("; ", remarks.Where(remark => remark is not ""));
+    internal static string Joined(params string[] remarks) =>
+        string.Join("; ", remarks.Where(remark => remark is not ""));
 }
 
 /// <summary>An estimate in a chart.</summary>

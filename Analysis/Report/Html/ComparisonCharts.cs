@@ -118,7 +118,8 @@ internal sealed record MarginRow(
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
-                    format.Paired(IntervalEstimate.Of(other.Difference, sourceMetric)?.Between(other.Figure, metric.Baseline))
+                    format.Paired(
+                        IntervalEstimate.Of(other.Difference, sourceMetric)?.Between(other.Figure, metric.Baseline))
                         .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(metric, other)
@@ -165,7 +166,8 @@ internal sealed record MarginCell(string Verdict, string Text, double?[]? Place)
     /// <summary>The verdict as the report words it.</summary>
     public string Label { get; init; } = Verdict;
 
-    /// <summary>The name of the verdict's <see cref="Statistics.VerdictKind"/>, which selects symbol and colour.</summary>
+    /// <summary>The name of the verdict's <see cref="Statistics.VerdictKind"/>, which selects symbol and colour.
+    /// </summary>
     public string Claim { get; init; } = "";
 
     /// <summary>Whether the verdict is about most runs and not about the mean.</summary>
@@ -176,7 +178,8 @@ internal sealed record MarginCell(string Verdict, string Text, double?[]? Place)
 /// <param name="Conditions">The conditions, base case first.</param>
 /// <param name="Metrics">One entry per primary metric.</param>
 [StoredAs("Costs")]
-internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Conditions, IReadOnlyList<ConditionMetric> Metrics) : Chart
+internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Conditions,
+    IReadOnlyList<ConditionMetric> Metrics) : Chart
 {
     /// <summary>Builds the chart; null for a scenario without conditions, limits or model variants.</summary>
     /// <param name="studies">The conditions' impact, per primary metric.</param>
@@ -192,11 +195,13 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
     internal ConditionChart With(ScenarioResult result)
     {
         ConditionPoint untested = new(ContrastText.NotTested, null, "", 0, MayBeChance: false);
-        return this with { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(Tested)] })] };
+        return this with
+        { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(Tested)] })] };
 
         ConditionRow Tested(ConditionRow row) => row with
         {
-            There = [.. row.There.Zip(Conditions, (point, name) => result.IsCancelled(row.Set, name) ? untested : point)],
+            There =
+                [.. row.There.Zip(Conditions, (point, name) => result.IsCancelled(row.Set, name) ? untested : point)],
         };
     }
 }
@@ -214,8 +219,10 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             .. CostTable.InOrder(study, shortlist).Select(set => new ConditionRow(set.BaseCase.Set,
                 shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, set), isShort: true),
                 [
-                    ConditionPoint.Of(set.BaseCase, null, metric, max) with { Range = RangeOf(set.BaseCase.Set, study.Here) },
-                    .. set.ByCondition.Select((impact, i) => ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
+                    ConditionPoint.Of(set.BaseCase, null, metric, max) with
+                        { Range = RangeOf(set.BaseCase.Set, study.Here) },
+                    .. set.ByCondition.Select(
+                        (impact, i) => ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
                     {
                         Range = RangeOf(set.BaseCase.Set, study.Conditions[i]),
                     }),
@@ -252,10 +259,11 @@ internal sealed record ConditionPoint(string Text, double? Value, string Cost, d
     /// <summary>The minimum and maximum over model variants; null if none measured this metric.</summary>
     public IReadOnlyList<double>? Range { get; init; }
 
-    internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric, double max) => new(
-        MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
-        cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
-        cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
+    internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric, double max) =>
+        new(
+            MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
+            cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
+            cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
 }
 
 /// <summary>Transaction latency at each stage from submission to seal.</summary>

@@ -95,7 +95,8 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
         var failed = SeenView.List(run.Run).Where(view => view.IsLost).ToDictionary(view => view.Row.View,
             view => view.Story);
         return new ControllerLane(run.Run.Key.Set, rows[0].View, views.Stride,
-            [.. ControllerRuns.Quantities.Select(quantity => Array.ConvertAll(rows, row => Milliseconds(quantity(row))))],
+            [.. ControllerRuns.Quantities.Select(
+                quantity => Array.ConvertAll(rows, row => Milliseconds(quantity(row))))],
             Array.ConvertAll(rows, row => row.Timeouts ?? 0),
             Array.ConvertAll(rows, row => leaders.PlaceOf(row.Leader)),
             Array.ConvertAll(rows, row => stories.PlaceOf(failed.GetValueOrDefault(row.View, ""))))

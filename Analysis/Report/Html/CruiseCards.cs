@@ -28,7 +28,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
         bool isAlways =
-            result.Conditions.All(condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
+            result.Conditions.All(
+                condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
         string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
         return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
@@ -51,7 +52,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
     private KeyNumber? Latency(string metric) =>
         Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
-        : Compared(first, [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {Judged(estimate)}"), Limit(metric)]);
+        : Compared(first,
+            [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {Judged(estimate)}"), Limit(metric)]);
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
     private KeyNumber? Recovering()
@@ -70,7 +72,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
             Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
 
-        MetricEstimate? Largest(MetricDefinition metric) => Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
+        MetricEstimate? Largest(MetricDefinition metric) =>
+            Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
     }
 
     private KeyNumber Compared(MetricEstimate estimate, params string?[] notes)
@@ -86,7 +89,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     }
 
     private KeyNumber Card(MetricEstimate estimate, string value, params string?[] notes) => new(
-        KeyMetricText.Heading(PeriodMetrics.Plain(estimate.Metric)) + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
+        KeyMetricText.Heading(PeriodMetrics.Plain(estimate.Metric))
+            + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
         string.Join('\n', notes.OfType<string>()))
     { Set = set };
@@ -100,9 +104,11 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private static string Judged(MetricEstimate estimate) =>
         Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
-    private static string Text(MetricEstimate metricEstimate) => DigitsOf(metricEstimate).Cell(metricEstimate.Estimate).Text;
+    private static string Text(MetricEstimate metricEstimate) =>
+        DigitsOf(metricEstimate).Cell(metricEstimate.Estimate).Text;
 
-    private static MetricFormatter DigitsOf(MetricEstimate metricEstimate) => new(metricEstimate.Metric, [metricEstimate.Estimate?.Value]);
+    private static MetricFormatter DigitsOf(MetricEstimate metricEstimate) =>
+        new(metricEstimate.Metric, [metricEstimate.Estimate?.Value]);
 
     private string? Where(MetricEstimate estimate) =>
         result.Conditions.Count == 1 ? null
@@ -110,7 +116,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         : $"under {estimate.Condition}";
 
     private string? Limit(string metric) =>
-        result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric)).Max(limit => (LimitState?)limit.State) switch
+        result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric))
+            .Max(limit => (LimitState?)limit.State) switch
         {
             LimitState.Broken => "breaks limit",
             LimitState.Unconfirmed => "may break limit",
@@ -119,7 +126,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         };
 
     private MetricEstimate[] Measured(string metric) =>
-        [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set) && metricEstimate.Estimate is not null)];
+        [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set)
+            && metricEstimate.Estimate is not null)];
 
     private Measurement[] RunsOf(MetricEstimate estimate) => KeyMetricText.RunsOf(result, set, estimate.Condition);
 

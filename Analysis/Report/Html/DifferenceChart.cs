@@ -22,7 +22,8 @@ internal static class DifferenceChart
         Contrast[] all = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
             .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
             .Select(contrast => ExposureValues.ForDisplay(result, contrast))];
-        if (all.Select(contrast => contrast.Difference).MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
+        if (all.Select(contrast => contrast.Difference)
+            .MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
             yield break;
         MetricFormatter names = new(result.Labelled(all[0].Metric), []);
         MetricMarks values = new(result, null, metric);
@@ -57,7 +58,8 @@ internal static class DifferenceChart
     private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter names)
     {
         FormattedValue value =
-            names.IsWindowMetric ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
+            names.IsWindowMetric
+                ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
         string story =
             $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "

@@ -76,7 +76,8 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
     {
         NodeDivergence divergence = nodeCase.Divergence!;
         return new DrawnDivergence(nodeCase.Node, Strings.NameOf(nodeCase.Role), DivergenceTable.Label(nodeCase.Kind),
-            Short(nodeCase.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height, Short(divergence.DetectedAt),
+            Short(nodeCase.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height,
+            Short(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
             Short(divergence.RepairedAt))
         { Group = nodeCase.Group?.Label };

@@ -161,7 +161,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         Facet[] facets =
         [
-            .. ImpactText.ArmsOf(whole).SelectMany(arm => arm.Impact!.Measures, (arm, impact) => (Row: ImpactRow(arm, impact),
+            .. ImpactText.ArmsOf(whole)
+                .SelectMany(arm => arm.Impact!.Measures, (arm, impact) => (Row: ImpactRow(arm, impact),
                     Axis: $"change in {ImpactText.Label(impact)} ({impact.Change.Unit})"))
                 .GroupBy(entry => entry.Axis, entry => entry.Row)
                 .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
@@ -248,7 +249,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
-            Opens = frequency.Events == 0 ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
+            Opens = frequency.Events == 0
+                ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);

@@ -68,7 +68,8 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     public static SeedRow Count(string scenario, MechanismResult mechanism)
     {
         SeedSquare?[] squares = [.. Ordering.All.Select(ordering =>
-            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } known ? SquareOf(known) : null)];
+            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } known
+                ? SquareOf(known) : null)];
         int stuck = mechanism.With(OrderingOutcome.Stuck).Length;
         string counts = Invariant($"{mechanism.With(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
             + (stuck == 0 ? "diverged" : Invariant($"diverged, {stuck} stuck"));

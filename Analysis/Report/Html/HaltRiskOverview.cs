@@ -28,7 +28,8 @@ internal static class HaltRiskOverview
     public static Curves[] Charts(ScenarioResult result)
     {
         ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
-        return [.. HaltRiskSweep.List(labelled).GroupBy(point => point.Metric).Select(all => Chart(labelled, [.. all]))];
+        return [.. HaltRiskSweep.List(labelled).GroupBy(point => point.Metric)
+            .Select(all => Chart(labelled, [.. all]))];
     }
 
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
@@ -54,6 +55,7 @@ internal static class HaltRiskOverview
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
             $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
-            + $"{FormattedValue.Of(at.Mean, notation)} ({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
+            + $"{FormattedValue.Of(at.Mean, notation)} "
+            + $"({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
     }
 }

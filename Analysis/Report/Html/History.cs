@@ -16,7 +16,8 @@ internal sealed record MetricHistory(
 {
     public static MetricHistory Of(
         string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryPoint> dates) =>
-        new($"{scenario}: {metric.DisplayName}", new MetricFormatter(metric.Name, []).Axis, CentreOf(metric), sets, dates);
+        new($"{scenario}: {metric.DisplayName}", new MetricFormatter(metric.Name, []).Axis,
+            CentreOf(metric), sets, dates);
 
     /// <summary>The statistic to plot. Failure counts use the mean, since their median is usually 0.</summary>
     internal static string CentreOf(MetricDefinition metric) =>
@@ -52,11 +53,13 @@ internal sealed record HistoryMark(
             : "the file's seeds");
         double scale = new MetricFormatter(metric.Name, []).Scale;
         return new HistoryMark(set, centre.Value * scale,
-            ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)], centre.Censoring is not CensoringKind.None,
+            ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)],
+            centre.Censoring is not CensoringKind.None,
             findings.Length > 0, findings.Length > 0 ? $"{story}; {findings}" : story);
 
         string Text(CensoredValue value) =>
-            CensoredValue.Sign(value.Censoring) + new MetricFormatter(metric.Name, [value.Value]).Text(value.Value).Text;
+            CensoredValue.Sign(value.Censoring)
+                + new MetricFormatter(metric.Name, [value.Value]).Text(value.Value).Text;
     }
 }
 

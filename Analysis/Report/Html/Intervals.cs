@@ -25,7 +25,8 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
 
         ChartRow Once(Facet facet, ChartRow row)
         {
-            string[] unreported = Array.FindAll(row.Problems.Split("; "), text => told.Add((facet.Title, row.Label, text)));
+            string[] unreported =
+                Array.FindAll(row.Problems.Split("; "), text => told.Add((facet.Title, row.Label, text)));
             return row with { Problems = ChartRow.Joined(unreported) };
         }
     }

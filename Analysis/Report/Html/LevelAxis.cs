@@ -70,7 +70,8 @@ internal sealed class LevelAxis
         return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
 
         double[] Placed(double[] all) =>
-            [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])), .. even.Skip(all.Length)];
+            [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])),
+                .. even.Skip(all.Length)];
 
         bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= min);
     }

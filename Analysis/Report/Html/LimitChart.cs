@@ -56,7 +56,8 @@ internal static class LimitChart
         if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)
             && setLimit.Limit.Metric.Name == metric) is not { } limit) return null;
         Breach? breach = comparison.Shortlist.Sets.Where(standing => standing.Set == set)
-            .SelectMany(standing => standing.Breaches).Where(candidate => candidate.Limit == limit).MaxBy(candidate => candidate.IsSignificant);
+            .SelectMany(standing => standing.Breaches).Where(candidate => candidate.Limit == limit)
+            .MaxBy(candidate => candidate.IsSignificant);
         LimitedValue? worst = ValuesOf(result, comparison, limit, set).MaxBy(value => (
             value.Condition == breach?.Condition,
             limit.Limit.Excess(value.Estimate.Value)));
@@ -72,11 +73,13 @@ internal static class LimitChart
             Change = breach is not null ? breach.IsSignificant ? "breaks limit" : "may break limit"
                 : rare is null ? "within limit"
                 : FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"),
-            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true } ? Tone.Bad : Tone.Plain,
+            Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true }
+                ? Tone.Bad : Tone.Plain,
         };
     }
 
-    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison comparison, SetLimit limit, string set) =>
+    private static LimitedValue[] ValuesOf(ScenarioResult result, StudyComparison comparison,
+        SetLimit limit, string set) =>
     [
         .. from condition in comparison.Variants.Index()
            where !result.IsCancelled(set, condition.Item.Condition)

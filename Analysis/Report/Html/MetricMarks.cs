@@ -52,7 +52,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     };
 
     private IntervalEstimate[] All => field ??=
-        [.. Conditions.SelectMany(_ => result.Sets, (condition, set) => EstimateOf(set, condition)).OfType<IntervalEstimate>()];
+        [.. Conditions.SelectMany(_ => result.Sets, (condition, set) => EstimateOf(set, condition))
+            .OfType<IntervalEstimate>()];
 
     /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
     private string? StallUnit => metric != WindowMetrics.FinalizationStall.Name ? null
@@ -163,12 +164,14 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsWindowMetric ? MetricFormatter.FigureOf(metric, estimate)
+    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsWindowMetric
+        ? MetricFormatter.FigureOf(metric, estimate)
         : new MetricFormatter(metric, [estimate.Value], step).Format(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {
-        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate) return null;
+        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate)
+            return null;
         return LimitedCount(set, condition) ?? (IsAbsolute ? metricEstimate.Compared : metricEstimate.Estimate);
     }
 
@@ -188,7 +191,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
     private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
 
-    private Zone? Allowed(string condition) => ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
+    private Zone? Allowed(string condition) =>
+        ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
 
     private Zone? Expected(string condition) => ZoneOf("expected",
         from expectation in result.Expectations

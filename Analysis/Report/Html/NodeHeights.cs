@@ -22,11 +22,13 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         WindowedCase[] cases = [.. CommonestCause.BySet(rates).SelectMany(cause => cause.Cases)
             .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(windowed => windowed.DivergedInWindow))
             .Where(windowed => windowed.Case.Role is Role.Execution)];
-        WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null) ?? cases.FirstOrDefault();
+        WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null)
+            ?? cases.FirstOrDefault();
         if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } harmed) return [];
 
         NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
-        NodeHeights? unaffected = UnaffectedRun(rates, chosen) is { } key ? Read(runs.Play(key), chosen.Case.Node) : null;
+        NodeHeights? unaffected = UnaffectedRun(rates, chosen) is { } key
+            ? Read(runs.Play(key), chosen.Case.Node) : null;
 
         // A node that never got to the block was not spared by its set.
         if (unaffected?.ReachedAfter(0, divergence.Height) is null) unaffected = null;
@@ -43,7 +45,8 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase harmed) =>
         rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
             .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
-            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == harmed.Case.Node && windowed.Case.Divergence is not null))
+            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == harmed.Case.Node
+                && windowed.Case.Divergence is not null))
             .MinBy(run => run.HasDiverged)?.Key;
 
     /// <summary>Null if the record lacks the node's heights.</summary>

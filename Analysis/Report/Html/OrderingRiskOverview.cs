@@ -36,8 +36,8 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
     [
         .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
-            FacetOf($"Risk of {NameOf(outcome)}", [.. text.Strategies.Select(strategy => text.Total(strategy, outcome))],
-                risk => risk.Strategy)),
+            FacetOf($"Risk of {NameOf(outcome)}",
+                [.. text.Strategies.Select(strategy => text.Total(strategy, outcome))], risk => risk.Strategy)),
     ]);
 
     private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string?> label) =>

@@ -39,7 +39,8 @@ internal sealed record OverlaidCondition(
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [
-            .. SetSample.Group([.. known.Select(entry => entry.Run)]).Select(set => OverlaidSet.Of(set, from, until) with
+            .. SetSample.Group([.. known.Select(entry => entry.Run)])
+                .Select(set => OverlaidSet.Of(set, from, until) with
             {
                 RecoveryStart = RecoveryStart(known.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
@@ -57,7 +58,8 @@ internal sealed record OverlaidCondition(
         select (double[])[From + point.Index * (Until - From) / (series.Count - 1), point.Item!.Value];
 
     private static double? RecoveryStart(IEnumerable<(Measurement Run, RunSpec? Spec)> runs) =>
-        runs.Select(entry => new ControllerRun(entry.Run, entry.Spec).RecoveryStart).Distinct().ToArray() is [var common]
+        runs.Select(entry => new ControllerRun(entry.Run, entry.Spec).RecoveryStart)
+            .Distinct().ToArray() is [var common]
             ? common
             : null;
 }

@@ -39,7 +39,8 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Probl
     public string Text => ChartRow.Joined(Rank, Problems);
 
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
-        (result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Committees?.Select(committee => committee.Set) ?? [])
+        (result.Decision?.Ranking.Select(placedSet => placedSet.Set)
+            ?? result.Committees?.Select(committee => committee.Set) ?? [])
             .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
 
     public static SetBadge Of(ScenarioResult result, string set)
@@ -170,7 +171,8 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     private Overview WithLag(ScenarioResult result)
     {
         if (LagChart.Build(result) is not { } lag) return this;
-        return result.Subject is AnswerSubject.Metrics && MainPicture.MayShow(result, LoadObserver.AlwaysReported.Contains)
+        return result.Subject is AnswerSubject.Metrics
+            && MainPicture.MayShow(result, LoadObserver.AlwaysReported.Contains)
             ? this with { Charts = [lag, .. Charts.Take(1)], More = [.. Charts.Skip(1), .. More] }
             : this with { More = [.. More, lag] };
     }

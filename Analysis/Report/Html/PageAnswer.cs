@@ -24,7 +24,8 @@ internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<Pa
     IReadOnlyList<ResultBlock> Blocks, string? Title)
 {
     public static PageTable? Of(KeyTable? table) => table is null ? null : new(table.Caption, table.Corner,
-        [.. table.Columns.Select(column => new PageColumn(column.Heading, column.Group, column.IsLabel || column.IsText))],
+        [.. table.Columns.Select(
+            column => new PageColumn(column.Heading, column.Group, column.IsLabel || column.IsText))],
         [.. table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsPart,
             [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]))],
         table.Sentences, table.Notes, table.Blocks, table.Title);

@@ -109,7 +109,8 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
             [
                 .. Pictures.Select(Completed).Where(candidate => !overview.Charts.Concat(overview.More).Any(chart =>
                     candidate is TimeCharts timeCharts ? timeCharts.Name == (chart as TimeCharts)?.Name
-                        : candidate is Map or TimeSeriesChart or StageLatencyChart && chart.GetType() == candidate.GetType())),
+                        : candidate is Map or TimeSeriesChart or StageLatencyChart
+                            && chart.GetType() == candidate.GetType())),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Chart[])[],
                 .. overview.More,
             ],

@@ -27,9 +27,11 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
             .OrderBy(entry => entry.Index).Select(entry => entry.Item)];
         var indexes = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
         return new Playback(story.Headline,
-            [.. kept.Select(storyEvent => new DrawnEvent(Short(storyEvent.ReportedAt)!.Value, StoryWords.Time(storyEvent.At, run.Clock),
+            [.. kept.Select(storyEvent => new DrawnEvent(Short(storyEvent.ReportedAt)!.Value,
+                StoryWords.Time(storyEvent.At, run.Clock),
                 storyEvent.Text, storyEvent.IsTrouble, [.. storyEvent.Marked.Select(name => indexes[name])]))],
-            Array.IndexOf(kept, key), story.Events.Count - kept.Length, timeline.Series.Max(series => series.Resolution),
+            Array.IndexOf(kept, key), story.Events.Count - kept.Length,
+            timeline.Series.Max(series => series.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : 2).Select(DrawnSteps.Of)],
             [.. run.Partitions.Select(period => new DrawnPartition(Short(period.During.From)!.Value,
                 period.During.Until <= run.End ? Short(period.During.Until) : null, period.Sides, period.Names))])

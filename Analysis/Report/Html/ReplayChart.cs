@@ -48,7 +48,8 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
             .. hasConditions ? [Choose("condition", keys.Select(ConditionOf))] : (Choice[])[],
             Choose("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
         ];
-        return new ReplayChart(choices, [.. shown.Select(playedRun => RunReplay.Of(playedRun, PlaceOf(playedRun.Run.Key)) with
+        return new ReplayChart(
+            choices, [.. shown.Select(playedRun => RunReplay.Of(playedRun, PlaceOf(playedRun.Run.Key)) with
         {
             Scenario = IsOwn(playedRun.Run.Key) ? null : playedRun.Run.Key.Scenario,
         })]);

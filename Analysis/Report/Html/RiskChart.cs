@@ -31,7 +31,8 @@ internal sealed record RiskChart(
 
     private static double[] Times(RiskCurve curve, bool hasDiverged) =>
     [
-        .. curve.Starts.Where(start => start.HasDiverged == hasDiverged).Select(start => Round(start.SecondsBehind)).Distinct(),
+        .. curve.Starts.Where(start => start.HasDiverged == hasDiverged)
+            .Select(start => Round(start.SecondsBehind)).Distinct(),
     ];
 
     private static double Round(double value) => Math.Round(value, 2);

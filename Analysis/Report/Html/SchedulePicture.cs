@@ -16,7 +16,8 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
     public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
     [
-        .. from condition in overlay.Conditions.OrderByDescending(overlaidCondition => overlaidCondition.In(result) == reason?.Condition)
+        .. from condition in overlay.Conditions.OrderByDescending(
+            overlaidCondition => overlaidCondition.In(result) == reason?.Condition)
            from chart in TimeCharts.InGroups(result, condition.In(result), condition.Sets, set => set.Set,
                sets => Chart(condition, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
            select chart,
@@ -39,10 +40,11 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private TimeChart Chart(OverlaidCondition overlaidCondition, OverlaidSet[] sets)
     {
         string condition = overlaidCondition.In(result);
-        DrawnSet[] drawn = [.. sets.Select(set => Draw(set, overlaidCondition, condition)).Where(set => set.Line.Points is not [])];
+        DrawnSet[] drawn =
+            [.. sets.Select(set => Draw(set, overlaidCondition, condition)).Where(set => set.Line.Points is not [])];
         Callout?[] callouts = [.. drawn.Select(set => set.Recovered), .. drawn.Select(set => set.Overshot)];
-        TimeChart errors = new("", "schedule error (s), late is positive", overlaidCondition.From, overlaidCondition.Until,
-            [.. drawn.Select(set => set.Line)])
+        TimeChart errors = new("", "schedule error (s), late is positive", overlaidCondition.From,
+            overlaidCondition.Until, [.. drawn.Select(set => set.Line)])
         {
             Unit = " s",
             Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
@@ -115,7 +117,8 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private Callout? Overshot(TimeLine line, OverlaidSet set, string condition)
     {
         if (reason?.Condition != condition) return null;
-        if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named) return null;
+        if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named)
+            return null;
         if (named.Overshoot.Value <= Recovery.BandSeconds) return null;
 
         // Earlier faults have overshoots of their own.

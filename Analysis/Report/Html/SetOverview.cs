@@ -60,7 +60,8 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
             result.RankedAs(ArrivalObserver.FinalP50.Name), result.RankedAs(ArrivalObserver.FinalP99.Name),
             ViewTimes.LocalTimeouts.Name, .. result.Estimates.Select(estimate => estimate.Metric),
         ]).OfType<string>().Distinct()
-            .Where(metric => result.Estimates.Any(metricEstimate => metricEstimate.Metric == metric && metricEstimate.Estimate is not null)),
+            .Where(metric => result.Estimates.Any(metricEstimate => metricEstimate.Metric == metric
+                && metricEstimate.Estimate is not null)),
     ];
 
     private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
@@ -116,12 +117,15 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
             if (result.Find(metric, set) is not { Estimate: not null } metricEstimate) continue;
             Contrast? contrast = metricEstimate.VersusBaseline;
             MetricFormatter format =
-                contrast is null ? new MetricFormatter(metric, [metricEstimate.Estimate.Value]) : new MetricFormatter(contrast);
+                contrast is null ? new MetricFormatter(metric, [metricEstimate.Estimate.Value])
+                    : new MetricFormatter(contrast);
             string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
             string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Find(result, set)?.Whole);
             yield return contrast is null
-                ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text, Uncertainty(metricEstimate, format)) { Set = set }
+                ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text,
+                    Uncertainty(metricEstimate, format))
+                { Set = set }
                 : new KeyNumber(label, name, format.Cell(metricEstimate.Compared).Text, Versus(contrast, format))
                 {
                     Set = set,
@@ -255,5 +259,6 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         format.Cell(estimate, isSigned).Text
             + (format.Interval(estimate)?.Text is { } interval ? $" ({interval})" : "");
 
-    internal static int IndexIn(IEnumerable<string> names, string name) => names.TakeWhile(text => text != name).Count();
+    internal static int IndexIn(IEnumerable<string> names, string name) =>
+        names.TakeWhile(text => text != name).Count();
 }

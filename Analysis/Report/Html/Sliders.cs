@@ -55,7 +55,8 @@ internal sealed record Sliders : Chart
 
         Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
             : Overview.From(sets.LatencyOf(own[0])).WithCards(result,
-                sets.Cards(own[0]).Select(number => number with { Label = MetricFormatter.Capitalized(number.Parts![0]) }));
+                sets.Cards(own[0])
+                    .Select(number => number with { Label = MetricFormatter.Capitalized(number.Parts![0]) }));
     }
 }
 

@@ -75,7 +75,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     ];
 
     private StoryMoment? Find(SimTime? time) => time is not { } at ? null
-        : Show(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble)) ?? new(at);
+        : Show(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble))
+            ?? new(at);
 
     /// <summary>A stall that only follows from another stage's has no chapter of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
@@ -126,5 +127,6 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
-    private static StoryMoment? Show(StoryEvent? storyEvent) => storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);
+    private static StoryMoment? Show(StoryEvent? storyEvent) =>
+        storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);
 }

@@ -18,7 +18,8 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
             || first.Set == leader) return null;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
-        Contrast[] contrasts = [.. shown.Where(contrast => (contrast.Set, contrast.Reference) == (first.Set, first.Reference))
+        Contrast[] contrasts = [.. shown
+            .Where(contrast => (contrast.Set, contrast.Reference) == (first.Set, first.Reference))
             .Select(labels.Relabel)];
         string name = contrasts[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
             + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
@@ -27,18 +28,21 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
                 && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(drawback => drawback with { Contrast = labels.Relabel(drawback.Contrast) })];
         RichText? against = new DrawbackSummary(labelled).Lists(drawbacks);
-        return new SubjectText(HeadlineOf(labelled, name, contrasts), against is null ? [] : AnswerLines.Split(against.Text));
+        return new SubjectText(HeadlineOf(labelled, name, contrasts),
+            against is null ? [] : AnswerLines.Split(against.Text));
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>
     private static string HeadlineOf(ScenarioResult result, string name, Contrast[] shown)
     {
-        Contrast[] changes = [.. shown.Where(contrast => contrast.IsGain || contrast.IsCost).DistinctBy(contrast => contrast.IsGain)];
+        Contrast[] changes =
+            [.. shown.Where(contrast => contrast.IsGain || contrast.IsCost).DistinctBy(contrast => contrast.IsGain)];
         if (changes.Length > 0)
         {
             string typically = Array.Exists(changes, contrast => contrast.IsOfMostRuns) ? " typically" : "";
             return $"Vs {changes[0].Reference}, {name}{typically} "
-                + string.Join(", but ", changes.Select(contrast => Effect(contrast).Text + MetricFormatter.Under(contrast, result)))
+                + string.Join(", but ",
+                    changes.Select(contrast => Effect(contrast).Text + MetricFormatter.Under(contrast, result)))
                 + ".";
         }
 

@@ -21,7 +21,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         Along(result) is not { } sweep ? [] :
         [
             .. metrics.Select(metric => new MetricMarks(result, comparison, metric))
-                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis).Select(sweep.Build),
+                .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis)
+                .Select(sweep.Build),
         ];
 
     /// <summary>A chart of what is no metric, such as an outcome; null without a sweep.</summary>
@@ -60,7 +61,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         {
             if (result.Curve is not { } curve) return arm;
             FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
-            return arm with { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(level => SweepLabels.Across(result, level))] };
+            return arm with
+            { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(level => SweepLabels.Across(result, level))] };
         }
     }
 
@@ -110,7 +112,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         {
             Title = string.Join(", ", names.Where(name => name.Length > 0)),
             Notes = [.. points
-                .SelectMany(point => Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet)),
+                .SelectMany(
+                    point => Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet)),
                     (point, text) => (point.Arm, Text: text))
                 .GroupBy(entry => entry.Text, entry => entry.Arm)
                 .Select(same => $"{same.Key}: {string.Join("; ", NamesOf(same, panel))}")],

@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="Quantities">The selectable quantities.</param>
 /// <param name="Seconds">The time axis's length in simulated seconds.</param>
 [StoredAs("Lanes")]
-internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, double Seconds, IReadOnlyList<Lane> Sets) : Chart
+internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, double Seconds, IReadOnlyList<Lane> Sets)
+    : Chart
 {
     private const int ViewsInColumn = 20;
     private const int MinInColumn = 10;

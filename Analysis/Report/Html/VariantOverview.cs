@@ -13,13 +13,15 @@ internal static class VariantOverview
         MetricFormatter format = SensitivityText.AmountsOf(answer);
         bool isDifference = answer.Reference is not null;
         string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
-        VariantEffect[] variants = [.. answer.Variants.OrderByDescending(effect => (effect.Reverses, effect.MayReverse))];
+        VariantEffect[] variants =
+            [.. answer.Variants.OrderByDescending(effect => (effect.Reverses, effect.MayReverse))];
         return Overview.From(new Intervals("Variants",
             $"{what} under each model variant: {format.Summary}",
             [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)],
             [
                 new Facet("", (isDifference ? "difference in " : "") + format.Axis,
-                    [Row(answer.Assumed, 0) with { Label = "assumed model" }, .. variants.Select(effect => Row(effect, 1))])
+                    [Row(answer.Assumed, 0) with { Label = "assumed model" },
+                        .. variants.Select(effect => Row(effect, 1))])
                 {
                     IsDifference = isDifference,
                     Band = !isDifference ? null
@@ -27,7 +29,8 @@ internal static class VariantOverview
                 },
             ]));
 
-        ChartRow Row(VariantEffect effect, int series) => new(effect.Name, format.Cell(effect.Estimate, isDifference).Text,
+        ChartRow Row(VariantEffect effect, int series) => new(effect.Name,
+            format.Cell(effect.Estimate, isDifference).Text,
             effect.Estimate is not { } estimate || (isDifference && estimate.Censoring is CensoringKind.InPart) ? [] :
             [
                 Mark.Of(series, estimate, format.Scale,
@@ -44,7 +47,8 @@ internal static class VariantOverview
     {
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
         MetricFormatter format =
-            new(first.Metric, robustness.Cases.SelectMany(ForDisplay).Select(metricEstimate => metricEstimate.Estimate?.Value));
+            new(first.Metric,
+                robustness.Cases.SelectMany(ForDisplay).Select(metricEstimate => metricEstimate.Estimate?.Value));
         ChartRow[] rows = [.. robustness.Counted.OrderByDescending(variant => Lost(variant).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {format.Summary} (lost cases first)",

@@ -51,7 +51,8 @@ internal sealed class ArmLabels
         SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(rollout => rollout with { Set = Relabel(rollout.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm => arm with { Set = Relabel(arm.Set), Series = Mark(arm.Set, arm.Series) })],
-        Samples = [.. result.Samples.Select(sample => sample with { Scope = sample.Scope with { Set = OfAny(sample.Scope.Set) } })],
+        Samples = [.. result.Samples.Select(
+            sample => sample with { Scope = sample.Scope with { Set = OfAny(sample.Scope.Set) } })],
         Problems = [.. result.Problems.Select(problem => problem with
         {
             Set = OfAny(problem.Set),
@@ -59,8 +60,10 @@ internal sealed class ArmLabels
             Bound = problem.Bound?.Labelled(Relabel),
         })],
         Bounds = [.. result.Bounds.Select(bound => bound.Labelled(Relabel))],
-        Expectations = [.. result.Expectations.Select(expectation => expectation with { Set = OfAny(expectation.Set) })],
-        OverriddenConditions = [.. result.OverriddenConditions.Select(cancelled => cancelled with { Set = Relabel(cancelled.Set) })],
+        Expectations =
+            [.. result.Expectations.Select(expectation => expectation with { Set = OfAny(expectation.Set) })],
+        OverriddenConditions =
+            [.. result.OverriddenConditions.Select(cancelled => cancelled with { Set = Relabel(cancelled.Set) })],
         Unchanged = result.Unchanged with
         {
             Inputs = [.. result.Unchanged.Inputs.Select(input => input.Kind is not VariedKind.Set ? input
@@ -71,11 +74,13 @@ internal sealed class ArmLabels
         Downtime = result.Downtime is not { } terms ? null : terms with
         {
             Arms = [.. terms.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })],
-            BreakEvens = [.. terms.BreakEvens.Select(breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })],
+            BreakEvens = [.. terms.BreakEvens.Select(
+                breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })],
         },
         HaltRisk = result.HaltRisk is not { } risk ? null : new HaltRiskResult(
             [.. risk.Arms.Select(arm => arm with { Set = Relabel(arm.Set), SaferThan = Relabel(arm.SaferThan) })],
-            [.. risk.BreakEvens.Select(breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })]),
+            [.. risk.BreakEvens.Select(
+                breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })]),
         Contrasts = Relabel(result.Contrasts),
         DivergedRuns = result.DivergedRuns.Labelled(Relabel, label => SetOf(label)!),
         Drawbacks = [.. result.Drawbacks.Select(drawback => drawback with { Contrast = Relabel(drawback.Contrast) })],
@@ -83,7 +88,8 @@ internal sealed class ArmLabels
         Estimates = Relabel(result.Estimates),
         ClientFinality = Relabel(result.ClientFinality),
         Causes = Relabel(result.Causes),
-        ScheduleEstimates = result.ScheduleEstimates?.Select(estimate => estimate with { Set = Relabel(estimate.Set) }).ToArray(),
+        ScheduleEstimates = result.ScheduleEstimates?.Select(estimate => estimate with { Set = Relabel(estimate.Set) })
+            .ToArray(),
         Divergence = result.Divergence is { } rates ? Relabel(rates) : null,
         RareCause = result.RareCause is not { } cause ? null : cause with
         {
@@ -133,11 +139,14 @@ internal sealed class ArmLabels
     private Contrast[] Relabel(IEnumerable<Contrast> contrasts) => [.. contrasts.Select(Relabel)];
 
     private MetricEstimate[] Relabel(IEnumerable<MetricEstimate> estimates) => [.. estimates.Select(estimate =>
-        estimate with { Set = Relabel(estimate.Set), VersusBaseline = estimate.VersusBaseline is { } versus ? Relabel(versus) : null })];
+        estimate with
+            { Set = Relabel(estimate.Set), VersusBaseline = estimate.VersusBaseline is { } versus
+                ? Relabel(versus) : null })];
 
     private Decision? Relabel(Decision? decision) => decision is null ? null : decision with
     {
-        Ranking = [.. decision.Ranking.Select(placedSet => placedSet with { Set = Relabel(placedSet.Set), Beats = Relabel(placedSet.Beats) })],
+        Ranking = [.. decision.Ranking.Select(
+            placedSet => placedSet with { Set = Relabel(placedSet.Set), Beats = Relabel(placedSet.Beats) })],
         Contenders = Relabel(decision.Contenders),
         FailsMore = [.. decision.FailsMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
         Best = Relabel(decision.Best),

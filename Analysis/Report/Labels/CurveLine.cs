@@ -77,9 +77,11 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     private static CurveLine[] OfSizes(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
         CommitteeResult[][] lines =
-            [.. committees.GroupBy(committee => committee.Settings).Select(line => line.OrderBy(committee => committee.Size).ToArray())];
+            [.. committees.GroupBy(committee => committee.Settings)
+                .Select(line => line.OrderBy(committee => committee.Size).ToArray())];
         return [.. lines.Select(line => new CurveLine(
-            Marked(result, line[0].Set, Name(line)), [.. line.Select(committee => (committee.Set, SizeOf(committee)))]))];
+            Marked(result, line[0].Set, Name(line)),
+            [.. line.Select(committee => (committee.Set, SizeOf(committee)))]))];
 
         string Name(CommitteeResult[] line) => line switch
         {

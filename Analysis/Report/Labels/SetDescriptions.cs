@@ -22,7 +22,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
                     from arm in sample.Result.Arms
                     where arm.Set == description.Key
                     select arm.Name)
-            .Concat(SeriesOf(result, description.Key)).Prepend(description.Key), (description, name) => (name, description.Value))
+            .Concat(SeriesOf(result, description.Key)).Prepend(description.Key),
+            (description, name) => (name, description.Value))
         .DistinctBy(entry => entry.name).ToDictionary();
 
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
@@ -58,7 +59,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
             : Table(keys, sets, (key, set) => all[set][key]);
 
         static SummaryTable Table(string[] rows, string[] columns, Func<string, string, string> cell) => new(Title,
-            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(column => cell(row, column))])], []);
+            ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(column => cell(row, column))])],
+            []);
     }
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
@@ -105,7 +107,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
             result.Sets.FirstOrDefault(""), ownLookup);
         string[] changed = [.. ownLookup.Keys.Where(key => ownLookup[key] != baseline.GetValueOrDefault(key))];
-        return string.Join(", ", (changed is [] ? ownLookup.Keys : changed).Select(key => $"{NameOf(key)} {ownLookup[key]}"));
+        return string.Join(", ",
+            (changed is [] ? ownLookup.Keys : changed).Select(key => $"{NameOf(key)} {ownLookup[key]}"));
 
         // A key's last part names it, unless another key ends alike. An upgrade study has many such parts.
         string NameOf(string key)
@@ -143,7 +146,8 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string ListChanges(ProposedSet set) =>
         set.Changes.Count == 0 || set.HasOtherChanges ? NameProposal(set)
-        : string.Join(", ", set.Changes.Select((parameter, i) => $"{parameter.Name} {parameter.Value} (now {parameter.Today}"
+        : string.Join(
+            ", ", set.Changes.Select((parameter, i) => $"{parameter.Name} {parameter.Value} (now {parameter.Today}"
             + (set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release})" : ")")));
 
     private static string NameProposal(ProposedSet set) =>

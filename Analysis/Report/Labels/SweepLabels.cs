@@ -68,7 +68,8 @@ internal static class SweepLabels
     public static string Brief(FactorLevel level) => level.ForDisplay.Nodes?.Text() ?? level.ForDisplay.Text;
 
     /// <summary>A level's factor inside a sentence.</summary>
-    public static string Axis(FactorLevel level) => MetricFormatter.InLowerCase(level.ForDisplay.Label).Replace(":", "");
+    public static string Axis(FactorLevel level) =>
+        MetricFormatter.InLowerCase(level.ForDisplay.Label).Replace(":", "");
 
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
     public static string Listed(FactorLevel[] levels) =>
@@ -108,7 +109,8 @@ internal static class SweepLabels
     /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.
     /// </summary>
     public static string Common(IEnumerable<FactorLevel> same) =>
-        same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only] ? only : $"up to {same.First().Text}";
+        same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
+            ? only : $"up to {same.First().Text}";
 
     /// <summary>A level as it names a line or panel. It keeps the written text if another level simulated the same.
     /// </summary>
@@ -116,7 +118,8 @@ internal static class SweepLabels
     {
         if (level.Simulated is not { } shown) return level;
         ILookup<bool, FactorLevel> isSame = result.Levels.Select(entry => entry.Level)
-            .Where(factorLevel => factorLevel.Factor == level.Factor).ToLookup(factorLevel => factorLevel.Text == level.Text);
+            .Where(factorLevel => factorLevel.Factor == level.Factor)
+            .ToLookup(factorLevel => factorLevel.Text == level.Text);
         string text = Common(isSame[true]);
         if (isSame[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
         return shown with { Text = text, Nodes = null };
@@ -129,7 +132,8 @@ internal static class SweepLabels
     public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
     {
         if (result.Levels.Count == 0) return null;
-        var all = result.Levels.Select(level => level.Set).Distinct().ToDictionary(set => set, set => Find(result, set)!);
+        var all = result.Levels.Select(level => level.Set).Distinct()
+            .ToDictionary(set => set, set => Find(result, set)!);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
         {
             if (!all.TryGetValue(arm.OwnName, out SweepLabel? label)) continue;

@@ -176,7 +176,8 @@ internal sealed record SummaryTable(
     {
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
             + "\"-\" is not measured";
-        if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.Any is not null))) yield return CountText.Note;
+        if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.Any is not null)))
+            yield return CountText.Note;
         if (study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name).ToArray()
             is [_, ..] means)
             yield return $"means with 95% CIs, whose verdicts are about means at any n: {string.Join(", ", means)}";

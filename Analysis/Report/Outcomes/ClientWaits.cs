@@ -68,7 +68,8 @@ internal sealed class ClientWaits(ScenarioResult result)
         if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
         CensoredValue?[] each = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
-        return each.Contains(null) ? null : FormattedValue.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
+        return each.Contains(null)
+            ? null : FormattedValue.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
     }
 
     /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.

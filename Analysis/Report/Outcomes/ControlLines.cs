@@ -104,7 +104,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     {
         RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        return (ClientWaits.ReadTypical(set, latency), ClientWaits.ReadTypical(control, latency)) is ({ } ownTime, { } other)
+        return (ClientWaits.ReadTypical(set, latency),
+            ClientWaits.ReadTypical(control, latency)) is ({ } ownTime, { } other)
             ? verdict + RichText.Say($": {latency!.DisplayName} was {ownTime.Median} ({other.Median} without).")
             : verdict + ".";
     }

@@ -85,12 +85,14 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
 
     /// <summary>The size of the worst run, for a clause that says so itself. It has "up to" only if sets differ.
     /// </summary>
-    public static RichText Peak(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
+    public static RichText Peak(Fact[] alike) =>
+        FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
 
     /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
     public static RichText Typical(Fact[] alike)
     {
-        FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!, high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
+        FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!,
+            high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;
         if (low.Words.Equals(high.Words) || low.Censoring is not Statistics.CensoringKind.None) return low.Words;
         return (low.Notation.Unit == high.Notation.Unit ? low.Number : low.Words) + " to " + high.Words;
     }

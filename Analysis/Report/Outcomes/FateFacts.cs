@@ -28,7 +28,8 @@ internal static class FateFacts
         orderby same.Key descending
         let groups = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
         from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), Factor)
-        select fact with { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
+        select fact with
+        { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
     public static FormattedValue? ReadCatchUp(ScopedRuns sample)

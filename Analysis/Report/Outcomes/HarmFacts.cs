@@ -117,7 +117,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<StageStalls> ListStalls()
     {
         StageStalls[][] chosen = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
-        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null) return chosen.SelectMany(stalls => stalls);
+        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null)
+            return chosen.SelectMany(stalls => stalls);
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
         StageStalls[] longest = [.. chosen.SelectMany(stalls => stalls.Take(1))];
         IEnumerable<StageStalls> asLong = all.Where(stalls => (stalls.HasOwnCause || IsInAll(stalls))

@@ -14,7 +14,8 @@ internal static class HeldRolloutText
     public static RichText Clause(Occurrence[] occurrences) => Joined(
         from rollout in HeldIn(occurrences)
         group rollout.Restarted by (rollout.Image, rollout.Planned) into same
-        select RichText.Say($"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
+        select RichText.Say(
+            $"the rollout of {same.Key.Image} stopped at {Notation.Count.Range(same.Min(), same.Max())}")
             + $" of {Count(same.Key.Planned, "node")}", "and");
 
     public static string Reason(Occurrence[] occurrences) => HeldIn(occurrences).All(rollout => rollout.IsOver)

@@ -120,7 +120,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
         && tail.Value < RunDelays.TypicalTail * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
 
-    private string NameMetric(FormattedValue tail) => waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
+    private string NameMetric(FormattedValue tail) => waits.HasLongest
+        && tail.Value > TransactionTimes.Horizon.TotalSeconds
         ? TransactionHarm.Slow.Name
         : waits.Tail!.Name;
 
@@ -191,7 +192,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             string offset = $"{FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
             if (counts is [])
             {
-                if (isReported) yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
+                if (isReported)
+                    yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
                 continue;
             }
 

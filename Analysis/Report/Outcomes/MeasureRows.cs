@@ -99,7 +99,8 @@ internal sealed class MeasureRows(ScenarioResult result)
         (from sample in result.Samples
          let worst = sample.Runs.Where(HasFates).MaxBy(count)
          where worst is not null && count(worst) > 0
-         let size = new FormattedValue(count(worst)!.Value, Notation.Count, worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast)
+         let size = new FormattedValue(count(worst)!.Value, Notation.Count,
+             worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast)
          select (sample.Scope, OutcomeCell.Of(size, worst.Key, opens))).ToDictionary(),
         scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
             : OutcomeRows.Unknown);

@@ -34,7 +34,8 @@ internal static class OtherOutcomes
         Rank = OutcomeRank.Losses,
         Mention = Mention.IfGravest,
         Size = new OutcomeSize("scripts in the worst run"),
-        Clause = occurrences => LossText.SayScripts(FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!)))
+        Clause = occurrences => LossText.SayScripts(
+            FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!)))
             + (occurrences.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? " per run failed" : " failed"),
         Reason = _ => LossText.WhyScriptsFailed,
         Absence = "no script failed",
@@ -60,5 +61,6 @@ internal static class OtherOutcomes
 
     private static IEnumerable<Occurrence> DetectFailedScripts(ScenarioResult result) =>
         InRuns(result, LossText.HasFailedScripts)
-            .Select(occurrence => occurrence with { Size = FormattedValue.Largest(occurrence.Runs.Select(LossText.CountFailedScripts)) });
+            .Select(occurrence =>
+                occurrence with { Size = FormattedValue.Largest(occurrence.Runs.Select(LossText.CountFailedScripts)) });
 }

@@ -27,7 +27,8 @@ internal sealed class OutcomeComparison
         // A harm that differs is the answer. The table has the values of what all sets share.
         Fact? harm = outcomes.Result.AsksVerdict || differing is not [{ Rank: not null }, ..] ? null : differing[0];
         QuickReturns = differing is [{ IsQuickReturn: false }, ..]
-            && facts.Where(fact => fact.IsRequested || fact.Rank is OutcomeRank.LostNodes).All(fate => fate.IsQuickReturn)
+            && facts.Where(fact => fact.IsRequested || fact.Rank is OutcomeRank.LostNodes)
+                .All(fate => fate.IsQuickReturn)
                 ? Array.FindAll(facts, fact => fact.IsQuickReturn)
                 : [];
         Common =

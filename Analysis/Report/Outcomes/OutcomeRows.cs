@@ -48,7 +48,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     /// <summary>A count of the runs with a stall of a minute would set apart sets that stall for 59 and 61 s. The
     /// rows of the stages have each set's length instead.</summary>
-    public static bool HasRow(FindingGroup outcome) => outcome is { CountsRuns: true, Rule.Rank: not OutcomeRank.Stall };
+    public static bool HasRow(FindingGroup outcome) =>
+        outcome is { CountsRuns: true, Rule.Rank: not OutcomeRank.Stall };
 
     private IEnumerable<OutcomeRow> OfOutcome(FindingGroup outcome)
     {

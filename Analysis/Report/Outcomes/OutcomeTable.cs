@@ -33,10 +33,12 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         string[] sentences = [.. outcomes.All.Where(finding => !finding.CountsRuns && finding.Code.Length > 0)
             .Select(finding => $"{finding.Text} [{finding.Code}]")
             .Concat(outcomes.All.Where(finding => finding.CountsRuns && !OutcomeRows.HasRow(finding))
-                .Select(finding => $"{finding.Rule.Label} for a minute or more, which is a symptom. [{finding.Code}]"))];
+                .Select(
+                    finding => $"{finding.Rule.Label} for a minute or more, which is a symptom. [{finding.Code}]"))];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
         KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
-        bool isHealthy = rows is [] && result.Runs > 0 && outcomes.All.All(finding => finding.Severity is FindingSeverity.Note);
+        bool isHealthy = rows is [] && result.Runs > 0
+            && outcomes.All.All(finding => finding.Severity is FindingSeverity.Note);
         string none = $"no problem {(AreStored ? "" : "was recorded ")}in {Count(result.Runs, "run")}";
         return isHealthy ? table with { Caption = none } : table;
     }
@@ -135,8 +137,10 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))
             yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
-        foreach (string remark in outcomes.All.Where(finding => finding.CountsRuns).SelectMany(Remarks)) yield return remark;
-        if (outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code).Distinct().ToArray() is [_, ..] codes)
+        foreach (string remark in outcomes.All.Where(finding => finding.CountsRuns).SelectMany(Remarks))
+            yield return remark;
+        if (outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code)
+            .Distinct().ToArray() is [_, ..] codes)
             yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";

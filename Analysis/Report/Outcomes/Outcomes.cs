@@ -107,7 +107,8 @@ internal sealed class Outcomes
         || (rule.Code is "fork" && Result.HasByzantineNodes);
 
     private static FindingGroup[] Sort(FindingGroup[] findings) => [.. ProblemRows.InOrder(findings).OrderBy(finding =>
-        (finding.Severity is not FindingSeverity.Error, finding.Rule.Rank is null, finding.Rule.Rank, finding.Rule.Rate is null))];
+        (finding.Severity is not FindingSeverity.Error, finding.Rule.Rank is null,
+            finding.Rule.Rank, finding.Rule.Rate is null))];
 
     /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
     /// </summary>

@@ -28,7 +28,8 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
     public TypicalTime[] ScheduleRecoveries => Read((_, run) => KeepsItsClock(run), Recovery.Time.Name) is var times
-        && times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery) ? times : [];
+        && times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery)
+            ? times : [];
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     public TypicalTime[] BurstRecoveries => Read((_, run) => KeepsItsClock(run), LoadObserver.RecoveryTime.Name);
@@ -44,7 +45,8 @@ internal sealed class PlanProgress(ScenarioResult result)
         && ListRollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run);
 
     private TypicalTime[] Read(
-        Func<ScopedRuns, Measurement, bool> applies, string metric, Func<Measurement, CensoredValue?>? valueOf = null) =>
+        Func<ScopedRuns, Measurement, bool> applies, string metric,
+        Func<Measurement, CensoredValue?>? valueOf = null) =>
     [
         .. result.Samples.Where(sample => sample.Runs.All(run => applies(sample, run)))
             .Select(sample => TypicalTime.Read(sample, metric, valueOf)).OfType<TypicalTime>(),
@@ -52,7 +54,8 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>A run that lasts whole epochs has no switchover after its last.</summary>
     private static bool EndsEpoch(Measurement run) =>
-        run[EpochMetrics.Switchovers.Name] > 0 || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
+        run[EpochMetrics.Switchovers.Name] > 0
+            || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
 
     private static bool KeepsItsClock(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
 

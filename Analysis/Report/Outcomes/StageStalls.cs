@@ -33,7 +33,8 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
         from stall in List(run)
         group stall by (stall.Stage, stall.IsPlanned) into same
         select new StageStalls(sample, same.Key.Stage, same.Key.IsPlanned,
-            [.. same.GroupBy(stall => stall.Run.Key, (_, stalls) => stalls.MaxBy(stall => stall.Length.Seconds.Value)!)]);
+            [.. same.GroupBy(stall => stall.Run.Key,
+                (_, stalls) => stalls.MaxBy(stall => stall.Length.Seconds.Value)!)]);
 
     /// <summary>Whether a run would show a stall.</summary>
     public static bool CanShow(Measurement run) =>
@@ -45,5 +46,6 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
     public static IEnumerable<RunStall> List(Measurement run) => RunStalls.FindAll(run).Where(stall =>
         Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
-        && (stall.Stage is not StalledStage.Collection || RunStalls.SelectReported(run, stall.IsPlanned).Contains(stall)));
+        && (stall.Stage is not StalledStage.Collection
+            || RunStalls.SelectReported(run, stall.IsPlanned).Contains(stall)));
 }

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>A time in the runs of one set and condition, as their median.</summary>
 /// <param name="Metric">Its name in the data files, with its period; empty for none.</param>
-internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedValue Median, Dictionary<ulong, double> BySeed)
+internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
+    FormattedValue Median, Dictionary<ulong, double> BySeed)
 {
     /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
     private const double MinChange = 0.1;
@@ -22,10 +23,12 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
         Dictionary<ulong, CensoredValue> values = sample.Runs.Where(run => valueOf(run) is not null)
             .DistinctBy(run => run.Key.Seed).ToDictionary(run => run.Key.Seed, run => valueOf(run)!.Value);
         if (2 * values.Count < sample.Runs.DistinctBy(run => run.Key.Seed).Count()) return null;
-        Estimate median = EndlessQuantiles.Marked(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
+        Estimate median =
+            EndlessQuantiles.Marked(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
         double size = Math.Abs(median.Value);
         Notation notation = size < 9.95 ? Notation.WithDecimals(size < 5 ? 2 : 1, " s") : Notation.ForDuration(size);
-        return new(sample, metric, new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
+        return new(sample, metric,
+            new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
             values.ToDictionary(value => value.Key, value => value.Value.Value));
     }
 
@@ -46,7 +49,8 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric, FormattedVa
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.
     /// </summary>
     /// <param name="say">Words the typical time of alike facts.</param>
-    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic, string most, Func<RichText, RichText> say) =>
+    public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic,
+        string most, Func<RichText, RichText> say) =>
     [
         .. Outcomes.Grouped(times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value),
                 (top, time) => top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring

@@ -53,7 +53,8 @@ internal static class BoundText
             return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value || bound is { Than: not null, Censoring: CensoringKind.InPart }) return null;
         if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
-        return (bound.AppliesToEachRun ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
+        return (bound.AppliesToEachRun
+            ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
             + Unseen(bound);
     }
 
@@ -166,7 +167,8 @@ internal static class BoundText
             .Where(check => check.Run is not null && (bound.Max is not null || check.Found.Value == worst))
             .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
         EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
-        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring) { Never = never }.Words.Text;
+        string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring)
+        { Never = never }.Words.Text;
         int judged = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {

@@ -142,7 +142,8 @@ internal static class ContrastText
         if (censoring is CensoringKind.InPart) return $"{step} until the halts";
         if (censoring is CensoringKind.AtLeast or CensoringKind.AtMost)
             return $"{(censoring is CensoringKind.AtLeast == value > 0 ? "at least" : "at most")} {step}";
-        bool hasShare = metric is { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
+        bool hasShare = metric is
+        { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
         return hasShare ? Say($"{step} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
             : step;

@@ -37,9 +37,10 @@ internal static class CountText
         select $"{metric.Metric.Name} in {estimate.Set}: {NotDetected}{Followed(estimate.FollowUp)}";
 
     /// <summary>Formats a difference in failure counts: <c>mean +0.25</c>.</summary>
-    public static string Difference(Estimate difference, MetricDefinition metric) => difference.Censoring == CensoringKind.InPart
-        ? "unknown"
-        : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
+    public static string Difference(Estimate difference, MetricDefinition metric) =>
+        difference.Censoring == CensoringKind.InPart
+            ? "unknown"
+            : $"mean {difference.ToValueText(metric.Decimals, isDifference: true)}";
 
     /// <summary>
     /// Formats a share of node starts, as in <c>34 of 1430 (2.4%; 95% CI 1.6 to 3.3%)</c>; a dash for none.
@@ -68,5 +69,6 @@ internal static class CountText
 
     private static string AtLeast(RunsWithAny any) => any.Censored > 0 ? "≥ " : "";
 
-    private static RichText? Interval(Estimate share) => FormattedValue.Of(share, Notation.FineRate).Interval(UnitAt.Last);
+    private static RichText? Interval(Estimate share) =>
+        FormattedValue.Of(share, Notation.FineRate).Interval(UnitAt.Last);
 }

@@ -13,7 +13,8 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
 {
     public static readonly CountedRate DivergedRuns = new(RateMetrics.DivergedRun.Name, "nodes diverged", "run");
 
-    public static readonly CountedRate Halts = new(WindowMetrics.Halted.Name, "the chain halted", "run") { Code = "halt" };
+    public static readonly CountedRate Halts = new(WindowMetrics.Halted.Name, "the chain halted", "run")
+    { Code = "halt" };
 
     public static readonly CountedRate IncorrectSeals =
         new(WindowMetrics.IncorrectSeal.Name, "an incorrect result was sealed", "run") { Code = "incorrect-seal" };
@@ -31,7 +32,8 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     /// <summary>Null if the metric is no such share.</summary>
     public static CountedRate? Of(string metric)
     {
-        if (RateMetrics.Find(metric) is not { } rate) return Array.Find(OfRuns, candidate => candidate.Metric == metric);
+        if (RateMetrics.Find(metric) is not { } rate)
+            return Array.Find(OfRuns, candidate => candidate.Metric == metric);
         string among = rate.Group is { } group ? $" ({group.Label})" : "";
         return new CountedRate(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
     }
@@ -43,7 +45,8 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
         return IsZeroByConstruction(arm) ? count with { Censored = 0 } : count;
     }
 
-    public bool IsZeroByConstruction(DivergenceArm arm) => Rate is { } rate && arm.Find(rate)?.ByConstruction is not null;
+    public bool IsZeroByConstruction(DivergenceArm arm) =>
+        Rate is { } rate && arm.Find(rate)?.ByConstruction is not null;
 
     /// <summary>Whether an arm may have had events that were not counted.</summary>
     public bool MayHideEvents(DivergenceArm arm) =>

@@ -10,7 +10,8 @@ internal static class CrashText
     /// <summary>For instance <c>nodes crashed repeatedly on a bug</c>.</summary>
     public static string Clause(IEnumerable<Measurement> runs)
     {
-        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.FindAll).Select(crashes => crashes.Cause).Distinct().Order();
+        IEnumerable<CrashCause> causes = runs.SelectMany(CrashLoops.FindAll)
+            .Select(crashes => crashes.Cause).Distinct().Order();
         return $"nodes crashed repeatedly {Joined(causes.Select(Reason), "or")}";
     }
 

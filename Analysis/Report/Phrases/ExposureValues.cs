@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report;
 internal static class ExposureValues
 {
     /// <summary>A mean count per upgrade, for a narrow cell.</summary>
-    public static FormattedValue Format(Estimate mean) => FormattedValue.Of(mean, Notation.MeanCount) with { IsNarrow = true };
+    public static FormattedValue Format(Estimate mean) =>
+        FormattedValue.Of(mean, Notation.MeanCount) with { IsNarrow = true };
 
     /// <summary>A time behind the activation, such as <c>40 s</c>, <c>5 min</c> or <c>2.6 d</c>.</summary>
     public static RichText Time(double seconds) => Notation.ForAge(seconds).Text(seconds);

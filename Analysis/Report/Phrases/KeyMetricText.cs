@@ -61,7 +61,8 @@ internal static class KeyMetricText
         [.. SamplesOf(result, set, condition).SelectMany(scope => scope.Runs)];
 
     private static IEnumerable<ScopedRuns> SamplesOf(ScenarioResult result, string set, string condition) =>
-        result.Samples.Where(sample => (sample.Scope.Set, sample.Scope.Condition ?? result.Conditions[0]) == (set, condition));
+        result.Samples.Where(
+            sample => (sample.Scope.Set, sample.Scope.Condition ?? result.Conditions[0]) == (set, condition));
 
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>

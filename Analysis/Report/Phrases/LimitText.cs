@@ -128,7 +128,8 @@ internal static class LimitText
 
         RichText[] reported = [.. limits.Where(limit => limit.State == first.State).Select(limit =>
             (limit.Symptoms is [var mostSevere, ..] ? mostSevere.Kind.Row().Noun
-                : Say($"{limit.Metric} {new MetricFormatter(limit.Quantity, [limit.Estimate?.Value]).Cell(limit.Estimate)}"))
+                : Say($"{limit.Metric} "
+                    + $"{new MetricFormatter(limit.Quantity, [limit.Estimate?.Value]).Cell(limit.Estimate)}"))
                     + Where(limit))];
         return (first.State is LimitState.Broken ? "broken: " : "not confirmed: ")
             + (isShort && reported.Length > 1 ? Invariant($"{reported[0]}, and {reported.Length - 1} more")

@@ -20,7 +20,8 @@ internal static class LoadText
     public static RichText? Outcome(Func<MetricDefinition, CensoredValue?> valueOf)
     {
         if (valueOf(PipelineMetrics.SealingLagMax) is not { } lag) return null;
-        List<RichText> parts = [Say($"The sealing lag reaches {new FormattedValue(lag.Value, Counted, lag.Censoring)} blocks")];
+        List<RichText> parts =
+            [Say($"The sealing lag reaches {new FormattedValue(lag.Value, Counted, lag.Censoring)} blocks")];
         if (valueOf(LoadObserver.RecoveryTime) is { } time) parts.Add(Recovery(time));
         if (valueOf(LossMetrics.Expired) is { Value: > 0 } lost)
         {

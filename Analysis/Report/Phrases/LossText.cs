@@ -51,7 +51,8 @@ internal static class LossText
         run[DivergenceMetrics.ScriptsRefused.Name]!.Value, Notation.Count,
         run.Clock is null ? CensoringKind.None : CensoringKind.AtLeast);
 
-    public static RichText SayScripts(FormattedValue count) => count.Plainly + (count.Value == 1 ? " script" : " scripts");
+    public static RichText SayScripts(FormattedValue count) =>
+        count.Plainly + (count.Value == 1 ? " script" : " scripts");
 
     /// <summary>The commonest first.</summary>
     public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>

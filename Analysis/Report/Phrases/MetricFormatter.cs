@@ -93,7 +93,8 @@ internal sealed class MetricFormatter
     /// <summary>An estimate among medians. A censored one has no interval.</summary>
     /// <param name="isSigned">Whether it is a difference.</param>
     public FormattedValue Format(IntervalEstimate estimate, bool isSigned = false) =>
-        FormattedValue.Of(estimate, isSigned ? OfSteps : Notation).WithInterval(estimate.Censoring is CensoringKind.None) with
+        FormattedValue.Of(estimate, isSigned ? OfSteps : Notation)
+            .WithInterval(estimate.Censoring is CensoringKind.None) with
         {
             IsDifference = isSigned,
             IsUnknown = isSigned && (estimate.Censoring is CensoringKind.InPart || estimate.IsEndless),
@@ -162,7 +163,8 @@ internal sealed class MetricFormatter
         result.Downtime is not null && metric == WindowMetrics.Downtime.Name;
 
     /// <summary>The metric's name, followed by "is" or "are".</summary>
-    public static string SubjectOf(MetricDefinition metric) => $"{metric.DisplayName} {(IsPlural(metric) ? "are" : "is")}";
+    public static string SubjectOf(MetricDefinition metric) =>
+        $"{metric.DisplayName} {(IsPlural(metric) ? "are" : "is")}";
 
     /// <summary>Whether a metric's name is plural, judged by its last word before any preposition, participle or
     /// relative clause.</summary>

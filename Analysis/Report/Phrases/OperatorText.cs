@@ -11,7 +11,8 @@ internal static class OperatorText
     public static string Sentences(IReadOnlyList<LargeOperators> sets)
     {
         (string Name, double Share)[] all = [.. sets.SelectMany(set => set.All).DistinctBy(entry => entry.Name)];
-        string names = Joined(all.Select(entry => $"'{entry.Name}' ({Percent(entry.Share)} of the consensus weight)"), "and");
+        string names =
+            Joined(all.Select(entry => $"'{entry.Name}' ({Percent(entry.Share)} of the consensus weight)"), "and");
         string first = all[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
             ? all[0].Name
             : Quote.Yaml(all[0].Name);

@@ -42,6 +42,7 @@ internal static class OverloadText
     /// <summary>A sentence on what occupies the verifiers' workers, after a space; empty for other stages.</summary>
     public static string Workers(Overload overload) => overload.Stage is not LoadedStage.Verification ? ""
         : $" Chunks wait for a free worker. Each holds one for {Hundredths.Text(overload.PerChunk.Total)}: "
-            + $"{Hundredths.Text(overload.PerChunk.Tick)} until the request tick, {Hundredths.Text(overload.PerChunk.Data)} for "
-            + $"its data and {Hundredths.Text(overload.PerChunk.Work)} to verify it.";
+            + $"{Hundredths.Text(overload.PerChunk.Tick)} until the request tick, "
+            + $"{Hundredths.Text(overload.PerChunk.Data)} for its data and {Hundredths.Text(overload.PerChunk.Work)} "
+            + $"to verify it.";
 }

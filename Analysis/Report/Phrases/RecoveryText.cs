@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report;
 internal static class RecoveryText
 {
     /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
-    public static IEnumerable<(string Label, Func<DivergenceArm, RichText> Cell)> Rows(IEnumerable<DivergenceArm> arms) =>
+    public static IEnumerable<(string Label, Func<DivergenceArm, RichText> Cell)> Rows(
+        IEnumerable<DivergenceArm> arms) =>
         Figures(arms).Select(figure => ($"runs: {figure.Heading}",
             new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
@@ -57,12 +58,16 @@ internal static class RecoveryText
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
         if (all.Any(recovery => recovery.Outages.Count > 0))
-            yield return ("mean outage", recovery => recovery.MeanOutage is { } mean ? FormattedValue.Duration(mean).Words : "-");
-        if (all.Length > 0) yield return ("mean downtime", recovery => FormattedValue.Duration(recovery.MeanDowntime).Words);
+            yield return ("mean outage", recovery => recovery.MeanOutage is { } mean
+                ? FormattedValue.Duration(mean).Words : "-");
+        if (all.Length > 0)
+            yield return ("mean downtime", recovery => FormattedValue.Duration(recovery.MeanDowntime).Words);
         if (all.Any(recovery => recovery.RepairedNodes > 0))
             yield return ("nodes repaired", recovery => Invariant($"{recovery.RepairedNodes}"));
-        if (all.Any(recovery => recovery.Outages.Count > 0)) yield return ("sporked", recovery => TextOf(recovery.Sporks, recovery));
-        if (all.Any(recovery => recovery.CalledOff > 0)) yield return ("called off", recovery => TextOf(recovery.CalledOff, recovery));
+        if (all.Any(recovery => recovery.Outages.Count > 0))
+            yield return ("sporked", recovery => TextOf(recovery.Sporks, recovery));
+        if (all.Any(recovery => recovery.CalledOff > 0))
+            yield return ("called off", recovery => TextOf(recovery.CalledOff, recovery));
 
         static string TextOf(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }

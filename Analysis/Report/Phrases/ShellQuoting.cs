@@ -106,7 +106,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     public string Spell(string word)
     {
         WordForm form = Forms.First(wordForm => wordForm.Unfit is null || !Regex.IsMatch(word, wordForm.Unfit));
-        return form.Mark + form.Escapes.Aggregate(word, (text, escape) => Regex.Replace(text, escape.Pattern, escape.With))
+        return form.Mark
+            + form.Escapes.Aggregate(word, (text, escape) => Regex.Replace(text, escape.Pattern, escape.With))
             + form.Mark;
     }
 }

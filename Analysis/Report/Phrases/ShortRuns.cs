@@ -23,8 +23,8 @@ internal static class ShortRuns
     }
 
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
-    public static string? Sentence(ScenarioResult result) => FindAll(result) is [_, ..] samples && Obstacle(result) is null
-        && samples.Any(sample => !IsCutLeader(result.Decision, sample.Set))
+    public static string? Sentence(ScenarioResult result) => FindAll(result) is [_, ..] samples
+        && Obstacle(result) is null && samples.Any(sample => !IsCutLeader(result.Decision, sample.Set))
         ? $"{MetricFormatter.Capitalized(Clause(result, samples))}."
         : null;
 
@@ -34,7 +34,8 @@ internal static class ShortRuns
         bool needsAfter = NeedsAfter(result);
         bool needsDuring = Judged(result).Any(text => PeriodMetrics.Find(text) is { Period: Period.During });
         return [.. SamplePeriods.All(result)
-            .Where(sample => sample.NeededSeconds is not null && (needsAfter || (needsDuring && sample.HasUnfinishedRollout)))];
+            .Where(sample => sample.NeededSeconds is not null
+                && (needsAfter || (needsDuring && sample.HasUnfinishedRollout)))];
     }
 
     private static bool IsCutLeader(Decision? decision, string set) =>
@@ -55,7 +56,8 @@ internal static class ShortRuns
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
             runs += " "
-                + Strings.Joined(conditions.Select(condition => MetricFormatter.Under(condition, result).TrimStart()), "and");
+                + Strings.Joined(conditions.Select(condition => MetricFormatter.Under(condition, result).TrimStart()),
+                    "and");
         if (!NeedsAfter(result)) return $"{runs} ended before the rollout did";
         return $"{runs} ended too early to measure the latency after the recovery"
             + (result.Map is null ? "" : ", and so count as misses");

@@ -11,7 +11,8 @@ internal static class SymptomLabel
     /// <summary>Each kind under the first condition that has it: <c>halts 9/15 under outage</c>.</summary>
     public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", symptoms.Where(IsNamed)
         .DistinctBy(scopedSymptom => scopedSymptom.Symptom.Kind).Select(scopedSymptom =>
-            Invariant($"{NounOf(scopedSymptom.Symptom)} {scopedSymptom.Symptom.Each.Count}/{scopedSymptom.Symptom.OfRuns}")
+            Invariant(
+                $"{NounOf(scopedSymptom.Symptom)} {scopedSymptom.Symptom.Each.Count}/{scopedSymptom.Symptom.OfRuns}")
             + (scopedSymptom.Scope.Condition is { } condition ? $" under {condition}" : "")));
 
     public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>

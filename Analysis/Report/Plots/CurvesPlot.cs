@@ -66,8 +66,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double edge, double top, double width)
     {
-        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top + (Columns == 1 ? 560 : 400), top,
-            room: 0.08);
+        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top + (Columns == 1 ? 560 : 400),
+            top, room: 0.08);
         double left = edge + y.MarginFor(facet.Axis), right = edge + width;
         LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), Columns);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);

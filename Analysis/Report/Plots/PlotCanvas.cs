@@ -75,13 +75,15 @@ internal sealed class PlotCanvas(Plot plot)
     public void Path((double X, double Y)[] points, Color color, float width)
     {
         if (points.Length == 0) return;
-        plot.Add.ScatterLine(Array.ConvertAll(points, point => new Coordinates(point.X, -point.Y)), color).LineWidth = width;
+        plot.Add.ScatterLine(Array.ConvertAll(points, point => new Coordinates(point.X, -point.Y)), color).LineWidth =
+            width;
     }
 
     /// <summary>Draws a line in the pattern of its series. ScottPlot's own patterns are missing from an SVG.</summary>
     public void Curve((double X, double Y)[] points, int series)
     {
-        float[] lengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] intervals ? intervals : [float.MaxValue];
+        float[] lengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] intervals
+            ? intervals : [float.MaxValue];
         List<(double X, double Y)> piece = [.. points.Take(1)];
         (int index, double left) = (0, lengths[0]);
         foreach ((double x, double y) in points.Skip(1))

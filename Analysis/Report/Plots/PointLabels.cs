@@ -147,7 +147,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
             if (cost >= min) continue;
             Place[] leader = [.. Sampled([(across, up), place.NearestTo(across, up)]).Skip(1)
                 .Select(at => new Place(at.X - 1, at.Y - 4, 2, 8))];
-            cost += Detour * leader.Sum(candidate => labels.Exists(candidate.Overlaps) ? 2 : drawn.Exists(candidate.Overlaps) ? 0.5 : 0);
+            cost += Detour * leader.Sum(candidate => labels.Exists(candidate.Overlaps) ? 2
+                : drawn.Exists(candidate.Overlaps) ? 0.5 : 0);
             if (cost < min) (best, min) = (place, cost);
         }
 

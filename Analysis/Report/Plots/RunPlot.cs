@@ -28,7 +28,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             SimDuration apart = (Played.End - SimTime.Zero).Times(1, 30);
             return [.. new[]
             {
-                all.Where(storyEvent => storyEvent.ReportedAt + apart < key.ReportedAt).Reverse().MinBy(storyEvent => storyEvent.Kind), key,
+                all.Where(storyEvent => storyEvent.ReportedAt + apart < key.ReportedAt).Reverse()
+                    .MinBy(storyEvent => storyEvent.Kind), key,
                 all.LastOrDefault(storyEvent => storyEvent.ReportedAt > key.ReportedAt + apart),
             }.OfType<StoryEvent>()];
         }
@@ -79,7 +80,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         double width = (Width - Left - Edge + Gap) / moments.Length - Gap, size = 44;
         Role[] roles = [.. PlayedRun.Roles.Where(role => Played.Nodes.Any(node => node.Role == role))];
         PartitionPeriod?[] cuts =
-            [.. moments.Select(storyEvent => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(storyEvent.ReportedAt)))];
+            [.. moments.Select(
+                storyEvent => Played.Partitions.FirstOrDefault(cut => cut.During.Contains(storyEvent.ReportedAt)))];
         while (size > 2 && (roles.Sum(HeightOf) > GridHeight || cuts.Any(cut => 3 * size * cut?.Names.Length > width)))
             size--;
         double first = top + (cuts.Any(cut => cut is not null) ? 50 : 26);
@@ -89,8 +91,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             double left = Left + i * (width + Gap), y = first;
             Badge(canvas, i, left + 14, top);
             canvas.Write($"{StoryWords.Time(moment.ReportedAt, Played.Clock)} · "
-                + Played.Epochs().Last(period => period.From <= moment.ReportedAt).Text, left + 38, top, Alignment.MiddleLeft,
-                Small, Ink);
+                + Played.Epochs().Last(period => period.From <= moment.ReportedAt).Text, left + 38, top,
+                Alignment.MiddleLeft, Small, Ink);
             int[] columns = Columns(cuts[i]);
             double[] lefts = [.. columns.Select((_, side) => left + (columns[..side].Sum() + side) * size)];
             foreach ((int side, string name) in (cuts[i]?.Names ?? []).Index())
@@ -145,7 +147,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         TimeChart heights = RunPicture.Draw(Played)!.Progress;
         IReadOnlyList<EpochPeriod> epochs = Played.Epochs();
         IEnumerable<TimeBand> phases = epochs.Select((period, i) => new TimeBand(
-            period.From.TotalSeconds, (epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End).TotalSeconds, period.Label));
+            period.From.TotalSeconds, (epochs.ElementAtOrDefault(i + 1)?.From ?? Played.End).TotalSeconds,
+            period.Label));
         return heights with
         {
             Strips = [.. heights.Strips, new TimeStrip("epoch", [.. phases])],

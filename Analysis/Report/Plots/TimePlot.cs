@@ -28,7 +28,8 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         y.DrawUp(canvas, chart.Axis, x.From, x.To);
         double end = x.DrawAcross(canvas, chart.TimeAxis, y.To, y.From + Strip * chart.Strips.Count, x.To - x.From);
         foreach ((int i, TimeStrip strip) in chart.Strips.Index()) DrawStrip(canvas, strip, x, y.From + Strip * i + 3);
-        PointLabels labels = new(canvas, x, y, chart.Callouts.Select(callout => (x.At(callout.At), y.At(callout.Value))));
+        PointLabels labels =
+            new(canvas, x, y, chart.Callouts.Select(callout => (x.At(callout.At), y.At(callout.Value))));
         DrawShades(canvas, chart, x, y);
         foreach (TimeLine line in chart.Lines)
         {

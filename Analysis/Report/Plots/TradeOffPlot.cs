@@ -19,7 +19,8 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MaxLetters;
 
     internal override IEnumerable<string> Footnotes => KeysOf(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
-        .Concat(KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
+        .Concat(
+            KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
 
     private protected override double Paint(PlotCanvas canvas)
     {

@@ -11,13 +11,14 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 {
     /// <summary>How long after their starts a cold bug struck some nodes, before their occasion; otherwise empty.
     /// </summary>
-    public static string Age(IEnumerable<DivergenceCase> cases) => cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
-        .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray() switch
-    {
-        [] => "",
-        [var only] => $"{Strings.Count((int)only, "block")} ",
-        [var min, .., var max] => Invariant($"{min} to {max} blocks "),
-    };
+    public static string Age(IEnumerable<DivergenceCase> cases) =>
+        cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
+            .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray() switch
+        {
+            [] => "",
+            [var only] => $"{Strings.Count((int)only, "block")} ",
+            [var min, .., var max] => Invariant($"{min} to {max} blocks "),
+        };
 
     /// <summary>The occasion, which is the same for all nodes that share a chapter.</summary>
     public string Describe(DivergenceCase nodeCase)
@@ -36,7 +37,8 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 
         string image = ImageAtDivergence(nodeCase);
         bool isLatent = image != nodeCase.Image && nodeCase.Exposure is null;
-        return string.Join(", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {nodeCase.Image} had too"
+        return string.Join(
+            ", ", [.. conditions, isLatent ? $"on image {image}, whose bug image {nodeCase.Image} had too"
             : $"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}{(bug is null ? Rules(nodeCase) : "")}"]);
     }
 
@@ -44,7 +46,8 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
     public string? RefusedStart(string node, RecordedTimeline timeline)
     {
         TimelineEvent last = timeline.Events.LastOrDefault(entry =>
-            entry.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart && spec.Nodes[entry.Node].Name == node);
+            entry.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart
+                && spec.Nodes[entry.Node].Name == node);
         if (last.Kind is not TimelineEventKind.RefusedToStart) return null;
         DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(nodeCase => nodeCase.Node == node);
         return refused is null ? null : $"{refused.Kind.Traits().OfOne} image {refused.Image}";

@@ -77,7 +77,8 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         Window always = new(SimTime.Zero, SimTime.Never);
         return
             from fault in spec.NodeFaults.Where(nodeFault => nodeFault.Nodes.Members.Length > 0)
-                .Select(nodeFault => (nodeFault.During, Text: $"{nodeFault.Effect.Wording.Label} of {Nodes(nodeFault.Nodes)}"))
+                .Select(nodeFault =>
+                    (nodeFault.During, Text: $"{nodeFault.Effect.Wording.Label} of {Nodes(nodeFault.Nodes)}"))
                 .Concat(spec.LinkFaults.Select(linkFault => (linkFault.During, Text: linkFault.Label)))
                 .Concat(spec.Liars.Select(behaviour => (During: always, Text: $"Byzantine: {Nodes(behaviour.Nodes)}")))
             let start = fault.During.From.TotalSeconds

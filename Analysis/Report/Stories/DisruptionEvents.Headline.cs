@@ -35,7 +35,8 @@ internal sealed partial class DisruptionEvents
     private IEnumerable<string> Outcomes()
     {
         HashSet<StallCause> told = [];
-        foreach (RunSymptom symptom in symptoms.Where(runSymptom => !runSymptom.IsConsequence && !Onset.Contains(Behind(runSymptom))))
+        foreach (RunSymptom symptom in
+            symptoms.Where(runSymptom => !runSymptom.IsConsequence && !Onset.Contains(Behind(runSymptom))))
         {
             if (symptom.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (stage, during, _, why, _))
                 yield return $"{stage} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
@@ -43,7 +44,8 @@ internal sealed partial class DisruptionEvents
                 + (symptom.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
-        string[] consequences = [.. symptoms.Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
+        string[] consequences = [.. symptoms
+            .Where(symptom => symptom is { IsConsequence: true, FollowsDivergence: false })
             .GroupBy(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
             .SelectMany(same => same.Key && same.Count() > 1
                 ? [Joined(same.Select(Stage), "and") + " stalled"]
@@ -75,11 +77,12 @@ internal sealed partial class DisruptionEvents
         string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
         yield return $"{first.Stage} paused for {Length(first)}{why}{more}.";
 
-        if (isMainPlanned && Disruptions.Where(IsOtherStall).MaxBy(disruption => Seconds(disruption).Value) is { } other)
+        if (isMainPlanned
+            && Disruptions.Where(IsOtherStall).MaxBy(disruption => Seconds(disruption).Value) is { } other)
             yield return Stalled(other);
 
-        bool IsOtherStall(Disruption disruption) => IsReportedAsStall(disruption) && !IsSevere(disruption) && disruption != sequel
-            && !pauses.Any(pause => pause.During.Overlaps(disruption.During));
+        bool IsOtherStall(Disruption disruption) => IsReportedAsStall(disruption) && !IsSevere(disruption)
+            && disruption != sequel && !pauses.Any(pause => pause.During.Overlaps(disruption.During));
     }
 
     private IEnumerable<string> DescribeFailedScripts()
@@ -108,7 +111,8 @@ internal sealed partial class DisruptionEvents
 
     private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
 
-    private static string Plain(RunSymptom symptom) => SymptomText.Clause(new SharedSymptom(symptom.Kind, [symptom], 1)).Text;
+    private static string Plain(RunSymptom symptom) =>
+        SymptomText.Clause(new SharedSymptom(symptom.Kind, [symptom], 1)).Text;
 
     /// <summary>A symptom, with the details that only a single run has.</summary>
     private string Clause(RunSymptom symptom)
@@ -126,18 +130,21 @@ internal sealed partial class DisruptionEvents
                 Invariant($"{clause} for block {block}"),
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
                 $"{OverloadText.Clause([largest])} ({OverloadText.Rates(largest)})",
-            (SymptomKind.CrashLoop, _) => $"{clause} ({CrashText.Crashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
+            (SymptomKind.CrashLoop, _) =>
+                $"{clause} ({CrashText.Crashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(symptom.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) when ScheduleSymptom.FindEpochError(run) is { } missed =>
-                $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} {(missed.Value > 0 ? "late" : "early")}, and "
-                + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
+                $"{clause}: it ended {FormattedValue.Duration(missed.Magnitude)} "
+                + $"{(missed.Value > 0 ? "late" : "early")}, and cruise control "
+                + $"{LiveChangeEvents.StateOfCruiseControl(spec)}",
             (SymptomKind.OffSchedule, _) when ScheduleDrift.Compute([run]) is { } drift =>
                 $"{clause}: views were {MetricFormatter.Percent(Math.Abs(drift))} too "
                 + $"{(drift > 0 ? "long" : "short")}, and "
                 + $"cruise control {LiveChangeEvents.StateOfCruiseControl(spec)}",
             (SymptomKind.OffSchedule, _) when symptom.ErrorSeconds is { } error => $"{clause}: "
-                + $"it was still {FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the end",
+                + $"it was still {FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")} at the "
+                + $"end",
             _ => clause,
         };
     }

@@ -24,7 +24,8 @@ internal sealed partial class DisruptionEvents(
 
     /// <inheritdoc cref="RunStory.CollectionStalls"/>
     public Outage[] CollectionStalls => [.. Disruptions
-        .Where(disruption => disruption.Stage is StalledStage.Collection && IsReportedAsStall(disruption)).Select(disruption => disruption.During)];
+        .Where(disruption => disruption.Stage is StalledStage.Collection && IsReportedAsStall(disruption))
+        .Select(disruption => disruption.During)];
 
     private bool IsHalted => symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt);
 
@@ -33,11 +34,13 @@ internal sealed partial class DisruptionEvents(
 
     /// <summary>The disruptions. One that stalls its stage has the period of that stall.</summary>
     private Disruption[] Listed => field ??=
-        [.. (run.Disruptions ?? []).Select(disruption => disruption with { During = StallOf(disruption)?.Simulated.During ?? disruption.During })];
+        [.. (run.Disruptions ?? []).Select(
+            disruption => disruption with { During = StallOf(disruption)?.Simulated.During ?? disruption.During })];
 
     /// <summary>The disruptions, without the short downtimes of access nodes.</summary>
     private Disruption[] Disruptions => field ??= [.. Listed
-        .Where(disruption => disruption.Obstacle.Cause is not StallCause.UnavailableAccessNodes || !IsShort(disruption) || IsSevere(disruption))];
+        .Where(disruption => disruption.Obstacle.Cause is not StallCause.UnavailableAccessNodes
+            || !IsShort(disruption) || IsSevere(disruption))];
 
     /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
     private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(disruption => disruption is not null)
@@ -48,11 +51,13 @@ internal sealed partial class DisruptionEvents(
         Main is { Stage: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
         && fork.Cause is StallCause.ExecutionFork
             ? Array.FindAll(Disruptions, disruption => disruption is { During.Until: not null, WasDiagnosed: false }
-                && (disruption.Stage, disruption.Obstacle.Cause, disruption.Obstacle.Height) == (Main.Stage, fork.Cause, fork.Height))
+                && (disruption.Stage, disruption.Obstacle.Cause, disruption.Obstacle.Height) == (Main.Stage,
+                    fork.Cause, fork.Height))
             : [];
 
     private (SimTime At, ulong Block)? FirstIncorrectSeal =>
-        timeline.Events.FindAll(entry => entry.Kind is TimelineEventKind.IncorrectSeal) is [var first] ? (first.At, first.Block)
+        timeline.Events.FindAll(entry => entry.Kind is TimelineEventKind.IncorrectSeal) is [var first]
+        ? (first.At, first.Block)
         : run.Divergence is { WrongSealAt: { } at, Heights.FirstIncorrectSeal: { } block } ? (at, block)
         : null;
 
@@ -62,7 +67,8 @@ internal sealed partial class DisruptionEvents(
     [
         .. Divergences(), .. Exposures(), .. Stuck(), .. LoadEvents.Describe(spec, run), .. UnreportedStalls(),
         .. Disruptions.Except(Onset.Skip(1)).Where(disruption => !IsReportedAsOverload(disruption))
-            .SelectMany(Describe, (disruption, storyEvent) => storyEvent with { Series = SeriesOf(disruption), Episode = disruption }),
+            .SelectMany(Describe,
+                (disruption, storyEvent) => storyEvent with { Series = SeriesOf(disruption), Episode = disruption }),
         .. Others().Append(End()).Select(storyEvent => storyEvent with { Series = EventSeries.Unique }),
     ];
 
@@ -71,7 +77,8 @@ internal sealed partial class DisruptionEvents(
         if (IsFurtherCause(disruption)) return null;
         if (disruption == Main || disruption.During.Until is null) return EventSeries.Unique;
         if (IsPlanned(disruption)) return new EventSeries("planned pauses", IsPartial: true);
-        string what = $"{(IsReportedAsStall(disruption) ? "stalls" : "disruptions")} of {Strings.NameOf(disruption.Stage)}";
+        string what =
+            $"{(IsReportedAsStall(disruption) ? "stalls" : "disruptions")} of {Strings.NameOf(disruption.Stage)}";
         return new EventSeries($"{what} ({CauseText.Name(disruption.Obstacle.Cause)})", Max: 2, IsPartial: true);
     }
 
@@ -81,7 +88,8 @@ internal sealed partial class DisruptionEvents(
     {
         if (disruption.Stage is not StalledStage.Collection || IsShort(disruption)) return disruption.HasLength;
         return RunStalls.FindAll(run)
-            .Any(stall => stall.IsInHealth && stall.Stage == disruption.Stage && stall.Simulated.Overlaps(disruption.During));
+            .Any(stall => stall.IsInHealth && stall.Stage == disruption.Stage
+                && stall.Simulated.Overlaps(disruption.During));
     }
 
     /// <summary>The stalls that an Answer tells, and that no disruption of their stage does.</summary>
@@ -106,7 +114,8 @@ internal sealed partial class DisruptionEvents(
     private string? OutcomeOf(RunStall? stall) =>
         Answered.Contains(stall) && !stall!.IsSymptom ? SizedOutcome.Of(stall).Clause : null;
 
-    private bool IsReportedAsOverload(Disruption disruption) => disruption.Stage is StalledStage.Execution && (run.Health?.Overloads ?? [])
+    private bool IsReportedAsOverload(Disruption disruption) => disruption.Stage is StalledStage.Execution
+        && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(disruption.During));
 
     private Disruption? Behind(RunSymptom symptom) =>
@@ -117,17 +126,21 @@ internal sealed partial class DisruptionEvents(
 
     /// <summary>The stall of a disruption's own stage; null if that stage only fell behind.</summary>
     private RunStall? StallOf(Disruption disruption) =>
-        StallsFrom(disruption).Where(stall => disruption.HasLength && stall.Stage == disruption.Stage).MaxBy(stall => stall.Simulated.Length);
+        StallsFrom(disruption).Where(stall => disruption.HasLength && stall.Stage == disruption.Stage)
+            .MaxBy(stall => stall.Simulated.Length);
 
     /// <summary>Whether a disruption falls into a stall that is told with another cause, and so is no second stall.
     /// </summary>
-    private bool IsFurtherCause(Disruption disruption) => disruption.HasLength && disruption != Main && !IsSevere(disruption) && StallOf(disruption) is null
-        && RunStalls.FindAll(run).Any(stall => stall.OwnDisruption?.Stage == disruption.Stage && stall.Simulated.Overlaps(disruption.During));
+    private bool IsFurtherCause(Disruption disruption) => disruption.HasLength && disruption != Main
+        && !IsSevere(disruption) && StallOf(disruption) is null
+        && RunStalls.FindAll(run).Any(stall => stall.OwnDisruption?.Stage == disruption.Stage
+            && stall.Simulated.Overlaps(disruption.During));
 
     private bool IsSevere(Disruption disruption) =>
         symptoms.Any(symptom => Behind(symptom) == disruption) || StallsFrom(disruption).Any(stall => stall.IsSymptom);
 
-    private CensoredValue Seconds(Disruption disruption) => (StallOf(disruption)?.Length ?? RealLengths.Compute(run, disruption)).Seconds;
+    private CensoredValue Seconds(Disruption disruption) =>
+        (StallOf(disruption)?.Length ?? RealLengths.Compute(run, disruption)).Seconds;
 
     private bool IsShort(Disruption disruption) => Seconds(disruption).Value < EndedOutages.Shortest.TotalSeconds;
 
@@ -136,10 +149,13 @@ internal sealed partial class DisruptionEvents(
     private string Occasion(DivergenceCase nodeCase) => new CaseText(spec, run).Describe(nodeCase);
 
     /// <summary>Whether a stall with another cause began before the main one, and never ended.</summary>
-    private bool Precedes(Disruption disruption) => disruption is { IsStall: true, During.Until: null } && Main is { } main
-        && disruption.Obstacle.Cause != main.Obstacle.Cause && disruption.During.From + EndedOutages.Shortest <= main.During.From;
+    private bool Precedes(Disruption disruption) => disruption is { IsStall: true, During.Until: null }
+        && Main is { } main
+        && disruption.Obstacle.Cause != main.Obstacle.Cause
+        && disruption.During.From + EndedOutages.Shortest <= main.During.From;
 
-    private bool IsPlanned(Disruption disruption) => StallOf(disruption) is { IsPlanned: true } && !IsSevere(disruption);
+    private bool IsPlanned(Disruption disruption) =>
+        StallOf(disruption) is { IsPlanned: true } && !IsSevere(disruption);
 
     private bool IsAtBoundary(Disruption disruption) => StallOf(disruption) is { IsAtBoundary: true };
 
@@ -148,16 +164,20 @@ internal sealed partial class DisruptionEvents(
         bool isMain = disruption == Onset.FirstOrDefault(Main);
         if (disruption == Main && Onset is not [])
         {
-            yield return new StoryEvent(disruption.During.From, StoryEventKind.Trouble, "Leaders that still run finalize "
-                + Invariant($"up to block {timeline.Finalized.At(disruption.During.From)}, as two consecutive views suffice. ")
+            yield return new StoryEvent(disruption.During.From,
+                StoryEventKind.Trouble, "Leaders that still run finalize "
+                + Invariant(
+                    $"up to block {timeline.Finalized.At(disruption.During.From)}, as two consecutive views suffice. ")
                 + "Then finalization halts.");
             yield break;
         }
 
         if (IsFurtherCause(disruption))
         {
-            yield return new StoryEvent(disruption.IsStall ? disruption.During.From : disruption.SeenAt, StoryEventKind.Detail,
-                $"{disruption.Stage} is also held up{CauseText.Because(disruption.Obstacle)}.{CauseText.Nodes(disruption.Obstacle, words)}")
+            yield return new StoryEvent(disruption.IsStall ? disruption.During.From : disruption.SeenAt,
+                StoryEventKind.Detail,
+                $"{disruption.Stage} is also held "
+                    + $"up{CauseText.Because(disruption.Obstacle)}.{CauseText.Nodes(disruption.Obstacle, words)}")
             {
                 Nodes = [.. disruption.Obstacle.Nodes.Select(node => node.Name)],
                 ReportedAt = disruption.SeenAt,
@@ -166,16 +186,19 @@ internal sealed partial class DisruptionEvents(
         }
 
         bool isNotable = IsSevere(disruption) || IsPlanned(disruption) || Answered.Contains(StallOf(disruption))
-            || (!IsShort(disruption) && disruption == Disruptions.Where(other => other.Stage == disruption.Stage).MaxBy(other => other.Held));
+            || (!IsShort(disruption) && disruption == Disruptions.Where(other => other.Stage == disruption.Stage)
+                .MaxBy(other => other.Held));
         StoryEventKind kind = isNotable ? StoryEventKind.Trouble : StoryEventKind.Detail;
         // The pause that an Answer tells must outlast the steps of the plan in a story that is cut.
         if (IsPlanned(disruption) && Answered.Contains(StallOf(disruption))) kind = StoryEventKind.Outcome;
         if (isMain || Precedes(disruption)) kind = StoryEventKind.Cause;
         bool hasEnd = disruption == Main || IsSevere(disruption) || !disruption.HasLength;
-        (string begins, string ends) = Effect(disruption, hasLength: !isMain && !hasEnd && disruption.During.Until is not null);
+        (string begins, string ends) =
+            Effect(disruption, hasLength: !isMain && !hasEnd && disruption.During.Until is not null);
         // An obstacle that arose later did not begin the stall.
         bool isLater = disruption.SeenAt > disruption.During.From + Causes.StallTracker.Onset.Times(3, 2);
-        string planned = disruption.Obstacle.Cause is StallCause.LateVerifiers ? ", as planned, for the drain's window" : "";
+        string planned = disruption.Obstacle.Cause is StallCause.LateVerifiers
+            ? ", as planned, for the drain's window" : "";
         bool beginsAsPlanned = planned is not "" || IsPlanned(disruption);
         string? outcome = IsInHeadline(disruption) ? null : OutcomeOf(StallOf(disruption));
         if (isLater)
@@ -219,13 +242,15 @@ internal sealed partial class DisruptionEvents(
             || disruption.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
 
-    private bool AffectsOneCluster(Disruption disruption) => spec.Pipeline!.Clusters.Count > 1 && disruption.Obstacle.Cause
+    private bool AffectsOneCluster(Disruption disruption) => spec.Pipeline!.Clusters.Count > 1
+        && disruption.Obstacle.Cause
         is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff
         or StallCause.TimedOutViews or StallCause.LongViews;
 
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
-    private Disruption? Sequel(Disruption disruption) => Array.Find(Disruptions, other => other.Stage == disruption.Stage
-        && (other.During.From - disruption.During.Until)?.TotalSeconds is >= 0 and < 5);
+    private Disruption? Sequel(Disruption disruption) =>
+        Array.Find(Disruptions, other => other.Stage == disruption.Stage
+            && (other.During.From - disruption.During.Until)?.TotalSeconds is >= 0 and < 5);
 
     /// <summary>When the last of a stall's sequels ends, as a story may omit them; empty if none does.</summary>
     private string FinalResumption(Disruption disruption)
@@ -240,7 +265,8 @@ internal sealed partial class DisruptionEvents(
     {
         string length = hasLength ? $" for {Length(disruption)}" : "", stops = $"{disruption.Stage} stops{length}";
         long next = timeline.Finalized.At(disruption.During.From) + 1;
-        string block = Invariant($"block {(disruption.Stage is StalledStage.Finalization ? next : (long)disruption.Obstacle.Height)}");
+        string block = Invariant(
+            $"block {(disruption.Stage is StalledStage.Finalization ? next : (long)disruption.Obstacle.Height)}");
         string resumes = $"{disruption.Stage} resumes" + (Sequel(disruption) is null ? "" : " for a few blocks");
         return disruption.Stage switch
         {
@@ -259,7 +285,8 @@ internal sealed partial class DisruptionEvents(
     }
 
     /// <summary>A chapter for each role and cause. It gives the first block, and each node's own time.</summary>
-    private IEnumerable<StoryEvent> Divergences() => diverged.GroupBy(nodeCase => (nodeCase.Role, Occasion(nodeCase))).Select((same, i) =>
+    private IEnumerable<StoryEvent> Divergences() => diverged.GroupBy(nodeCase => (nodeCase.Role, Occasion(nodeCase)))
+        .Select((same, i) =>
     {
         NodeDivergence first = same.First().Divergence!;
         string[] all = [.. same.Select(nodeCase => nodeCase.Node).Distinct()];
@@ -306,7 +333,8 @@ internal sealed partial class DisruptionEvents(
         if (run.ForkedSince is { } forked)
             yield return new StoryEvent(forked, StoryEventKind.Cause, "A second block is finalized at one height.");
         if (run.SplitMesh is { } mesh)
-            yield return new StoryEvent(mesh.Since, StoryEventKind.Trouble, $"The gossip mesh of {mesh.Topic} stays split.");
+            yield return new StoryEvent(mesh.Since, StoryEventKind.Trouble,
+                $"The gossip mesh of {mesh.Topic} stays split.");
         if (run.Oversized is { } message)
             yield return new StoryEvent(message.Since, StoryEventKind.Trouble,
                 $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
@@ -316,9 +344,11 @@ internal sealed partial class DisruptionEvents(
         if (heights?.UnplannedChange is { } changed && (long)changed <= timeline.Sealed.Last)
             yield return Sealed(StepSeries.Time(timeline.Sealed.Steps.First(step => step.Value >= (long)changed).At),
                 changed, "under the new rules, by chance");
-        foreach (TimelineEvent entry in timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.EmergencySeal))
+        foreach (TimelineEvent entry in
+            timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.EmergencySeal))
             yield return Sealed(entry.At, entry.Block, "without approvals, by emergency sealing");
-        foreach (TimelineEvent entry in timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.UnapprovedSeal))
+        foreach (TimelineEvent entry in
+            timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.UnapprovedSeal))
             yield return Sealed(entry.At, entry.Block, "without approvals, by a leader that requires none");
     }
 
@@ -334,18 +364,20 @@ internal sealed partial class DisruptionEvents(
         string? delays = RunDelays.Find(run).Select(delay => delay.Clause).ToArray() is [_, ..] clauses
             ? Strings.Listed(clauses)
             : null;
-        return new StoryEvent(timeline.EndedAt, StoryEventKind.Progress, delays is null ? text : $"{text} In all, {delays}.")
+        return new StoryEvent(timeline.EndedAt, StoryEventKind.Progress,
+            delays is null ? text : $"{text} In all, {delays}.")
         { Block = (ulong)timeline.Finalized.Last, Gist = text, Outcome = delays };
     }
 
-    public static string Detectors(DivergenceCase[] cases) => Joined(cases.Select(nodeCase => nodeCase.Divergence!.DetectedBy)
-        .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
-        {
-            Detector.Checker => "its own check against the seals",
-            Detector.ChunkFault => "a verifier's chunk fault",
-            Detector.Suppressor => "conflicting seals",
-            Detector.StateMismatch => "a protocol state mismatch",
-            Detector.LeaderMismatch => "a proposal from an unexpected leader",
-            _ => throw new InvalidOperationException($"{by} has no text"),
-        }), "or");
+    public static string Detectors(DivergenceCase[] cases) =>
+        Joined(cases.Select(nodeCase => nodeCase.Divergence!.DetectedBy)
+            .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
+            {
+                Detector.Checker => "its own check against the seals",
+                Detector.ChunkFault => "a verifier's chunk fault",
+                Detector.Suppressor => "conflicting seals",
+                Detector.StateMismatch => "a protocol state mismatch",
+                Detector.LeaderMismatch => "a proposal from an unexpected leader",
+                _ => throw new InvalidOperationException($"{by} has no text"),
+            }), "or");
 }

@@ -13,17 +13,19 @@ internal sealed record EventSeries(string Plural, int Max = 3, bool IsPartial = 
 
     /// <summary>The chapters that belong to a series, with the repeats of each merged.</summary>
     public static IEnumerable<StoryEvent> Merged(IEnumerable<StoryEvent> storyEvents, StoryWords words) => storyEvents
-        .Where(storyEvent => storyEvent.Series is not null).OrderBy(storyEvent => storyEvent.At).GroupBy(storyEvent => storyEvent.Series!)
-        .SelectMany(same => same.Key.Rows(same, words));
+        .Where(storyEvent => storyEvent.Series is not null).OrderBy(storyEvent => storyEvent.At)
+        .GroupBy(storyEvent => storyEvent.Series!).SelectMany(same => same.Key.Rows(same, words));
 
     /// <summary>Tells the most important events, each with its end, and counts the others.</summary>
     private IEnumerable<StoryEvent> Rows(IEnumerable<StoryEvent> storyEvents, StoryWords words)
     {
-        var events = storyEvents.GroupBy(storyEvent => storyEvent.Episode ?? storyEvent).OrderBy(same => same.First().Kind).ToArray();
+        var events = storyEvents.GroupBy(storyEvent => storyEvent.Episode ?? storyEvent)
+            .OrderBy(same => same.First().Kind).ToArray();
         if (events.Length <= Max) return storyEvents;
         SimTime[] others = [.. events.Skip(Max - 1).Select(same => same.First().At).Order()];
         string text = IsPartial ? Invariant($"There are at least {others.Length} more {Plural}.")
             : Invariant($"There are {others.Length} more {Plural}, the last at {words.Time(others[^1])}.");
-        return events.Take(Max - 1).SelectMany(same => same).Append(new StoryEvent(others[0], StoryEventKind.Detail, text));
+        return events.Take(Max - 1).SelectMany(same => same)
+            .Append(new StoryEvent(others[0], StoryEventKind.Detail, text));
     }
 }

@@ -51,7 +51,8 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
 
         // A return alone only precedes the chapter on a divergence or a stuck node.
         bool isAside = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;
-        return new StoryEvent(first, isAside ? StoryEventKind.Progress : StoryEventKind.Outcome, StoryWords.Sentence(text))
+        return new StoryEvent(first, isAside ? StoryEventKind.Progress : StoryEventKind.Outcome,
+            StoryWords.Sentence(text))
         {
             Nodes = nodes,
             Outcome = same[0].CatchUp is null ? null : $"{words.Nodes(nodes, Naming.Short)} caught up{CatchUp(same)}",

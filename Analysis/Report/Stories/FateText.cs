@@ -40,7 +40,8 @@ internal sealed class FateText
     private NodeFate First => all[0].Fate;
 
     private string[][] NodesByRun => field ??=
-        [.. all.GroupBy(entry => entry.Run.Key, (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
+        [.. all.GroupBy(entry => entry.Run.Key,
+            (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
 
     private int Max => NodesByRun.Max(nodes => nodes.Length);
 

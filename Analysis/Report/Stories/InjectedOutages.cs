@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report;
 internal static class InjectedOutages
 {
     /// <summary>The stops with which they begin, in order.</summary>
-    public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline, NodeSet nodes, SimDuration lasting) =>
+    public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline,
+        NodeSet nodes, SimDuration lasting) =>
     [
         .. timeline.Events.Where(entry => nodes.Contains(entry.Node)).GroupBy(entry => entry.Node)
             .SelectMany(group => Unexplained(group, lasting))
@@ -37,8 +38,10 @@ internal static class InjectedOutages
 
     private static SimDuration Rounding => SimDuration.FromMilliseconds(1);
 
-    private static bool EndsProcess(TimelineEventKind kind) => kind is TimelineEventKind.Ending or TimelineEventKind.StoppedAtBoundary
-        or TimelineEventKind.OutsideVersionRange or TimelineEventKind.UnsupportedVersion or TimelineEventKind.ChunkCrashed
+    private static bool EndsProcess(TimelineEventKind kind) => kind is TimelineEventKind.Ending
+        or TimelineEventKind.StoppedAtBoundary
+        or TimelineEventKind.OutsideVersionRange or TimelineEventKind.UnsupportedVersion
+        or TimelineEventKind.ChunkCrashed
         or TimelineEventKind.Diverged or TimelineEventKind.ExecutionFork or TimelineEventKind.RefusedToStart
         or TimelineEventKind.NotInSnapshot or TimelineEventKind.BeaconKeyMissing or TimelineEventKind.NoLongerMember;
 }

@@ -20,7 +20,8 @@ internal static class LiveChangeEvents
         return spec.Parameters.CruiseControl.Enabled ? "could do no more" : "is disabled";
     }
 
-    private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome, TimelineEvent[] entries, StoryWords words)
+    private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome,
+        TimelineEvent[] entries, StoryWords words)
     {
         string values = LiveText.Format(
             change.Values.IntersectBy(entries.Select(entry => RecordedTimeline.ConfigOf(entry).Setting),

@@ -9,7 +9,8 @@ internal static class LoadEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run) => run.Health is not { } health ? []
         : [.. Steps(spec, health), .. health.Overloads.SelectMany(Describe,
-            (overload, storyEvent) => storyEvent with { Series = new EventSeries("overloads", IsPartial: true), Episode = overload })];
+            (overload, storyEvent) =>
+                storyEvent with { Series = new EventSeries("overloads", IsPartial: true), Episode = overload })];
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)
@@ -30,7 +31,8 @@ internal static class LoadEvents
         string stage = OverloadText.Stage(overload.Stage);
         yield return new StoryEvent(overload.During.From, StoryEventKind.Cause,
             $"{MetricFormatter.Capitalized(stage)} falls behind "
-            + $"({OverloadText.Rates(overload)}){CauseText.Because(overload.Obstacle)}.{OverloadText.Workers(overload)}");
+            + $"({OverloadText.Rates(overload)}){CauseText.Because(overload.Obstacle)}"
+            + $".{OverloadText.Workers(overload)}");
         if (overload.During.Until is not { } until) yield break;
         yield return new StoryEvent(until, StoryEventKind.Outcome,
             $"The backlog of {stage} peaks at {FormattedValue.Duration(overload.BacklogSeconds)} of work.");

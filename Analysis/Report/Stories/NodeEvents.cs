@@ -41,7 +41,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     {
         _ when OpensIncident(decision) => new EventSeries("responses of operators"),
         TimelineEventKind.IncidentNoticed => null,
-        TimelineEventKind.Draining when (DrainStep)decision.Value is DrainStep.Sealed or DrainStep.VerifiersDown => null,
+        TimelineEventKind.Draining when (DrainStep)decision.Value is DrainStep.Sealed or DrainStep.VerifiersDown =>
+            null,
         _ => new EventSeries("changes of the plan"),
     };
 
@@ -111,7 +112,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
             : Invariant($"{(same.All(entry => entry.Step.Block == block) ? "" : ", first")} at block {block}");
         if (first.Kind is TimelineEventKind.ExecutionFork)
         {
-            return new StoryEvent(first.At, StoryEventKind.Cause, "From now on, each leader exits when it builds a block, on "
+            return new StoryEvent(first.At,
+                StoryEventKind.Cause, "From now on, each leader exits when it builds a block, on "
                 + $"conflicting seals{where}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
             { Nodes = nodes, Block = step.Block, Series = EventSeries.Unique };
         }
@@ -121,7 +123,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
             && !same.Any(pair => spec.Nodes[pair.Entry.Node].Role is Role.Execution or Role.Verification);
-        StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair } ? StoryEventKind.Outcome : step.Kind;
+        StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair }
+            ? StoryEventKind.Outcome : step.Kind;
         return new StoryEvent(first.At, isAside ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
         {
             Gist = Text(Naming.Short, until),
@@ -139,14 +142,16 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         int?[] images = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
-            timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs).ToLookup(entry => entry.Node, entry => entry.At);
+            timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs)
+                .ToLookup(entry => entry.Node, entry => entry.At);
         int decisive = Math.Max(1, Responses.Length);
         foreach (TimelineEvent entry in timeline.Events)
         {
             (int node, int value) = (entry.Node, unchecked((int)entry.Value));
             if (OpensIncident(entry)) incident++;
             isSporked |= entry.Kind is TimelineEventKind.Sporked;
-            StoryEventKind repair = Math.Max(1, incident) == decisive ? StoryEventKind.Response : StoryEventKind.Progress;
+            StoryEventKind repair = Math.Max(1, incident) == decisive
+                ? StoryEventKind.Response : StoryEventKind.Progress;
             Step? step = entry.Kind switch
             {
                 TimelineEventKind.Runs when (images[node] ?? value) != value => incident > 0
@@ -183,13 +188,15 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         && fate.Node == spec.Nodes[entry.Node].Name && fate.BackAt <= entry.At);
 
     private bool OpensIncident(TimelineEvent entry) =>
-        (entry.Kind, spec.Upgrade?.Runbook) is (TimelineEventKind.Diagnosed, _) or (TimelineEventKind.IncidentNoticed, null);
+        (entry.Kind, spec.Upgrade?.Runbook) is (TimelineEventKind.Diagnosed, _)
+            or (TimelineEventKind.IncidentNoticed, null);
 
     /// <summary>Whether a planned stop is long, and a disruption begins during it.</summary>
     private bool BeginsOutage(TimelineEvent stop, IEnumerable<SimTime> starts) =>
         starts.FirstOrDefault(at => at >= stop.At, timeline.EndedAt) is var back
         && back - stop.At >= EndedOutages.Shortest
-        && run.Disruptions?.Any(disruption => disruption.During.From < back && stop.At < disruption.During.From + EndedOutages.Shortest)
+        && run.Disruptions?.Any(disruption => disruption.During.From < back
+            && stop.At < disruption.During.From + EndedOutages.Shortest)
             is true;
 
     private Step? Failure(TimelineEvent entry) => entry.Kind switch
@@ -204,7 +211,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         TimelineEventKind.UnsupportedVersion =>
             new Step(StoryEventKind.Trouble, Invariant($"exit without support for version {entry.Value}")),
         TimelineEventKind.ChunkCrashed => new Step(StoryEventKind.Trouble, "crash on a bug", entry.Block),
-        TimelineEventKind.RefusedToStart => new Step(StoryEventKind.Trouble, "cannot start, as the database schema is too new"),
+        TimelineEventKind.RefusedToStart =>
+            new Step(StoryEventKind.Trouble, "cannot start, as the database schema is too new"),
         TimelineEventKind.ExecutionFork => new Step(StoryEventKind.Outcome, "exit on conflicting seals", entry.Block),
         TimelineEventKind.Skipped when (SkipReason)entry.Value is SkipReason.Left =>
             new Step(StoryEventKind.Trouble, "end the run without the procedure's upgrade"),
@@ -213,7 +221,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         // With an upgrade, the divergence cases say more.
         TimelineEventKind.Diverged when run.Divergence is null =>
             new Step(StoryEventKind.Trouble, "exit with a state that differs from the seal", entry.Block),
-        TimelineEventKind.ChunkFault when run.Divergence is null => new Step(StoryEventKind.Trouble, "report chunk faults"),
+        TimelineEventKind.ChunkFault when run.Divergence is null =>
+            new Step(StoryEventKind.Trouble, "report chunk faults"),
         _ => null,
     };
 

@@ -65,7 +65,8 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             (TimelineEventKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
             (TimelineEventKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
             (TimelineEventKind.Member, var change) => change with { Clears = Outside },
-            (TimelineEventKind.Diverged, var change) when run.Upgrade is null => change with { Sets = NodeFlags.Diverged },
+            (TimelineEventKind.Diverged, var change) when run.Upgrade is null =>
+                change with { Sets = NodeFlags.Diverged },
             _ => null,
         }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, timeline).Concat(
             from fault in spec.NodeFaults

@@ -19,12 +19,14 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     public IEnumerable<StoryEvent> All() =>
     [
         Start(), .. Late(),
-        .. Faults().OfType<StoryEvent>().Where(storyEvent => storyEvent.At < timeline.EndedAt).OrderBy(storyEvent => storyEvent.At)
+        .. Faults().OfType<StoryEvent>().Where(storyEvent => storyEvent.At < timeline.EndedAt)
+            .OrderBy(storyEvent => storyEvent.At)
             .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(Switchover),
         .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallRejected).Select(entry =>
-            new StoryEvent(entry.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
+            new StoryEvent(entry.At, StoryEventKind.Cause,
+                $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
             { Series = new EventSeries("rejected governance transactions") }),
         .. from entry in timeline.Events
            let text = OfChain(entry)
@@ -37,7 +39,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     private IEnumerable<StoryEvent> Activation(RuleChange change)
     {
         if (change.SealedAt is { } announced)
-            yield return new StoryEvent(announced, StoryEventKind.Detail, $"Image {change.Image} is announced on chain.");
+            yield return new StoryEvent(announced, StoryEventKind.Detail,
+                $"Image {change.Image} is announced on chain.");
 
         // If nodes switch at their own times, only a seal shows which rules the network follows.
         if (change.PassedAt is not { } at || spec.Upgrade!.HasNetworkReference) yield break;
@@ -62,9 +65,11 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     private IEnumerable<StoryEvent> Late()
     {
         if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
-        yield return new StoryEvent(SimTime.Zero, StoryEventKind.Plan, $"Late operators: those of {words.Nodes(nodes)}.")
+        yield return new StoryEvent(SimTime.Zero, StoryEventKind.Plan,
+            $"Late operators: those of {words.Nodes(nodes)}.")
         { Nodes = nodes };
-        foreach (TimelineEvent back in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.OperatorReturned).Take(1))
+        foreach (TimelineEvent back in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.OperatorReturned)
+            .Take(1))
         {
             yield return new StoryEvent(back.At, StoryEventKind.Response, "The late operators return.")
             { Nodes = nodes, Series = EventSeries.Unique };
@@ -74,8 +79,10 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     private IEnumerable<StoryEvent?> Faults() =>
     [
         .. spec.Liars.Select(behaviour =>
-            OfNodes(Always, behaviour.Nodes.Members.ToArray(), $"are Byzantine ({NoticeText.Words(behaviour.GetType().Name)})")),
-        OfNodes(Always, [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],
+            OfNodes(Always, behaviour.Nodes.Members.ToArray(),
+                $"are Byzantine ({NoticeText.Words(behaviour.GetType().Name)})")),
+        OfNodes(Always,
+            [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],
             "are Byzantine (twins)"),
         spec.Outages is { } outages ? OfOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
         spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts

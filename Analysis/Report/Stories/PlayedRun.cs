@@ -59,7 +59,8 @@ internal sealed class PlayedRun
     public IReadOnlyList<StageTimeline> Layers => Run.Upgrade?.Layers ?? (Course is null ? [] :
     [
         .. new[] { ("finality", Course.Finalized), ("execution", Course.Executed), ("sealing", Course.Sealed) }
-            .Take(HasPipeline ? 3 : 1).Select(entry => new StageTimeline(entry.Item1, [.. entry.Item2.Stalls(End)], [])),
+            .Take(HasPipeline ? 3 : 1)
+            .Select(entry => new StageTimeline(entry.Item1, [.. entry.Item2.Stalls(End)], [])),
     ]);
 
     public IEnumerable<SimTime> Switchovers =>
@@ -70,7 +71,8 @@ internal sealed class PlayedRun
     public IReadOnlyList<EpochPeriod> Epochs()
     {
         if (Course is null)
-            return [.. (Run.Divergence?.Phases ?? []).Select(start => new EpochPeriod(start.At, start.Epoch, start.Phase))];
+            return [.. (Run.Divergence?.Phases ?? []).Select(
+                start => new EpochPeriod(start.At, start.Epoch, start.Phase))];
         List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
         foreach (TimelineEvent entry in Course.Events)
         {

@@ -18,10 +18,12 @@ internal static class ProcedureEvents
             (StoryEventKind Kind, Notice Notice)? told = entry.Kind switch
             {
                 TimelineEventKind.ProcedureReached => (
-                    (ProcedureStage)entry.Value is ProcedureStage.Overran ? StoryEventKind.Trouble : StoryEventKind.Plan,
+                    (ProcedureStage)entry.Value is ProcedureStage.Overran
+                        ? StoryEventKind.Trouble : StoryEventKind.Plan,
                     new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value)),
-                TimelineEventKind.ProcedureNote => (++notes > MostProminent ? StoryEventKind.Detail : StoryEventKind.Plan,
-                    new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value])),
+                TimelineEventKind.ProcedureNote =>
+                    (++notes > MostProminent ? StoryEventKind.Detail : StoryEventKind.Plan,
+                        new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value])),
                 TimelineEventKind.PausePlanned => (StoryEventKind.Plan, RecordedTimeline.PauseOf(entry)),
                 _ => null,
             };
@@ -29,7 +31,8 @@ internal static class ProcedureEvents
             string series = entry.Kind is TimelineEventKind.ProcedureNote ? "notes" : "steps";
             yield return new StoryEvent(entry.At, kind, Sentence(ProcedureText.Describe(notice, spec)))
             {
-                Series = kind is StoryEventKind.Trouble ? EventSeries.Unique : new EventSeries($"{series} of procedures"),
+                Series = kind is StoryEventKind.Trouble
+                    ? EventSeries.Unique : new EventSeries($"{series} of procedures"),
             };
         }
     }

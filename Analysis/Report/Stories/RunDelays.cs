@@ -38,7 +38,8 @@ internal static class RunDelays
 
         // Transactions wait longer still behind a stall that outlasts the run.
         bool isOpen = waits.Overdue > 0 || RunStalls.SelectReported(run, isPlanned: false).Any(stall => stall.IsOpen);
-        return ToFigure(new CensoredValue(Math.Max(waits.Seconds, reported), isOpen ? CensoringKind.AtLeast : CensoringKind.None));
+        return ToFigure(
+            new CensoredValue(Math.Max(waits.Seconds, reported), isOpen ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     public static FormattedValue ToFigure(CensoredValue seconds) => seconds.Value < 9.95

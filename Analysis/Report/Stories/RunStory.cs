@@ -110,7 +110,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
 
     private string[] Wrapped(StoryEvent storyEvent, int margin, int width) => [.. TerminalLines.Wrapped(
-        $"{StoryWords.Time(storyEvent.At, Clock).PadLeft(margin)}  {storyEvent.Text}", width, new string(' ', margin + 2))];
+        $"{StoryWords.Time(storyEvent.At, Clock).PadLeft(margin)}  {storyEvent.Text}",
+        width, new string(' ', margin + 2))];
 }
 
 /// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>

@@ -29,7 +29,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             .GroupBy(found => found.Outcome.Kind)
         let worst = same.MaxBy(found => found.Outcome.Size)
         where !told.Any(outcome =>
-            outcome.Kind.Equals(same.Key) && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
+            outcome.Kind.Equals(same.Key)
+                && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
 
     /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
@@ -62,7 +63,8 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             not (>= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)))
         {
             // A halt that outlasts its run is no worse in a longer one.
-            double size = symptom.Kind is SymptomKind.Halt && symptom.Size?.Censoring is Statistics.CensoringKind.AtLeast
+            double size = symptom.Kind is SymptomKind.Halt
+                && symptom.Size?.Censoring is Statistics.CensoringKind.AtLeast
                 ? double.MaxValue
                 : Math.Abs(symptom.Size?.Value ?? symptom.Nodes.Count);
             SharedSymptom alone = new(symptom.Kind, [symptom], 1);

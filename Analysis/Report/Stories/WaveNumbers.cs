@@ -15,14 +15,17 @@ internal static class WaveNumbers
     public static (int Number, int Of, bool IsApart)? NumberOf(
         IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
-        if (periods.LastOrDefault(wavePeriod => wavePeriod.From < at && !(wavePeriod.Until < at) && all[wavePeriod.Rollout].Restarts
-            && all[wavePeriod.Rollout].Image == image && all[wavePeriod.Rollout].Nodes.Contains(node)) is not { } period) return null;
+        if (periods.LastOrDefault(wavePeriod => wavePeriod.From < at && !(wavePeriod.Until < at)
+            && all[wavePeriod.Rollout].Restarts
+            && all[wavePeriod.Rollout].Image == image && all[wavePeriod.Rollout].Nodes.Contains(node))
+                is not { } period) return null;
         (Rollout rollout, int wave) = (all[period.Rollout], period.Wave);
         if (rollout.Procedure is not null) return null;
         int canaries = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
         if (IsApart(all, period.Rollout)) return (wave + 1, rollout.Waves.Count, true);
         Rollout[] peers = [.. all.Where((candidate, index) =>
-            candidate is { Restarts: true, Procedure: null } && candidate.Image == rollout.Image && !IsApart(all, index))];
+            candidate is { Restarts: true, Procedure: null } && candidate.Image == rollout.Image
+                && !IsApart(all, index))];
         if (wave < canaries) return (0, 0, false);
         if (!peers.Any(IsTimed) || (rollout.Waves.Count > 1 && !IsTimed(rollout)))
             return (wave - canaries + 1, rollout.Waves.Count - canaries, false);

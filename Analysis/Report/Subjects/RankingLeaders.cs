@@ -51,7 +51,8 @@ internal static class RankingLeaders
     /// significantly more of them than another unbeaten one.</summary>
     public static string[] Leaders(ScenarioResult result, Decision decision)
     {
-        string[] unbeaten = [.. decision.Ranking.Where(set => set.Place <= SetPlace.Unbeaten).Select(placedSet => placedSet.Set)];
+        string[] unbeaten =
+            [.. decision.Ranking.Where(set => set.Place <= SetPlace.Unbeaten).Select(placedSet => placedSet.Set)];
         if (!CountsRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
         string[] safest = Array.FindAll(unbeaten, set => !unbeaten.Any(other => DivergesMore(set, other)));
         return safest is [] ? unbeaten : safest;
@@ -96,7 +97,8 @@ internal static class RankingLeaders
     /// </summary>
     public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
-            ? result.Verdicts.Where(contrast => (contrast.Set, contrast.Reference) == (best, result.Sets[0]) && contrast.IsGain)
+            ? result.Verdicts
+                .Where(contrast => (contrast.Set, contrast.Reference) == (best, result.Sets[0]) && contrast.IsGain)
                 .MaxBy(contrast => (result.IsAboutCruiseControl && CruiseMetrics.Leads(contrast), contrast.Size))
             : null;
 

@@ -39,7 +39,8 @@ internal static class ReportedMetrics
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
         if (!hasFinality && result is not { Curve: not null, Arms: [] }) return [];
-        IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null).Select(estimate => estimate.Metric);
+        IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null)
+            .Select(estimate => estimate.Metric);
         return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
@@ -88,7 +89,8 @@ internal static class ReportedMetrics
         if (result.HasDefaultMetric || LoadText.IsRequested(result)) return [.. deciding.Union(key)];
         if (deciding is not []) return deciding;
 
-        IEnumerable<string> expected = result.Expectations.Select(expectation => PeriodMetrics.Plain(expectation.Metric));
+        IEnumerable<string> expected =
+            result.Expectations.Select(expectation => PeriodMetrics.Plain(expectation.Metric));
         List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
         int count = Math.Max(MinUndecided, named.Count);
         // The conclusion then names the metric that differs most.

@@ -11,8 +11,8 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
         [.. result.Verdicts.Concat(result.DivergedRuns.Listed).Where(contrast => contrast.Metric == metric)];
 
     /// <summary>The largest change from a line's first level to its last; null if none has paired runs.</summary>
-    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>().Where(contrast => contrast.Difference is not null)
-        .MaxBy(contrast => (SizeOf(contrast), !contrast.IsEqual));
+    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>()
+        .Where(contrast => contrast.Difference is not null).MaxBy(contrast => (SizeOf(contrast), !contrast.IsEqual));
 
     /// <summary>Whether a study is told as a sweep. Words have no trend, and neither have unpaired levels, or those of
     /// which only some need a change to flow-go. Such sets are compared as usual.</summary>

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Values and paired differences of an upgrade study's arms.</summary>
 internal static class ArmTable
 {
-    public static bool IsLowerBound(MetricEstimate? metricEstimate) => metricEstimate?.Estimate?.Censoring is CensoringKind.AtLeast;
+    public static bool IsLowerBound(MetricEstimate? metricEstimate) =>
+        metricEstimate?.Estimate?.Censoring is CensoringKind.AtLeast;
 
     /// <summary>A set's expected downtime, with its interval unless it is censored.</summary>
     public static RichText Downtime(ScenarioResult result, string set)
@@ -33,7 +34,8 @@ internal static class ArmTable
             var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
             _ => new MetricFormatter(contrast).OfSteps,
         };
-        return FormattedValue.Of(difference, notation).WithInterval(difference is { Low: not null, High: not null }) with
+        return FormattedValue.Of(difference, notation)
+            .WithInterval(difference is { Low: not null, High: not null }) with
         {
             IsDifference = true,
             HasSignedEnds = true,

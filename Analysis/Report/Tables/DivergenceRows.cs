@@ -34,7 +34,8 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     ];
 
     /// <summary>This row's rate in an arm; null without cases.</summary>
-    public KindRate? In(DivergenceArm arm) => KindRate.Sum(PartsIn(arm), arm.Cases.Where(windowed => windowed.Case.Role == Role
+    public KindRate? In(DivergenceArm arm) => KindRate.Sum(
+        PartsIn(arm), arm.Cases.Where(windowed => windowed.Case.Role == Role
         && Kinds.Contains(windowed.Case.Kind) && (Groups.Length == 0 || Groups.Contains(windowed.Case.Group!.Value))));
 
     /// <summary>The nodes of an arm whose first divergence is of this row's kinds, among all nodes of the role.
@@ -47,7 +48,8 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
         (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
         return frequency.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
 
-        int Diverged(CountedRun run) => run.FirstDivergences(Role).Count(windowed => Kinds.Contains(windowed.Case.Kind));
+        int Diverged(CountedRun run) =>
+            run.FirstDivergences(Role).Count(windowed => Kinds.Contains(windowed.Case.Kind));
 
         int Undecided(CountedRun run) => run.OfNodes(Role, nodes, windowed => windowed.DivergedInWindow).Censored;
     }

@@ -24,7 +24,8 @@ internal static class DowntimeTable
         foreach (ConditionChance conditionChance in chances)
         {
             columns.Add(($"halts {Where(conditionChance)} ({Notation.Written.Text(conditionChance.Chance)})",
-                set => result.OverriddenConditions.Any(escape => (escape.Set, escape.Variant) == (set, conditionChance.Condition))
+                set => result.OverriddenConditions.Any(
+                    escape => (escape.Set, escape.Variant) == (set, conditionChance.Condition))
                     ? ContrastText.NotTested
                     : Outages(PrintedRates.ArmOf(result, set, conditionChance.Condition))));
         }
@@ -36,9 +37,11 @@ internal static class DowntimeTable
         ])
         {
             foreach (ConditionChance chance in chances.Where(conditionChance =>
-                result.Sets.Any(set => PrintedRates.ArmOf(result, set, conditionChance.Condition) is { } arm && runs(arm) > 0)))
+                result.Sets.Any(set => PrintedRates.ArmOf(result, set, conditionChance.Condition) is { } arm
+                    && runs(arm) > 0)))
             {
-                columns.Add(($"{what} {Where(chance)}", set => PrintedRates.ArmOf(result, set, chance.Condition) is { } arm
+                columns.Add(
+                    ($"{what} {Where(chance)}", set => PrintedRates.ArmOf(result, set, chance.Condition) is { } arm
                     ? Invariant($"{runs(arm)}/{arm.Runs}")
                     : "-"));
             }

@@ -52,11 +52,13 @@ internal static class LimitationsTables
             Row("unsafe orderings", "a node diverges after its upgrade, restart, restore, copy or join",
                 mechanism => Counted(mechanism, OrderingOutcome.Diverges, mechanism.Orderings)),
             .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", mechanism => Counted(
-                mechanism, OrderingOutcome.Diverges, [.. mechanism.Orderings.Where(orderingResult => orderingResult.Ordering.Role == role)]),
+                mechanism, OrderingOutcome.Diverges,
+                [.. mechanism.Orderings.Where(orderingResult => orderingResult.Ordering.Role == role)]),
                 isDetail: true)),
             Row("stuck orderings", "it does not diverge, but never works again",
                 mechanism => Counted(mechanism, OrderingOutcome.Stuck, mechanism.Orderings)),
-            Row("in flow-go", "", mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, null, "")),
+            Row("in flow-go", "",
+                mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, null, "")),
         ];
     }
 
@@ -68,13 +70,17 @@ internal static class LimitationsTables
     [
         .. from ordering in Ordering.All
            let cells = result.Mechanisms.Select(mechanism =>
-               (Mechanism: mechanism, Result: mechanism.Orderings.FirstOrDefault(orderingResult => orderingResult.Ordering == ordering))).ToArray()
+               (Mechanism: mechanism, Result: mechanism.Orderings.FirstOrDefault(
+                   orderingResult => orderingResult.Ordering == ordering))).ToArray()
            where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
            select new MechanismRow($"{Ordering.NameOf(ordering.Role)}{PlainTable.GroupMark}{Described(ordering)}", "",
            [
-               .. cells.Select(cell => cell.Result is not { } orderingResult ? new MechanismCell("?", Tone.Plain, null, "")
-                   : new MechanismCell(Words(orderingResult.Outcome) + (orderingResult.Limitation is { } n ? Invariant($" ({n})") : ""),
-                       orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain, orderingResult.Run, Story(cell.Mechanism, orderingResult))),
+               .. cells.Select(cell => cell.Result is not { } orderingResult
+                   ? new MechanismCell("?", Tone.Plain, null, "")
+                   : new MechanismCell(
+                       Words(orderingResult.Outcome) + (orderingResult.Limitation is { } n ? Invariant($" ({n})") : ""),
+                       orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain,
+                       orderingResult.Run, Story(cell.Mechanism, orderingResult))),
            ]),
     ];
 
@@ -89,7 +95,8 @@ internal static class LimitationsTables
     /// </summary>
     public static string Described(Ordering ordering) =>
         ordering.Event == OrderingEvent.None ? $"no event, {(ordering.IsImageNew ? "new image staged" : "old image")}"
-        : $"{Words(ordering.Event)} {Words(ordering.Time)}" + (ordering.State == ordering.Time ? "" : $", state from {Words(ordering.State)}")
+        : $"{Words(ordering.Event)} {Words(ordering.Time)}"
+            + (ordering.State == ordering.Time ? "" : $", state from {Words(ordering.State)}")
             + (ordering.IsImageNew ? ", new image" : ", old image");
 
     /// <summary>An ordering with its role, in one line.</summary>
@@ -132,5 +139,6 @@ internal static class LimitationsTables
     }
 
     private static string? StoryOf(MechanismResult mechanism, RunExample? run) =>
-        mechanism.Orderings.FirstOrDefault(result => result.Run == run) is { } ordering ? Story(mechanism, ordering) : null;
+        mechanism.Orderings.FirstOrDefault(result => result.Run == run) is { } ordering
+            ? Story(mechanism, ordering) : null;
 }

@@ -22,7 +22,8 @@ internal static class PeriodTable
     public static string Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
         string name = sample.Set + (sample.Condition == result.Conditions[0] ? "" : $"@{sample.Condition}");
-        return MetricCatalogue.Named(latency).DisplayName + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
+        return MetricCatalogue.Named(latency).DisplayName
+            + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
     }
 
     private static RichText[] Row(ScenarioResult result, string latency, SamplePeriods sample)

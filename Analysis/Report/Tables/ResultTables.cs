@@ -23,7 +23,8 @@ internal static class ResultTables
     /// <summary>
     /// Replaces a signed estimate with the estimate of its absolute value, if sets are compared by absolute value.
     /// </summary>
-    public static MetricEstimate? AsCompared(MetricEstimate? metricEstimate) => metricEstimate is null || metricEstimate.Compared == metricEstimate.Estimate ? metricEstimate
+    public static MetricEstimate? AsCompared(MetricEstimate? metricEstimate) => metricEstimate is null
+        || metricEstimate.Compared == metricEstimate.Estimate ? metricEstimate
         : metricEstimate with { Estimate = metricEstimate.Compared, SkewedMean = null };
 
     /// <summary>A set's rank in words. Only the leader and sets equivalent to it are called best, and only without
@@ -32,7 +33,8 @@ internal static class ResultTables
     {
         _ when set == RankingLeaders.RecommendedByTune(result) => "recommended",
         _ when result.Decision.NotRuledOut.Contains(set) => "not yet ruled out",
-        _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) => ContrastText.NotTested,
+        _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
+            ContrastText.NotTested,
         { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => "not yet ruled out",
         { Place: SetPlace.Winner } when !result.MayBeBest(set) => "leads",
         var other => PlaceText(other.Place),

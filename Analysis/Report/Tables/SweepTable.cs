@@ -20,7 +20,8 @@ internal sealed class SweepTable(ScenarioResult result)
 
     /// <summary>Whether any cell of the tables is marked as a lower bound.</summary>
     public bool HasLowerBounds => Metrics(result).Any(shown =>
-        MetricCatalogue.Named(shown).IsWindowMetric && Any(result, shown, estimate => estimate.Censoring is CensoringKind.AtLeast));
+        MetricCatalogue.Named(shown).IsWindowMetric
+            && Any(result, shown, estimate => estimate.Censoring is CensoringKind.AtLeast));
 
     /// <summary>The metrics that a sweep's tables and plots show: the primary one, exposure and risk beside a
     /// divergence, and halts if there are any.</summary>
@@ -117,8 +118,8 @@ internal sealed class SweepTable(ScenarioResult result)
         MetricDefinition known = MetricCatalogue.Named(metric);
         string scope =
             conditions is [var only] ? MetricFormatter.Under(only, result, metric) : PeriodText.Over(result, metric);
-        return MetricFormatter.Capitalized(result.Labelled(metric).DisplayName) + CompressionText.ClockOf(result, metric)
-            + (known == WindowMetrics.Halted ? " in the window" : "")
+        return MetricFormatter.Capitalized(result.Labelled(metric).DisplayName)
+            + CompressionText.ClockOf(result, metric) + (known == WindowMetrics.Halted ? " in the window" : "")
             + $" by {result.Arms[0].Factors[0].Factor}{scope} ({(known.IsWindowMetric ? "95" : "90")}% CI)";
     }
 

@@ -74,6 +74,7 @@ internal sealed record AnswerContent
         .. In(Section.Details, Details), .. In(Section.Drawbacks, Drawbacks), .. In(Section.Notes, Notes),
     ];
 
-    private static IEnumerable<AnswerClaim> In(Section section, IEnumerable<RichText?> sentences, string? label = null) =>
+    private static IEnumerable<AnswerClaim> In(Section section,
+        IEnumerable<RichText?> sentences, string? label = null) =>
         sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!, label));
 }

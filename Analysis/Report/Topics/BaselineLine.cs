@@ -93,7 +93,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private string? GainAndLoss(string set)
     {
         Contrast[] versus = standing.ContrastsOf(set);
-        Contrast? gain = Array.Find(versus, contrast => contrast.IsAhead), loss = Array.Find(versus, contrast => contrast.IsBehind);
+        Contrast? gain = Array.Find(versus, contrast => contrast.IsAhead),
+            loss = Array.Find(versus, contrast => contrast.IsBehind);
         if (gain is null || loss is null) return null;
         return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
             + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";

@@ -80,7 +80,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
         if (condition == Measuring[0] && (isFirst || Counted?.Code is null)) return true;
         return line.Points.Any(point =>
-            cells.Format(shown, point.Set, condition)?.Value is not (null or { Value: 0, Censoring: CensoringKind.None }));
+            cells.Format(shown, point.Set,
+                condition)?.Value is not (null or { Value: 0, Censoring: CensoringKind.None }));
     }
 
     private string Verdict(CurveLine line, string condition)

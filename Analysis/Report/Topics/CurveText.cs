@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// then each line in each deciding metric.</summary>
 internal sealed class CurveText(ScenarioResult result)
 {
-    private readonly CurveLine[] lines = result.Sweep is null ? CurveLine.All(result) : CurveLine.SelectReported(result);
+    private readonly CurveLine[] lines = result.Sweep is null
+        ? CurveLine.All(result) : CurveLine.SelectReported(result);
 
     private readonly LimitRange limits = new(result);
 
@@ -27,17 +28,19 @@ internal sealed class CurveText(ScenarioResult result)
     private string[] CountedProblems => [.. Reported.Select(metric => metric.CountedProblem).OfType<string>()];
 
     /// <summary>A sweep of the environment.</summary>
-    public AnswerContent Describe(SweepCurve curve) => WithLines(new CurveVerdicts(result).Describe(curve)) + new AnswerContent
-    {
-        Reasons = [new UnjudgedLevels(result).Text()],
-        Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
-        Assumptions = [("levels", Rounding()), ("levels", result.JudgesMetrics ? Pairing(curve) : null)],
-    };
+    public AnswerContent Describe(SweepCurve curve) => WithLines(new CurveVerdicts(result).Describe(curve))
+        + new AnswerContent
+        {
+            Reasons = [new UnjudgedLevels(result).Text()],
+            Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
+            Assumptions = [("levels", Rounding()), ("levels", result.JudgesMetrics ? Pairing(curve) : null)],
+        };
 
     /// <summary>Sets that differ in a node count.</summary>
     public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
     {
-        Recommended = [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
+        Recommended =
+            [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
         Assumptions = [("limits", SizeAdvice(result, committees))],
         Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.Placed)]),
         Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "

@@ -35,7 +35,8 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     public RichText Text()
     {
-        CurveLine[][] items = [.. Reported.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
+        CurveLine[][] items =
+            [.. Reported.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
         RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }

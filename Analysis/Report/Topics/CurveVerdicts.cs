@@ -74,7 +74,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
         }.Statement();
 
         string Named(IEnumerable<string> sets) => Capped(sets.Select(set =>
-            CurveLine.NameOf(result, set, factorLevel => factorLevel.Kind is FactorKind.Choice or FactorKind.Series)), "and");
+            CurveLine.NameOf(result, set, factorLevel => factorLevel.Kind is FactorKind.Choice or FactorKind.Series)),
+                "and");
 
         string Winners()
         {
@@ -87,7 +88,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             int outside = decision.Ranking.Count(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Format(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
-                .Where(drawback => drawback.Contrast.Set == only && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
+                .Where(drawback => drawback.Contrast.Set == only
+                    && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(drawback => !DrawbackSummary.IsMechanism(drawback.Contrast.Metric))
                 .Select(drawback => result.Labelled(drawback.Contrast.Metric).DisplayName).Distinct()];
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);

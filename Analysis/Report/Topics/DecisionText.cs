@@ -33,7 +33,8 @@ internal static class DecisionText
     private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult marked)
     {
         Decision decision = result.Decision!;
-        AnswerContent content = new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
+        AnswerContent content =
+            new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
         if (!new LimitRange(result).Applies)
         {
             return LimitText.Answer(marked, marked.Decision!) is { } verdict ? content with { Verdict = [verdict] }
@@ -43,7 +44,8 @@ internal static class DecisionText
         // The sweep's opening has the verdict.
         return content with
         {
-            Evidence = [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
+            Evidence =
+                [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
         };
     }
 
@@ -74,7 +76,8 @@ internal static class DecisionText
     private static string? NameAlternative(ScenarioResult result) =>
         result is { Decision: { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision }
         && !result.MayBeBest(leader)
-        && decision.Ranking.FirstOrDefault(placedSet => placedSet.IsEligible && result.MayBeBest(placedSet.Set)) is { Set: var other }
+        && decision.Ranking.FirstOrDefault(placedSet => placedSet.IsEligible
+            && result.MayBeBest(placedSet.Set)) is { Set: var other }
             ? $"{other} is the next choice if you cannot accept the problem of {leader} ("
                 + result.AvoidableSymptomsOf(leader).Select(scopedSymptom => SymptomText.Noun(scopedSymptom.Symptom))
                     .FirstOrDefault("lost transactions") + ")."

@@ -57,7 +57,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
         {
-            Starts = [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(entry => entry?.Rate is not null)!],
+            Starts =
+                [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(entry => entry?.Rate is not null)!],
             Deciding = result.Decides,
             Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
         };
@@ -65,7 +66,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     public RichText Text()
     {
-        RichText?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)), WithoutDivergence(), Unknown(), BaseCase()];
+        RichText?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)),
+            WithoutDivergence(), Unknown(), BaseCase()];
         return RichText.Join("\n", lines.OfType<RichText>());
     }
 

@@ -31,7 +31,8 @@ internal sealed class DowntimeText(ScenarioResult result)
     {
         string? changed = result.Decision!.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
-        if (result.Verdicts.FirstOrDefault(contrast => (contrast.Metric, contrast.Set, contrast.Reference, contrast.Condition)
+        if (result.Verdicts.FirstOrDefault(
+            contrast => (contrast.Metric, contrast.Set, contrast.Reference, contrast.Condition)
             == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
         if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
         return Say($"The change to flow-go with the lowest estimate is {changed}, with {Value(changed!)}")
@@ -70,10 +71,13 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Downtime is not { } terms || !terms.Contests.Any(ranking => ranking.Arms.Count > 1)) yield break;
         foreach (BreakEven breakEven in terms.BreakEvens.DistinctBy(even => (even.Condition, even.Below, even.Above)))
         {
-            bool isAbove = breakEven.Chance > terms.Chances.First(chance => chance.Condition == breakEven.Condition).Chance;
+            bool isAbove =
+                breakEven.Chance > terms.Chances.First(chance => chance.Condition == breakEven.Condition).Chance;
             yield return Say($"Break-even{(breakEven.IsAmongFlowGo ? " on today's flow-go" : "")}: if the chance of "
-                + $"'{breakEven.Condition}' is {(isAbove ? "above" : "below")} {Notation.Rate.Text(breakEven.Chance)}, ")
-                + (isAbove ? $"{breakEven.Above} overtakes {breakEven.Below}" : $"{breakEven.Below} overtakes {breakEven.Above}")
+                + $"'{breakEven.Condition}' is {(isAbove ? "above" : "below")} "
+                + $"{Notation.Rate.Text(breakEven.Chance)}, ")
+                + (isAbove ? $"{breakEven.Above} overtakes {breakEven.Below}"
+                    : $"{breakEven.Below} overtakes {breakEven.Above}")
                 + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
         }
 
@@ -92,7 +96,8 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (result.Downtime is { } terms)
         {
             yield return "Assumed chances, by which the expected downtime is weighted: " + Joined(terms.Chances.Skip(1)
-                .Select(conditionChance => Say($"{Notation.Written.Text(conditionChance.Chance)} for '{conditionChance.Condition}'")), "and")
+                .Select(conditionChance =>
+                    Say($"{Notation.Written.Text(conditionChance.Chance)} for '{conditionChance.Condition}'")), "and")
                     + ". Changing them needs no new "
                 + "runs.";
         }

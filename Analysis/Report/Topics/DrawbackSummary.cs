@@ -41,7 +41,8 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     public RichText? AtThreshold(string set)
     {
         Drawback[] all = [.. PeriodCosts.FindAll(result).Concat(result.Sweep!.Costs)
-            .Where(drawback => drawback.Contrast.Set == set && IsAtThreshold(drawback) && drawback.Kind is not DrawbackKind.LargeChange)];
+            .Where(drawback => drawback.Contrast.Set == set && IsAtThreshold(drawback)
+                && drawback.Kind is not DrawbackKind.LargeChange)];
         Drawback[] losses = [.. Losses(all).OrderBy(drawback => IsMechanism(drawback.Contrast.Metric))];
         IEnumerable<RichText> further = losses.Skip(MaxQuoted)
             .GroupBy(drawback => drawback.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(drawback.Contrast))
@@ -80,7 +81,8 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.Named(result, decision));
     }
 
-    private bool IsAtThreshold(Drawback drawback) => result.Sweep is { } sweep && sweep.Thresholds.Contains(drawback.Contrast.Set)
+    private bool IsAtThreshold(Drawback drawback) => result.Sweep is { } sweep
+        && sweep.Thresholds.Contains(drawback.Contrast.Set)
         && drawback.Contrast.Reference == sweep.ReferenceFor(drawback.Contrast.Set, result);
 
     /// <summary>A significant loss, a suspected one in a deciding metric, or a rare harm, which a median hides.
@@ -88,10 +90,12 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private bool IsCost(Drawback drawback)
     {
         if (drawback.Kind is DrawbackKind.LargeChange || !DrawbackText.IsReported(drawback)) return false;
-        if (!IsDeciding(drawback)) return drawback.Kind is not DrawbackKind.NotSignificant && !IsMechanism(drawback.Contrast.Metric);
+        if (!IsDeciding(drawback))
+            return drawback.Kind is not DrawbackKind.NotSignificant && !IsMechanism(drawback.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
         if (CountedRate.Of(drawback.Contrast.Metric) is not null) return false;
-        return drawback.Kind is not DrawbackKind.NotSignificant || drawback.Contrast.IsSuspect || drawback.Contrast.IsCostOfChange;
+        return drawback.Kind is not DrawbackKind.NotSignificant || drawback.Contrast.IsSuspect
+            || drawback.Contrast.IsCostOfChange;
     }
 
     private bool IsDeciding(Drawback drawback) =>

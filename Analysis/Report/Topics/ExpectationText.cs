@@ -18,7 +18,8 @@ internal static class ExpectationText
     {
         if (Misses(result).ToArray() is [_, ..] misses) return Missed(result, misses);
         if (result.Expectations is []) return null;
-        int met = result.Expectations.Count(expectation => expectation.Runs > 0), skipped = result.Expectations.Count - met;
+        int met = result.Expectations.Count(expectation => expectation.Runs > 0),
+            skipped = result.Expectations.Count - met;
         if (met == 0) return "No expectation applies to the runs that were asked for.";
         if (skipped == 0) return met == 1 ? "The expectation is met." : Invariant($"All {met} expectations are met.");
         return Invariant($"{Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and {skipped} ")
@@ -33,7 +34,8 @@ internal static class ExpectationText
     private static string Missed(ScenarioResult result, ResultProblem[] misses)
     {
         IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
-            .GroupBy(problem => (ProblemFindings.BoundOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
+            .GroupBy(problem =>
+                (ProblemFindings.BoundOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
             .OrderBy(same => same.Key.IsUnknown)];
         string where = new Places(result, new DisplayNames(result, isMarked: false))
             .Locate([.. bounds[0].Select(problem => new FindingScope(problem.Set, problem.Condition))]);

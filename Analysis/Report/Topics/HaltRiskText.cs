@@ -29,7 +29,8 @@ internal static class HaltRiskText
             + (ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance ? $", {ArmHaltRisk.ByChance}"
                 : MetricFormatter.Under(result.Conditions[0], result))
             + Say($": above {Notation.Risk.Text(breakEven.Share)} of chunks, {breakEven.Above} ")
-            + $"overtakes {breakEven.Below}" + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
+            + $"overtakes {breakEven.Below}"
+            + (breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.");
     }
 
     /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>
@@ -99,7 +100,8 @@ internal static class HaltRiskText
                     + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
                 Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
                 .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
-                    + (at.DowntimeSeconds is { } down ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "")),
+                    + (at.DowntimeSeconds is { } down
+                        ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "")),
             ])],
             [Assumptions(arms)]);
     }

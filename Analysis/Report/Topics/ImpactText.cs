@@ -57,7 +57,8 @@ internal static class ImpactText
         [
             .. from sample in SamplePeriods.All(result)
                let divergenceArm = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
-               from arm in arms.Where(candidate => (candidate.Scenario, candidate.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
+               from arm in arms.Where(
+                   candidate => (candidate.Scenario, candidate.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
                orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
                select new Told(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
         ];
@@ -67,7 +68,8 @@ internal static class ImpactText
 
     private static RichText? Sentence(Told told, string[] latencies)
     {
-        RichText[] clauses = [.. latencies.Select(latency => Clause(told.Sample, latency, told.Period)).OfType<RichText>()];
+        RichText[] clauses =
+            [.. latencies.Select(latency => Clause(told.Sample, latency, told.Period)).OfType<RichText>()];
         if (clauses is [_, .., var last]) clauses[^1] = "and " + last;
         return clauses is [] ? null : Say($"{told.Period} the rollout{told.Where}, {Join(", ", clauses)}.");
     }

@@ -15,7 +15,8 @@ internal static class InputTopic
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(estimate => estimate.Inputs.Count > 0) ?? []];
         RichText[] deciding = [.. ranked.Select(estimate => EstimateTopic.Deciding(estimate)
-            ?? Say($"No input moves the estimated divergence of {estimate.Set}, {EstimateText.Percent(estimate.Share)}."))];
+            ?? Say($"No input moves the estimated divergence of {estimate.Set}, "
+                + $"{EstimateText.Percent(estimate.Share)}."))];
         string[] reversals = [.. inputs.Reversals.GroupBy(reversal => reversal.Set).Select(Reversal)];
         RichText[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
@@ -32,7 +33,8 @@ internal static class InputTopic
             Key = !leads ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
                 : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
             Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
-                .. inputs.Skipped.Select(skippedVariant => ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
+                .. inputs.Skipped.Select(skippedVariant =>
+                    ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
         };
     }

@@ -80,9 +80,11 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         HashSet<string> rivals = [.. decision.Ranking.Select(placedSet => placedSet.Set)];
         return lead.All.Concat(tested).SelectMany(contrast => (Contrast[])[contrast, contrast.Reversed])
             .Where(contrast => leaders.Contains(contrast.Set) && rivals.Contains(contrast.Reference))
-            .Where(contrast => !decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (contrast.Set, contrast.Metric))
+            .Where(contrast => !decision.FalseGains.Any(
+                slower => (slower.Set, slower.Metric) == (contrast.Set, contrast.Metric))
                 || decision.Outcome is DecisionOutcome.TradeOff)
-            .Where(contrast => (contrast.Prevails && !(contrast.IsMixed && contrast.MedianGain < 0)) || IsCandidateAhead(contrast));
+            .Where(contrast => (contrast.Prevails && !(contrast.IsMixed && contrast.MedianGain < 0))
+                || IsCandidateAhead(contrast));
     }
 
     /// <summary>The set that opens the Answer has the values of each significant gain, whatever its size.</summary>
@@ -91,7 +93,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 
     /// <summary>A gain over a set that nobody would choose flatters the leader. A study of divergence compares all
     /// its sets.</summary>
-    private bool IsOverRealRival(Contrast gain) => Compared.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
+    private bool IsOverRealRival(Contrast gain) =>
+        Compared.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
 
     /// <summary>The baseline and the leaders, or the runner-up if these are one set.</summary>
     private string[] Compared => field ??= leaders.All(set => set == decision.Standing.Baseline)
@@ -124,7 +127,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
     private bool IsLoss(MetricLead lead) => leaders is [var only] && CountedRate.Of(lead.Metric) is null
         && result.Drawbacks.Any(drawback => drawback.Kind is DrawbackKind.Worse
-            && (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Condition) == (only, lead.Metric, lead.Condition));
+            && (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Condition) == (only,
+                lead.Metric, lead.Condition));
 
     private static bool IsTied(MetricLead lead) => lead.All.All(contrast => contrast.Higher + contrast.Lower == 0);
 
@@ -142,6 +146,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         RichText start = $"{BlockTitle.Format(result, lead.Metric, lead.Condition)}: {low.Words} with ";
         if (values.Any(value => !value.Words.Equals(low.Words)))
             return $"{start}{names.Set(low.Set)} to {high.Words} with {names.Set(high.Set)}";
-        return start + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(value => value.Set)));
+        return start
+            + (values.Length == result.Sets.Count ? "every set" : names.Sets(values.Select(value => value.Set)));
     }
 }

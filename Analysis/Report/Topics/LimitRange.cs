@@ -23,7 +23,8 @@ internal sealed class LimitRange(ScenarioResult result)
 
     /// <summary>The limit that bounds the sweep: the one that most levels break, or else may break.</summary>
     public BoundResult Binding => limits.SelectMany(set => set).GroupBy(bound => bound.Entry)
-        .MaxBy(same => (same.Max(bound => bound.Verdict), same.Count(bound => bound.Verdict is not BoundVerdict.Met)))!.First();
+        .MaxBy(same => (same.Max(bound => bound.Verdict), same.Count(bound => bound.Verdict is not BoundVerdict.Met)))!
+        .First();
 
     private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
@@ -78,10 +79,12 @@ internal sealed class LimitRange(ScenarioResult result)
 
         string Where(Point[] entries)
         {
-            string all = entries.Length < Math.Max(2, points.Count) ? "" : $"at {(met is [] ? "any" : "every")} level, ";
+            string all = entries.Length < Math.Max(2, points.Count)
+                ? "" : $"at {(met is [] ? "any" : "every")} level, ";
             string factor = key is null ? "" : $"for {key} ";
             key = null;
-            return all + factor + SweepLabels.Ranges([.. points.Select(point => (point.Level, entries.Contains(point)))]);
+            return all + factor
+                + SweepLabels.Ranges([.. points.Select(point => (point.Level, entries.Contains(point)))]);
         }
     }
 

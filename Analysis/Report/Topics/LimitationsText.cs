@@ -51,7 +51,8 @@ internal static class LimitationsText
             ? [$"the smallest repair, {Qualified(smallest)}, removes "
                 + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
             : [];
-        string[] all = [.. Complete(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
+        string[] all =
+            [.. Complete(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
         if (all is not []) all = [$"{Listed(all)} remove{(all is [_] ? "s" : "")} all"];
         return $"{string.Join("; ", [start, .. repair, .. all])}.";
 
@@ -64,7 +65,8 @@ internal static class LimitationsText
 
     /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>
     private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
-        .Where(mechanism => !ReferenceEquals(mechanism, result.Current) && mechanism.Limitations.All(criterion => criterion.IsMet is true));
+        .Where(mechanism => !ReferenceEquals(mechanism, result.Current)
+            && mechanism.Limitations.All(criterion => criterion.IsMet is true));
 
     /// <summary>The limitations behind the unsafe orderings, the most frequent first.</summary>
     private static (string Reason, int Orderings)[] Causes(LimitationsResult result) =>

@@ -10,9 +10,10 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
 
-    public static AnswerContent? Describe(ScenarioResult result) => result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
-        ? new LowestCellText(result, lowest).Sentences()
-        : null;
+    public static AnswerContent? Describe(ScenarioResult result) =>
+        result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
+            ? new LowestCellText(result, lowest).Sentences()
+            : null;
 
     private AnswerContent Sentences()
     {
@@ -43,7 +44,8 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
         return $"The scenario's own values are {SweepLabels.InFull(result, estimate.Set)}.";
     }
 
-    private RichText Value(MetricEstimate estimate) => new ResultCells(result).Words(estimate.Metric, estimate.Set, estimate.Condition);
+    private RichText Value(MetricEstimate estimate) =>
+        new ResultCells(result).Words(estimate.Metric, estimate.Set, estimate.Condition);
 
     private RichText? Difference()
     {

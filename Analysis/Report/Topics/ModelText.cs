@@ -38,7 +38,8 @@ internal static class ModelText
             ],
             Assumptions =
             [
-                .. result.AssumptionRows.Where(assumption => !assumption.IsStated).Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
+                .. result.AssumptionRows.Where(assumption => !assumption.IsStated)
+                    .Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
                 ("network", isOfConsensus && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
                 ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
                 ("epochs", !skipsDkg ? null
@@ -53,7 +54,8 @@ internal static class ModelText
             Notes =
             [
                 // The file states these itself.
-                .. result.AssumptionRows.Where(assumption => assumption.IsStated).Select(assumption => $"{assumption.Label}: {assumption.Text}"),
+                .. result.AssumptionRows.Where(assumption => assumption.IsStated)
+                    .Select(assumption => $"{assumption.Label}: {assumption.Text}"),
                 .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
             ],
         };

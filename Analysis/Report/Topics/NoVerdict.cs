@@ -48,15 +48,19 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
         if (Obstacle(result, decision) is { } obstacle) return obstacle;
-        if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision))) return new(MistimedRejoins, null);
+        if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision)))
+            return new(MistimedRejoins, null);
         Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
         Contrast[] open = Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
         if (all is []) return new(NoMetric, null);
-        if (Array.Find(open, contrast => contrast.Verdict is VerdictKind.Incomplete || contrast.HidesOwnValue) is { } censored)
+        if (Array.Find(open, contrast => contrast.Verdict is VerdictKind.Incomplete
+            || contrast.HidesOwnValue) is { } censored)
             return WhyCensored(result, censored);
-        if (!all.Any(contrast => contrast.IsGain) && open.All(contrast => contrast.CannotDiffer)) return new(CannotDiffer, all[0]);
+        if (!all.Any(contrast => contrast.IsGain) && open.All(contrast => contrast.CannotDiffer))
+            return new(CannotDiffer, all[0]);
         if (Array.Find(open, IsAheadByStalls) is { } stalling) return new(StallsLonger, Forwards(stalling));
-        if ((Array.Find(all, contrast => contrast.IsGain) ?? Array.Find(open, contrast => contrast.IsAhead)) is { } gain)
+        if ((Array.Find(all, contrast => contrast.IsGain)
+            ?? Array.Find(open, contrast => contrast.IsAhead)) is { } gain)
             return DespiteGain(result, decision, gain, open);
         if (LikelyGain(result, open) is { } likely) return new(OnlyLikely, likely);
         if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
@@ -97,7 +101,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// <summary>Whether a set's runs ended too early to compare it with an eligible rival in a primary metric.
     /// </summary>
     public static bool IsOnlyBound(ScenarioResult result, Decision decision, string set) =>
-        result.Verdicts.Any(contrast => contrast.Set == set && contrast.HidesOwnValue && result.PrimaryMetrics.Contains(contrast.Metric)
+        result.Verdicts.Any(contrast => contrast.Set == set && contrast.HidesOwnValue
+            && result.PrimaryMetrics.Contains(contrast.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == contrast.Reference));
 
     private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
@@ -124,7 +129,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             runs is not [] && 2 * runs.Count(run => Recovery.NeverEnds(change.Metric, run)) >= runs.Length;
 
         bool HasHalt(string set) => result.Problems.Any(problem => problem.IsHalt && problem.Set == set)
-            || result.Decision?.Ranking.Any(placedSet => placedSet.Set == set && placedSet.HarmKinds.Contains(Harm.Halt)) is true
+            || result.Decision?.Ranking.Any(placedSet => placedSet.Set == set
+                && placedSet.HarmKinds.Contains(Harm.Halt)) is true
             || result.Find(WindowMetrics.Halted.Name, set, change.Condition)?.Estimate?.Value > 0;
     }
 
@@ -134,7 +140,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         if (decision.FailsMore.Any(entry => entry.Set == gain.Set)) return new(FailsMore, gain);
         if (Flaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
         if (gain.IsGain) return new(SettlesLater, gain);
-        return new(open.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall) ? SmallSoFar : MayBeNegligible, gain);
+        return new(open.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall)
+            ? SmallSoFar : MayBeNegligible, gain);
     }
 
     private static bool IsAheadByStalls(Contrast contrast) =>

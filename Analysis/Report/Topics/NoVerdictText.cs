@@ -48,7 +48,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
         if (result.Seeds < decision.FewestSeeds)
         {
-            string equivalence = reported.IsWindowMetric ? "" : Invariant($", and equivalence {SequentialTest.MinForMean}");
+            string equivalence = reported.IsWindowMetric
+                ? "" : Invariant($", and equivalence {SequentialTest.MinForMean}");
             return Invariant($"A difference needs at least {decision.FewestSeeds} seeds{equivalence}.");
         }
 
@@ -59,8 +60,10 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     public static string? OnSeeds(ScenarioResult result, Contrast? reported)
     {
         if (reported is null or { IsSignificant: true } or { IsEqual: true }) return null;
-        if (reported is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete }) return "More seeds cannot rank the sets.";
-        string gap = reported is { Margin: > 0, Size: <= 1 } ? "so far differ by less than" : "are not shown to differ by";
+        if (reported is { CannotDiffer: true } or { Verdict: VerdictKind.Incomplete })
+            return "More seeds cannot rank the sets.";
+        string gap = reported is { Margin: > 0, Size: <= 1 }
+            ? "so far differ by less than" : "are not shown to differ by";
         string sets = new DisplayNames(result, isMarked: false).Sets([reported.Set, reported.Reference]);
         return $"{sets} {gap} the {MarginOf(reported)} margin in {result.Labelled(reported.Metric).DisplayName}"
             + $"{MetricFormatter.Under(reported, result)}; {Forecast(reported)}.";
@@ -134,7 +137,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     {
         string rival = result.SetsThatAvoid(symptom).First();
         bool hasItToo = result.SymptomsOf(rival).Any(scopedSymptom =>
-            scopedSymptom.Symptom.Kind == symptom.Symptom.Kind && scopedSymptom.Scope.Condition == symptom.Scope.Condition);
+            scopedSymptom.Symptom.Kind == symptom.Symptom.Kind
+                && scopedSymptom.Scope.Condition == symptom.Scope.Condition);
         string contrast = hasItToo ? $"is smaller with {name(rival)}" : $"{name(rival)} avoids";
         return $"has a problem that {contrast}: {SymptomLabel.NounOf(symptom.Symptom)}"
             + MetricFormatter.Under(symptom.Scope.Condition ?? result.Conditions[0], result);

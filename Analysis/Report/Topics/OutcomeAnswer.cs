@@ -13,7 +13,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
 {
     private readonly ScenarioResult result = outcomes.Result;
 
-    public AnswerContent Write() => new() { Outcomes = result.AsksVerdict ? [.. DescribeProblems()] : [.. DescribeAll()] };
+    public AnswerContent Write() =>
+        new() { Outcomes = result.AsksVerdict ? [.. DescribeProblems()] : [.. DescribeAll()] };
 
     private IEnumerable<RichText?> DescribeAll()
     {
@@ -23,7 +24,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
         bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        IEnumerable<RichText?> reported = result.Control is not null ? new ControlLines(outcomes.WithControl(), lines).Write()
+        IEnumerable<RichText?> reported = result.Control is not null
+            ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
                 .. DescribeCommon(comparison, lines, places)];
         foreach (RichText? sentence in reported) yield return sentence;
@@ -55,8 +57,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem)];
 
         // A topic that is told of one set is told of all, or it would seem to be that set's own.
-        HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set).Concat(problems.Where(IsAlwaysReported))
-            .Select(fact => fact.Topic)];
+        HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set)
+            .Concat(problems.Where(IsAlwaysReported)).Select(fact => fact.Topic)];
         Fact[] told = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
         OutcomeComparison comparison = new(outcomes, told);
         Places places = new(result, new DisplayNames(result, isMarked: false));
@@ -76,7 +78,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         if (comparison.Scopes.Length > 1)
         {
             string everywhere = Capitalized(places.Locate(comparison.Scopes).TrimStart());
-            return [$"{everywhere}, {RichText.Join("; ", comparison.Common.Select(alike => lines.DescribeFacts(alike)))}."];
+            return [$"{everywhere}, "
+                + $"{RichText.Join("; ", comparison.Common.Select(alike => lines.DescribeFacts(alike)))}."];
         }
 
         return comparison.Common.Select(alike => Capitalized(lines.DescribeFacts(alike)) + ".");

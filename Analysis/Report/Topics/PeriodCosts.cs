@@ -37,7 +37,8 @@ internal static class PeriodCosts
         if (ownSample is not { IsDisturbed: true, HaltedRuns: 0 } || other is not { HaltedRuns: 0 }) return false;
         if (loss.Metric is RunPeriods.RecoveryLength)
             return other.IsDisturbed && !result.RankingMetrics.Contains(Recovery.Time.Name);
-        return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery && IsLongEnough(ownSample) && IsLongEnough(other);
+        return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery
+            && IsLongEnough(ownSample) && IsLongEnough(other);
     }
 
     private static bool IsLongEnough(SamplePeriods side) =>

@@ -88,14 +88,16 @@ internal static class PeriodTopic
     }
 
     private static string NameOf(IEnumerable<Disturbance> all) =>
-        all.Where(disturbance => disturbance.IsTemporary).Select(disturbance => disturbance.Kind).Distinct().ToArray() is [var only]
+        all.Where(disturbance => disturbance.IsTemporary).Select(disturbance => disturbance.Kind)
+            .Distinct().ToArray() is [var only]
             ? Strings.NameOf(only).Replace('-', ' ')
             : "disturbances";
 
     /// <summary>When the periods are under one condition.</summary>
     private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
     {
-        double from = sets.Min(sample => sample.DisturbedFrom)!.Value, until = sets.Max(sample => sample.DisturbedUntil)!.Value;
+        double from = sets.Min(sample => sample.DisturbedFrom)!.Value,
+            until = sets.Max(sample => sample.DisturbedUntil)!.Value;
         RichText disturbed = $"Runs{MetricFormatter.Under(sets[0].Condition, result)} are disturbed "
             + $"{(until - from < 1 ? "at" : "from")} {Notation.Seconds.Range(from, until)}";
         double[] lengths = [.. sets.Select(sample => sample.End - sample.AfterFrom).OfType<double>()];

@@ -19,7 +19,8 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 
     /// <summary>Whether more seeds could separate a leader from a rival.</summary>
     public bool NeedsSeeds => leads.SelectMany(lead => lead.Ties)
-        .Any(tie => tie is { Verdict: VerdictKind.Undecided or VerdictKind.Identical, IsEqual: false, CannotDiffer: false });
+        .Any(tie =>
+            tie is { Verdict: VerdictKind.Undecided or VerdictKind.Identical, IsEqual: false, CannotDiffer: false });
 
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }

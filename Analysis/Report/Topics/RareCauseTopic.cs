@@ -18,7 +18,8 @@ internal static class RareCauseTopic
 
     /// <summary>A probability range with both ends in the same notation.</summary>
     public static RichText Range(IntervalEstimate risk) =>
-        FormattedValue.Of(risk, risk is { Low: < 0.01, High: < 0.1 } ? Notation.OneIn : Notation.RareRisk).Ends(UnitAt.Both)!;
+        FormattedValue.Of(risk, risk is { Low: < 0.01, High: < 0.1 } ? Notation.OneIn : Notation.RareRisk)
+            .Ends(UnitAt.Both)!;
 
     public static AnswerContent Describe(RareCauseResult result)
     {

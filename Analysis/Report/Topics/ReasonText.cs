@@ -55,7 +55,8 @@ internal static class ReasonText
     {
         (int cases, int total) = (sets.Sum(cause => cause.Cases.Count), sets.Sum(cause => cause.Total));
         string share = cases == total ? "" : Invariant($" ({cases} of {total} divergences)");
-        bool areRestores = sets.SelectMany(cause => cause.Cases).All(windowed => windowed.Case.Kind is CaseKind.Restore);
+        bool areRestores = sets.SelectMany(cause => cause.Cases)
+            .All(windowed => windowed.Case.Kind is CaseKind.Restore);
         return (areRestores ? "after a restore from a backup, " : "") + Wording(sets[0].Cause, sets[0].Role) + share;
     }
 

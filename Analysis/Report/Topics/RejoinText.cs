@@ -9,7 +9,8 @@ internal static class RejoinText
 {
     /// <summary>Whether a metric does not rank a set under any condition.</summary>
     public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.CountIn(metric)
-        && result.Conditions.All(condition => PrintedRates.ArmOf(result, set, condition)?.Returns is { IsMistimed: true });
+        && result.Conditions.All(
+            condition => PrintedRates.ArmOf(result, set, condition)?.Returns is { IsMistimed: true });
 
     /// <summary>Whether that leaves fewer than two of some sets to be compared in the primary metrics.</summary>
     public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>

@@ -123,7 +123,8 @@ internal static class RobustnessTopic
     {
         IReadOnlyList<MetricEstimate> columns = robustness.Cases[0].Estimates;
         return new SummaryTable("All tested cases: medians unless marked",
-            ["condition", "model variant", .. columns.Select(estimate => $"{estimate.Set}: {estimate.Metric} [{estimate.Unit}]"), "losers"],
+            ["condition", "model variant",
+                .. columns.Select(estimate => $"{estimate.Set}: {estimate.Metric} [{estimate.Unit}]"), "losers"],
             [
                 .. robustness.Counted.Select(entry => (RichText[])
                 [
@@ -131,7 +132,8 @@ internal static class RobustnessTopic
                     .. from column in columns
                        let estimate = entry.Estimates.FirstOrDefault(metricEstimate =>
                            (metricEstimate.Metric, metricEstimate.Set) == (column.Metric, column.Set))?.Estimate
-                       select new MetricFormatter(column.Metric, [column.Estimate?.Value, estimate?.Value]).Cell(estimate),
+                       select new MetricFormatter(column.Metric,
+                           [column.Estimate?.Value, estimate?.Value]).Cell(estimate),
                     string.Join("; ", entry.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
                 ]),
             ], []);
@@ -144,7 +146,8 @@ internal static class RobustnessTopic
         MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);
         RichText start = Invariant($"In the worst of {Count(robustness.DistinctCases, "case")}, ")
             + (worst.HaltedRuns > 0 ? Invariant($"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}")
-                : Say($"{format.DisplayName} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
+                : Say(
+                    $"{format.DisplayName} is {(worst.Estimate is { } value ? format.Text(value) : "not measured")}"));
         return $"{start}, " + $"{Where(robustness.Cases.First(variant => variant.Name == worst.Case))}.";
     }
 }

@@ -34,7 +34,8 @@ internal static class RollbackText
     /// <param name="Runs">Those in which a node started the old image after it diverged, and was not repaired.</param>
     private sealed record Tally(DivergenceArm Arm, int Runs)
     {
-        public static Tally Of(DivergenceArm arm) => new(arm, arm.Cases.Where(windowed => windowed.Case.Role is Role.Execution)
+        public static Tally Of(DivergenceArm arm) => new(
+            arm, arm.Cases.Where(windowed => windowed.Case.Role is Role.Execution)
             .GroupBy(windowed => (windowed.Run, windowed.Case.Node), windowed => windowed.Case)
             .Where(node => WentBack([.. node.SkipWhile(nodeCase => nodeCase.Divergence is not { RepairedAt: null })]))
             .DistinctBy(node => node.Key.Run).Count());

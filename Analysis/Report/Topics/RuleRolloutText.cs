@@ -33,7 +33,8 @@ internal static class RuleRolloutText
         SummaryTable table = Table(all);
         return content with { Tables = [table], Key = table };
 
-        string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0 ? $"{rollout.Set}: {Verdict(result, rollout)}"
+        string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0
+            ? $"{rollout.Set}: {Verdict(result, rollout)}"
             : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Beside(result, rollout.Set)}.";
     }
 
@@ -42,8 +43,10 @@ internal static class RuleRolloutText
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
-    private static RichText[] Disputes(IEnumerable<RuleRollout> all) => [.. all.Where(rollout => rollout.RunsWithDispute > 0)
-        .Select(rollout => RichText.Say($"Runs of {rollout.Set} with a disputed leader: {rollout.RunsWithDispute} of {rollout.Runs}."))];
+    private static RichText[] Disputes(IEnumerable<RuleRollout> all) =>
+        [.. all.Where(rollout => rollout.RunsWithDispute > 0)
+            .Select(rollout => RichText.Say(
+                $"Runs of {rollout.Set} with a disputed leader: {rollout.RunsWithDispute} of {rollout.Runs}."))];
 
     private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
         "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],
@@ -51,7 +54,8 @@ internal static class RuleRolloutText
             .. all.Select(rollout => (string[])
             [
                 rollout.Set + ArmLabels.NotInFlowGo,
-                .. ((int[])[rollout.RunsWithDispute, rollout.RunsWithDivergence, rollout.RunsWithStall, rollout.RunsWithHalt])
+                .. ((int[])[rollout.RunsWithDispute, rollout.RunsWithDivergence,
+                    rollout.RunsWithStall, rollout.RunsWithHalt])
                     .Select(runs => Invariant($"{runs}/{rollout.Runs}")),
             ]),
         ], []);

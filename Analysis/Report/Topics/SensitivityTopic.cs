@@ -62,7 +62,8 @@ internal static class SensitivityTopic
     public static SensitivityAnswer[] InOrder(SensitivityResult sensitivity) => [.. sensitivity.Answers
         .OrderByDescending(answer => answer.Variants.Any(variant => variant.Reverses))
         .ThenByDescending(answer => answer.Variants.Any(variant => variant.MayReverse))
-        .ThenByDescending(answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
+        .ThenByDescending(
+            answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
 
     public static IEnumerable<(string, RichText?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
         from names in all.GroupBy(name => unfit.Contains(name))
@@ -117,7 +118,8 @@ internal static class SensitivityTopic
                 .. rows.Select(effect => (RichText[])
                 [
                     effect.Name,
-                    effect == answer.Assumed && effect.Estimate is { } assumed ? format.Format(assumed, isDifference).Wide
+                    effect == answer.Assumed && effect.Estimate is { } assumed
+                        ? format.Format(assumed, isDifference).Wide
                         : format.Cell(effect.Estimate, isDifference),
                     effect.Shift is null ? "" : format.Paired(effect.Shift),
                     .. isDifference ? [Verdict(effect)] : (string[])[],
@@ -162,7 +164,8 @@ internal static class SensitivityTopic
             && !variantDecision.Winners.Intersect(decision?.Winners ?? []).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
         yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: "
-            + $"{Named(others, variantDecision => $"{Joined(variantDecision.Winners, "and")} with {variantDecision.Variant}")}.";
+            + $"{Named(others,
+                variantDecision => $"{Joined(variantDecision.Winners, "and")} with {variantDecision.Variant}")}.";
     }
 
     private static string Subject(VariantEffect variant) =>
@@ -173,7 +176,8 @@ internal static class SensitivityTopic
     {
         IntervalEstimate[] values = [.. answer.Variants.Where(effect =>
                 effect.Assumption == (assumption ?? effect.Assumption))
-            .Append(answer.Assumed).Select(effect => effect.Estimate).OfType<IntervalEstimate>().OrderBy(estimate => estimate.Value)];
+            .Append(answer.Assumed).Select(effect => effect.Estimate).OfType<IntervalEstimate>()
+            .OrderBy(estimate => estimate.Value)];
         return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
     }
 }

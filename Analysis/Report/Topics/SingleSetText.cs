@@ -12,10 +12,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a scenario with one parameter set.</summary>
 internal static class SingleSetText
 {
-    public static AnswerContent Describe(ScenarioResult result) => result.Subject.IsUpgrade() ? DescribeRisks(result) : new()
-    {
-        Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
-    };
+    public static AnswerContent Describe(ScenarioResult result) => result.Subject.IsUpgrade()
+        ? DescribeRisks(result) : new()
+        {
+            Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
+        };
 
     /// <summary>How often an upgrade's nodes diverged, or its downtime, and the other deciding metrics.</summary>
     private static AnswerContent DescribeRisks(ScenarioResult result)
@@ -38,7 +39,8 @@ internal static class SingleSetText
             Counted = ["divergence", .. hasTable ? counts.Codes : []],
         };
 
-        bool IsUnreported(string metric) => !ReportedMetrics.IsAboutNodes(metric) && metric != CountedRate.DivergedRuns.Metric
+        bool IsUnreported(string metric) => !ReportedMetrics.IsAboutNodes(metric)
+            && metric != CountedRate.DivergedRuns.Metric
             && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(rates) is not null);
     }
 
@@ -105,11 +107,12 @@ internal static class SingleSetText
 
     private static RichText Value(ScenarioResult result, MetricEstimate main)
     {
-        MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main && metricEstimate.Estimate is not null
-            && metricEstimate.Metric == main.Metric)];
+        MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main
+            && metricEstimate.Estimate is not null && metricEstimate.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)
         {
-            if (Worst(others, usual: 0) is not { Estimate: { } value } metricEstimate) return Unmeasured(result, main.Metric);
+            if (Worst(others, usual: 0) is not { Estimate: { } value } metricEstimate)
+                return Unmeasured(result, main.Metric);
             MetricFormatter alone = new(main.Metric, [value.Value]);
             string where = MetricFormatter.Under(metricEstimate.Condition, result);
             return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
@@ -125,7 +128,8 @@ internal static class SingleSetText
             { SkewedMean: { } mean } => Say($" in the median run, but {format.Text(mean)} on average"),
             _ => format.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
-        MetricEstimate? worst = Worst(others.Where(metricEstimate => metricEstimate.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
+        MetricEstimate? worst = Worst(others.Where(
+            metricEstimate => metricEstimate.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
         RichText under = worst is null ? ""
             : Say($", and {format.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
         return $"{start}{remark}{under}.";
@@ -153,7 +157,8 @@ internal static class SingleSetText
 
     /// <summary>Whether a metric is of a period that the runs ended before, which the answer says separately.</summary>
     private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.Has(metric)
-        && !IsReached(result) && result.Estimates.All(metricEstimate => metricEstimate.Metric != metric || metricEstimate.Estimate is null);
+        && !IsReached(result)
+        && result.Estimates.All(metricEstimate => metricEstimate.Metric != metric || metricEstimate.Estimate is null);
 
     private static bool IsReached(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };

@@ -25,7 +25,8 @@ internal sealed class StageBudget
     [
         (PipelineMetrics.TimeToSubmission, LatencyStage.ToCollectionNode),
         (PipelineMetrics.TimeToFinality, LatencyStage.BlockCertified),
-        ([.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality, .. PipelineMetrics.NotifiedExecuted],
+        ([.. PipelineMetrics.TimeToExecution, .. PipelineMetrics.TimeToSoftFinality,
+            .. PipelineMetrics.NotifiedExecuted],
             LatencyStage.Execution),
         ([.. PipelineMetrics.TimeToSeal, .. PipelineMetrics.NotifiedSealed, PipelineMetrics.SealAfterExecution],
             LatencyStage.SealFinalized),
@@ -132,7 +133,8 @@ internal sealed class StageBudget
         return
         [
             .. budgets.GroupBy(budget => budget.Condition)
-                .Where(sets => sets.Any(budget => budget.Runs > 0)).Select(sets => new StageBudget(result, [.. sets], other))
+                .Where(sets => sets.Any(budget => budget.Runs > 0))
+                .Select(sets => new StageBudget(result, [.. sets], other))
                 .OrderByDescending(budget => IsRequested(result) && budget.Condition == basis?.Condition),
         ];
     }
@@ -152,8 +154,10 @@ internal sealed class StageBudget
     {
         if (Differing is not [_, ..] stages) return null;
         RichText[] named = [.. stages.Select(stage =>
-            RichText.Say($"\"{stage.Label}\" ({new FormattedValue(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
-        FormattedValue lacking = FormattedValue.Largest(Compared.Select(set => new FormattedValue(set.LeftOut!.Value, Notation.Rate)));
+            RichText.Say(
+                $"\"{stage.Label}\" ({new FormattedValue(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
+        FormattedValue lacking =
+            FormattedValue.Largest(Compared.Select(set => new FormattedValue(set.LeftOut!.Value, Notation.Rate)));
         RichText? rest = lacking.Value > 0 ? RichText.Say($", leaving out unsealed transactions ({lacking})") : null;
         string sets =
             $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{MetricFormatter.Under(Condition, result)}";

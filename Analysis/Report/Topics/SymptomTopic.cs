@@ -26,7 +26,8 @@ internal static class SymptomTopic
             .. LivenessRow.List(result).SelectMany(row => row.Runs)
                 .Where(LivenessRow.MayHaveUnseenStall)
                 .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
-            .. symptoms.Where(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
+            .. symptoms
+                .Where(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
                 .Select(symptom => symptom.Run).Where(RealLengths.MayHideBackOff),
         ];
         // The wait for a late quorum has its real length already.

@@ -79,7 +79,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                    set.Changes.FirstOrDefault(parameter => parameter.Name == change.Name)?.Value ?? "same")],
         ];
         if (rows.Length == 0) yield break;
-        yield return new SummaryTable("Parameter values", ["", $"{tune.Today} (today)", .. sets.Select(proposedSet => proposedSet.Set)],
+        yield return new SummaryTable("Parameter values",
+        ["", $"{tune.Today} (today)", .. sets.Select(proposedSet => proposedSet.Set)],
         [
             .. rows,
             ["needs", "", .. sets.Select(set =>
@@ -163,7 +164,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
         choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
-            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.BaseCase), largest)
+            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.BaseCase),
+                largest)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
     private Drawback? Serious(string set) => result.Drawbacks

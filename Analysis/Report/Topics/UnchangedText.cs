@@ -10,7 +10,8 @@ internal static class UnchangedText
     public static AnswerContent Describe(ScenarioResult result)
     {
         string[] builtIn =
-            [.. result.Unchanged.Inputs.Where(input => !NoEffectFindings.IsFinding(result, input)).Select(input => input.Name)];
+            [.. result.Unchanged.Inputs.Where(input => !NoEffectFindings.IsFinding(result, input))
+                .Select(input => input.Name)];
         return new AnswerContent
         {
             Verdict = [Answer(result)],

@@ -12,7 +12,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
 {
     private readonly DowntimeText downtime = new(result);
 
-    private bool ComparesStrategies => result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
+    private bool ComparesStrategies =>
+        result.Arms.All(arm => arm.Label == arm.Strategy) && result.Conditions.Count == 1;
 
     /// <summary>Null without an upgrade.</summary>
     public static AnswerContent? Describe(ScenarioResult result) =>
@@ -72,11 +73,13 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         else if (sweep is { HasLowerBounds: true })
         {
             yield return DivergenceTable.Censored
-                + (CompressionText.Hidden(result, ReportedMetrics.MainMetric(result)) is { } why ? $" Also, {why}." : "");
+                + (CompressionText.Hidden(result, ReportedMetrics.MainMetric(result)) is { } why
+                    ? $" Also, {why}." : "");
         }
 
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
-            && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric) && metricEstimate.Estimate?.Value == 0))
+            && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric)
+                && metricEstimate.Estimate?.Value == 0))
         {
             yield return "Even where no run paused, the interval allows for a pause of the operators' swap delay plus "
                 + "downtime, and of at least 10 s.";

@@ -118,7 +118,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
 
     /// <summary>A length of time. If its end was not seen, it is a lower bound.</summary>
     public static FormattedValue Duration(CensoredValue seconds) => new(
-        seconds.Value, Notation.ForDuration(seconds.Value), seconds.Censoring is CensoringKind.None ? CensoringKind.None : CensoringKind.AtLeast);
+        seconds.Value, Notation.ForDuration(seconds.Value), seconds.Censoring is CensoringKind.None
+            ? CensoringKind.None : CensoringKind.AtLeast);
 
     /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
     public static FormattedValue Longest(IEnumerable<CensoredValue> seconds) => Largest(seconds.Select(Duration));
@@ -131,7 +132,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         if (all is [var only]) return only;
         return all.MaxBy(value => value.Value)! with
         {
-            Censoring = all.All(value => value.Censoring is CensoringKind.None) ? CensoringKind.None : CensoringKind.AtLeast,
+            Censoring = all.All(value => value.Censoring is CensoringKind.None)
+                ? CensoringKind.None : CensoringKind.AtLeast,
             Smallest = all.Select(value => value.Smallest ?? value).MinBy(value => value.Value),
         };
     }

@@ -14,17 +14,20 @@ internal sealed class RichText : IEquatable<RichText>
     private readonly List<Piece> pieces;
 
     /// <summary>For the compiler, like the methods that append.</summary>
-    public RichText(int literalLength, int formattedCount) => pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
+    public RichText(int literalLength, int formattedCount) =>
+        pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
 
     /// <summary>One number of a figure.</summary>
     public RichText(FormattedValue value, ValuePart part) => pieces = [new("", value, part)];
 
     private RichText(IEnumerable<Piece> pieces) => this.pieces = [.. pieces];
 
-    public string Text => field ??= string.Concat(pieces.Select(piece => piece.Value?.Print(piece.Part) ?? piece.Words));
+    public string Text =>
+        field ??= string.Concat(pieces.Select(piece => piece.Value?.Print(piece.Part) ?? piece.Words));
 
     /// <summary>The figures that it quotes, in order.</summary>
-    public IEnumerable<FormattedValue> Figures => pieces.Select(piece => piece.Value).OfType<FormattedValue>().Distinct();
+    public IEnumerable<FormattedValue> Figures =>
+        pieces.Select(piece => piece.Value).OfType<FormattedValue>().Distinct();
 
     [return: NotNullIfNotNull(nameof(words))]
     public static implicit operator RichText?(string? words) => words is null ? null : new([new Piece(words)]);

@@ -66,7 +66,8 @@ internal sealed class AnswerWork(WorkOrder order) : IWork
         };
         using StringWriter said = new();
         RunOptions options = new(
-            piece, which, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1, IsFresh: false, ChecksInvariants: true);
+            piece, which, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1,
+            IsFresh: false, ChecksInvariants: true);
         int code = new RunCommand(options, said, said, null).Run(cancel);
         return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {said}");
     }

@@ -36,7 +36,8 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         foreach (bool checksInvariants in (bool[])[true, false])
         {
             MeasuredRun.Measure(BenchNetwork.Build(64, plan.ViewsOf(64, false), 1), checksInvariants, cancel);
-            MeasuredRun.Measure(BenchNetwork.Build(64, plan.ViewsOf(64, true), 1, BenchPlan.OfflineShare), checksInvariants, cancel);
+            MeasuredRun.Measure(BenchNetwork.Build(64, plan.ViewsOf(64, true), 1, BenchPlan.OfflineShare),
+                checksInvariants, cancel);
         }
 
         HoldLoop.EventsPerSecond(100, plan.HoldEvents / 4, 1);
@@ -102,10 +103,12 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
                 "nodes", "checks", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/block",
                 "simulated s/CPU-s", "peak heap MB", "live heap MB", "peak RSS MB", "CPU us/view",
             ],
-            rows, [.. growth.Select(entry => $"CPU per decision grows as nodes^{entry.Exponent} with oracles {entry.Checks}")])
+            rows, [.. growth.Select(
+                entry => $"CPU per decision grows as nodes^{entry.Exponent} with oracles {entry.Checks}")])
         {
             TerminalNotes =
-                [.. growth.Select(entry => $"CPU time per block grows as nodes^{entry.Exponent} with checks {entry.Checks}")],
+                [.. growth.Select(
+                    entry => $"CPU time per block grows as nodes^{entry.Exponent} with checks {entry.Checks}")],
         };
     }
 
@@ -315,5 +318,6 @@ internal static class HoldLoop
     }
 
     private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose delay) => scheduler.Push(
-        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))), EventClass.Arrival, 0, 0, null);
+        scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed))),
+        EventClass.Arrival, 0, 0, null);
 }

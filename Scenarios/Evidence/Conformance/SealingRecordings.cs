@@ -91,14 +91,16 @@ internal sealed class SealingRecordings : IRunRecordings
         {
             Pipeline = pipeline with
             {
-                Deviations = [.. pipeline.Deviations.Select(deviation => deviation with { Behaviour = OfKind(deviation.Behaviour) })],
+                Deviations = [.. pipeline.Deviations.Select(
+                    deviation => deviation with { Behaviour = OfKind(deviation.Behaviour) })],
             },
             Upgrade = spec.Upgrade is not { } upgrade ? null : upgrade with
             {
                 Images = [.. upgrade.Images.Select(image => image with
                 {
                     Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
-                    Behaviours = [.. image.Behaviours.Select(imageBehaviour => imageBehaviour with { Behaviour = OfKind(imageBehaviour.Behaviour) })],
+                    Behaviours = [.. image.Behaviours.Select(
+                        imageBehaviour => imageBehaviour with { Behaviour = OfKind(imageBehaviour.Behaviour) })],
                 })],
             },
         };

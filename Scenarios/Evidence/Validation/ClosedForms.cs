@@ -140,11 +140,13 @@ internal sealed class PacemakerTable : IPublishedFigures
         foreach (int round in Rounds)
             findings.Add(CreateResult($"PM-T-{round}", "timeout after failed rounds, s", 1, timeouts[round]));
         foreach (int count in Sums)
-            findings.Add(CreateResult($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
+            findings.Add(
+                CreateResult($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
         return new FamilyResult(findings, []);
     }
 
-    private static ValidationResult CreateResult(string row, string what, int rounds, double value) => ValidationResult.Exact(
-        new Target(row, what, "closed form",
-            ClosedForms.Value(row), 0.001 * rounds), value);
+    private static ValidationResult CreateResult(string row, string what, int rounds, double value) =>
+        ValidationResult.Exact(
+            new Target(row, what, "closed form",
+                ClosedForms.Value(row), 0.001 * rounds), value);
 }

@@ -66,7 +66,8 @@ internal sealed class CoordinatedPause : IPublishedFigures
             CreateResult(loadAtOnce).NotIndependent(WhyLoadAtOnce),
             CreateResult(reachByHand).AsUnlike(WhyReachByHand),
             CreateResult(reachAtOnce).AsFit(WhyReachAtOnce),
-            ValidationResult.Of(new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
+            ValidationResult.Of(
+                new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
                 "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
             {
                 Against = ReferenceKind.Mathematics,
@@ -97,11 +98,12 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private static ValidationResult CreateResult(Swap way) => CreateResult(way.Name, way.Booked, way.Minutes);
 
     /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
-    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes) => ValidationResult.Of(
-        new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
-            string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
-            ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
-        minutes).About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), name.Replace('-', ' '));
+    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes) =>
+        ValidationResult.Of(
+            new Target($"pause-{name}", $"execution pause, {name.Replace('-', ' ')}, min",
+                string.Create(CultureInfo.InvariantCulture, $"{Booked}{recorded.Minutes.Count}"), recorded.Mean,
+                ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
+            minutes).About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), name.Replace('-', ' '));
 
     private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
 

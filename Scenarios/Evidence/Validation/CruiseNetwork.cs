@@ -50,7 +50,8 @@ internal static class CruiseNetwork
     public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> milliseconds, int node)
     {
         var script = milliseconds.ToDictionary(
-            millisecond => Origin + millisecond.View, millisecond => SimDuration.FromMilliseconds(millisecond.Milliseconds));
+            millisecond => Origin + millisecond.View,
+            millisecond => SimDuration.FromMilliseconds(millisecond.Milliseconds));
         var curve = new ErrorCurve(node);
         TestHooks stretched = TestHooks.Default with
         {
@@ -66,7 +67,8 @@ internal static class CruiseNetwork
 /// A view lasts from one block's publication to the next, so the next view's leader applies the delay.
 /// </remarks>
 /// <param name="script">Views and their minimum durations.</param>
-internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script) : ByzantineCore(honest)
+internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script)
+    : ByzantineCore(honest)
 {
     private View seen;
     private SimTime seenAt;
@@ -147,7 +149,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue bench)
     {
-        RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => CruiseNetwork.Build(7, (ulong)seed, 400, 0.06) with
+        RunSpec[] specs = [.. Enumerable.Range(1, Seeds)
+            .Select(seed => CruiseNetwork.Build(7, (ulong)seed, 400, 0.06) with
         {
             Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
         })];
@@ -177,7 +180,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
         yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
             [.. seen.Select(run => run.Peak)],
             "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
-        yield return ValidationResult.Of(new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
+        yield return ValidationResult.Of(
+            new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
             [.. seen.Select(run => run.Undershoot)]);
         yield return ValidationResult.Of(
             new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Source28, 0, 0.1),

@@ -63,7 +63,8 @@ internal sealed class CruisePartition : IPublishedFigures
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
         string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
             + "the published plot shows one run, and failed views make runs differ by many seconds";
-        yield return ValidationResult.Of(new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
+        yield return ValidationResult.Of(
+            new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
             [.. seen.Select(run => run.Peak)],
             "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
             + "before the stall, and both the stalled view and the next one fail");

@@ -36,10 +36,14 @@ internal sealed class DeadlineClaim : IPublishedFigures
     {
         Func<DeadlineRow> healthy = DeadlineRow.Schedule(bench, 0, "off");
         ILookup<string, Func<DeadlineRow>> bad =
-            (from how in Kinds from percent in Percents.Skip(1) select (how, Row: DeadlineRow.Schedule(bench, percent, how)))
+            (from how in Kinds
+             from percent in Percents.Skip(1)
+             select (how,
+                Row: DeadlineRow.Schedule(bench, percent, how)))
             .ToLookup(each => each.how, each => each.Row);
         Func<DeadlineRow>[] claimed =
-            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(bench, percent, how, hasGossip: true)];
+            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(bench,
+                percent, how, hasGossip: true)];
         return () => Compare([.. claimed.Select(row => row())], healthy(), how => bad[how].Select(row => row()));
     }
 

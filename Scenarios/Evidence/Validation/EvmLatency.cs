@@ -56,7 +56,8 @@ internal sealed class EvmLatency : IPublishedFigures
         ValidationResult[] findings = [.. Retries.Zip(all.Shares, Compared)];
         return new FamilyResult(findings,
         [
-            .. findings.Zip(Retries, all.Shares).Where(entry => entry.First.Verdict == FigureVerdict.Agrees).Select(entry =>
+            .. findings.Zip(Retries, all.Shares).Where(entry => entry.First.Verdict == FigureVerdict.Agrees)
+                .Select(entry =>
                 $"**The switch to quantiles yields the `agrees` of {entry.First.Target.Id}.** As a share, the model "
                 + $"gives {Simulated(entry.Second)} against the measured {Percent(entry.Third)}.\n"),
             "Share of receipts by each retry. In brackets is the error of the simulated quantile at that share.", "",

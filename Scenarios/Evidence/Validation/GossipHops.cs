@@ -54,10 +54,12 @@ internal sealed class GossipHops : IPublishedFigures
         [
             ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
                 4, 0.5, 2), [.. last.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
-            ValidationResult.Of(new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
+            ValidationResult.Of(
+                new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
                 0.95, 0.05), [.. last.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
                 .About(LastHop, "share of 4"),
-            ValidationResult.Of(new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
+            ValidationResult.Of(
+                new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
                 [.. large.Select(mesh => mesh.Degree)]).AsUnlike(Outbound).About(Degree),
             .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),

@@ -64,7 +64,8 @@ internal sealed class MainnetFigures : IPublishedFigures
                 "the same with the former signature library, s", "derived", 0.53, 0.027),
                 ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted)
                 .About(Runtime, "January 2024"),
-            ValidationResult.Of(new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
+            ValidationResult.Of(
+                new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
                 0.827, 0.041), ValuesOf(large, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
             ValidationResult.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
@@ -157,9 +158,11 @@ internal sealed class SevenNodes : IPublishedFigures
         Func<double[]> now = Runs(bench, "at-publication");
         return () => new FamilyResult(
         [
-            ValidationResult.Of(new Target("own-block-early", "share below own target, own block observed when built", Source,
+            ValidationResult.Of(
+                new Target("own-block-early", "share below own target, own block observed when built", Source,
                 0.075, 0.025), early()).About(Shortfall),
-            ValidationResult.Of(new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
+            ValidationResult.Of(
+                new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
                 "flow-go since then", -0.025, 0.025), now()) with { Against = ReferenceKind.Authors },
         ], []);
     }

@@ -36,10 +36,12 @@ internal static class MainnetRecord
         [.. Upgrades.Where(upgrade => string.CompareOrdinal(upgrade.Date, LastDay) <= 0)];
 
     /// <summary>The incidents of HCUs. Each was an execution fork after new software ran early.</summary>
-    public static IReadOnlyList<RecordedIncident> Forks { get; } = [.. Incidents.Where(incident => incident.Hcu.Length > 0)];
+    public static IReadOnlyList<RecordedIncident> Forks { get; } =
+        [.. Incidents.Where(incident => incident.Hcu.Length > 0)];
 
     /// <summary>The forks that are known to have halted the network.</summary>
-    public static IReadOnlyList<RecordedIncident> Halts { get; } = [.. Forks.Where(incident => incident.Outcome is "halt")];
+    public static IReadOnlyList<RecordedIncident> Halts { get; } =
+        [.. Forks.Where(incident => incident.Outcome is "halt")];
 
     /// <summary>The number of surveyed upgrades without an incident, with or without a ledger service.</summary>
     public static int Uneventful(bool hasService) => Surveyed.Count(upgrade => upgrade.HasService == hasService)

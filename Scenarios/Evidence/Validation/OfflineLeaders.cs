@@ -59,7 +59,8 @@ internal sealed class OfflineLeaders : IPublishedFigures
         yield return CreateResult("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
     }
 
-    private static ValidationResult CreateResult(string kind, string what, string p, double margin, IEnumerable<double> runs)
+    private static ValidationResult CreateResult(string kind, string what, string p,
+        double margin, IEnumerable<double> runs)
     {
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);

@@ -39,10 +39,12 @@ internal sealed class QuorumDelays : IPublishedFigures
         {
             string row = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
             double expected = ClosedForms.Value(row);
-            findings.Add(ValidationResult.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
+            findings.Add(
+                ValidationResult.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
                 0.03 * expected), runs, Why));
             double refined = OwnLeg(nodes);
-            findings.Add(ValidationResult.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
+            findings.Add(
+                ValidationResult.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
                 "closed form", refined, 0.03 * refined), runs, Rest));
         }
 

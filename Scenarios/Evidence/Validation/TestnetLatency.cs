@@ -64,7 +64,8 @@ internal sealed class TestnetLatency : IPublishedFigures
     ]);
 
     /// <summary>The time to seal, as status requests and balances show it.</summary>
-    private static IEnumerable<ValidationResult> Seals(ProbeSample sample, RunFigures[] runs, string explanation = "") =>
+    private static IEnumerable<ValidationResult> Seals(ProbeSample sample,
+        RunFigures[] runs, string explanation = "") =>
         sample.Compare(Sealed, runs, explanation).Concat(sample.Compare(Balance, runs, explanation).Select(finding =>
             finding.About(new MeasuredQuantity(sample.Name, Sealed.Name), $"balance {finding.Label}")));
 }

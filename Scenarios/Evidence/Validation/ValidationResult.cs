@@ -117,7 +117,8 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
 
     /// <summary>Marks the run and the reference as not comparable, whatever the result.</summary>
     /// <param name="reason">What the run and the reference differ in.</param>
-    internal ValidationResult AsUnlike(string reason) => this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
+    internal ValidationResult AsUnlike(string reason) =>
+        this with { Verdict = FigureVerdict.Unlike, Explanation = reason };
 
     /// <summary>Makes it a value of a measured quantity.</summary>
     internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
@@ -126,7 +127,8 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     private static FigureVerdict Judged(Target figure, double[] runs, Estimate estimate)
     {
         if (!estimate.HasInterval) return FigureVerdict.Undecided;
-        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsSignificant: true }) return FigureVerdict.Agrees;
+        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsSignificant: true })
+            return FigureVerdict.Agrees;
         bool isOutside = estimate.Low > figure.Expected + figure.Margin
             || estimate.High < figure.Expected - figure.Margin;
         return isOutside ? FigureVerdict.Differs : FigureVerdict.Undecided;

@@ -24,9 +24,10 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         get
         {
             ILookup<int, SetCheck> checks = ForDisplay.ToLookup(bound => bound.Entry, bound => bound.Check);
-            return scenarioRuns.Scenario.Expectations.Select((expectation, i) => new ExpectationResult(expectation.Metric, expectation.Set, expectation.Min,
+            return scenarioRuns.Scenario.Expectations.Select(
+                (expectation, i) => new ExpectationResult(expectation.Metric, expectation.Set, expectation.Min,
                 expectation.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
-            { Than = expectation.Than, HasConditions = expectation.HasConditions });
+                { Than = expectation.Than, HasConditions = expectation.HasConditions });
         }
     }
 
@@ -78,7 +79,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
         Requirement? lacking = variant.Completed.Where(completed => completed.Run.Set.Name == bound.Set)
-            .Select(completed => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, completed.Run.Spec)).FirstOrDefault();
+            .Select(completed => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, completed.Run.Spec))
+            .FirstOrDefault();
         return bound with { Requires = lacking?.Text };
     }
 

@@ -14,7 +14,8 @@ internal static class DisturbanceHash
     {
         List<object?> inputs =
         [
-            .. spec.NodeFaults.Where(fault => Ends(fault.During)), .. spec.LinkFaults.Where(fault => Ends(fault.During)),
+            .. spec.NodeFaults.Where(fault => Ends(fault.During)),
+            .. spec.LinkFaults.Where(fault => Ends(fault.During)),
             .. (spec.Pipeline?.Workload.Steps ?? []).Where(step => Ends(step.During)),
             .. spec.LiveChanges.Where(change => change.Until > change.At).Select(change => change with { Values = [] }),
         ];

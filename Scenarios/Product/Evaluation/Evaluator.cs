@@ -23,7 +23,8 @@ internal static class Evaluator
             case { ComparesSets: true }:
                 ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
                 // An upgrade study that expands to a grid also gets the grid reports.
-                return runs.Scenario.Grid is null ? sets : sets with { Grid = GridReport.Evaluate(runs, runs.Scenario.Grid) };
+                return runs.Scenario.Grid is null
+                    ? sets : sets with { Grid = GridReport.Evaluate(runs, runs.Scenario.Grid) };
             case { Grid: { } grid }:
                 return Evaluate(runs, GridReport.Evaluate(runs, grid));
             default:
@@ -33,7 +34,8 @@ internal static class Evaluator
 
     /// <summary>The outcome of one or more parameter sets.</summary>
     /// <param name="metrics">Metrics to include besides the usual ones.</param>
-    public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison comparison, IEnumerable<string>? metrics = null)
+    public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison comparison,
+        IEnumerable<string>? metrics = null)
     {
         string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };

@@ -9,7 +9,8 @@ internal static class FaultPeriods
     /// <summary>The period of each such condition; null for none.</summary>
     /// <param name="byCondition">The runs under each condition.</param>
     public static FaultPeriod[]? FindAll(IEnumerable<(string Condition, ScenarioRuns Runs)> byCondition) =>
-        byCondition.Select(entry => FindAll(entry.Condition, entry.Runs)).OfType<FaultPeriod>().ToArray() is [_, ..] periods
+        byCondition.Select(entry => FindAll(entry.Condition, entry.Runs))
+            .OfType<FaultPeriod>().ToArray() is [_, ..] periods
             ? periods
             : null;
 

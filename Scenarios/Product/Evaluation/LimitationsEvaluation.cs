@@ -83,7 +83,8 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 
     private CriterionResult Scored(string criterion)
     {
-        GridScore score = grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, name));
+        GridScore score =
+            grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, name));
         Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
             score.Conditions.All(condition => condition.Outcome.IsMet(run.Find(condition.Outcome.Metric.Name))));
         return new CriterionResult(0, score.Met < score.Seeds ? false : score.Seeds < score.Planned ? null : true,

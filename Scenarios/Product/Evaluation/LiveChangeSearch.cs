@@ -9,7 +9,8 @@ internal static class LiveChangeSearch
 {
     public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs) => runs.Completed
         .Where(completed => completed.Run.Spec.LiveChanges.Count > 0)
-        .GroupBy(completed => runs.IsStudy ? completed.Run.Set.Name : ProblemSearch.GroupOf(runs.Scenario, completed.Run.Set.Name))
+        .GroupBy(completed => runs.IsStudy
+            ? completed.Run.Set.Name : ProblemSearch.GroupOf(runs.Scenario, completed.Run.Set.Name))
         .SelectMany(set => Partial([.. set.Select(run => run.Record.Measurement)]).Concat(Late([.. set]))
             .Select(problem => problem with { Set = set.Key }));
 
@@ -30,7 +31,8 @@ internal static class LiveChangeSearch
     }
 
     private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) => runs
-        .SelectMany(completed => LiveChangeRules.EndingAfter(completed.Run, new SimTime(completed.Record.EndedAtNanoseconds)).Take(1),
+        .SelectMany(completed =>
+            LiveChangeRules.EndingAfter(completed.Run, new SimTime(completed.Record.EndedAtNanoseconds)).Take(1),
             (completed, change) => (completed.Run.Key, Change: change))
         .GroupBy(entry => (Text: LiveChangeRules.TooLate(entry.Change), End: LiveChangeRules.NeededEnd(entry.Change)),
             entry => entry.Key)

@@ -92,7 +92,8 @@ internal static class ProblemSearch
                 $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
             found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.EffectiveScenario.Faults.Any(IsIt),
                     (run, record) => CutShort.Missed(run, record).Any(IsIt))
-                .Select(problem => problem with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
+                .Select(problem =>
+                    problem with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 
             bool IsIt(WrittenFault other) => other.At == fault.At;
         }
@@ -122,7 +123,8 @@ internal static class ProblemSearch
         ResultProblem[] chains = [.. OfChains(runs.Scenario, runs.Measured,
             [.. runs.Failures.Where(done => done.Failure!.IsResult)
                 .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
-            runs.OnlyRequested.Measured).Select(problem => problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
+            runs.OnlyRequested.Measured)
+                .Select(problem => problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
             {
                 Example = violated[problem.Set].First(),
                 Affected = [.. violated[problem.Set]],
@@ -234,7 +236,8 @@ internal static class ProblemSearch
         if (kind is ProblemKind.SealingStall)
         {
             Scenario ownScenario = scenario.In(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
-            return "emergency sealing was " + PipelineSwitches.EmergencyText(ownScenario.Pipeline!, ownScenario.Upgrade);
+            return "emergency sealing was "
+                + PipelineSwitches.EmergencyText(ownScenario.Pipeline!, ownScenario.Upgrade);
         }
 
         if (kind is not ProblemKind.Stall) return null;

@@ -20,18 +20,21 @@ internal static class RunRows
 
     /// <summary>The rows of a scenario and its conditions and model variants.</summary>
     /// <param name="factors">The levels of each set.</param>
-    public static RunRow[] List(ScenarioRuns on, RareCauseResult? rare, Func<string, IReadOnlyList<FactorLevel>> factors)
+    public static RunRow[] List(ScenarioRuns on, RareCauseResult? rare,
+        Func<string, IReadOnlyList<FactorLevel>> factors)
     {
         // A run's counts are those of the result that is printed, which covers its conditions too.
         ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(variant => variant.Divergence)
             .Concat(rare?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
             .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
         var weighted = (rare is null ? [] : RunWeight.AllIn(rare)).ToDictionary(weight => weight.Run);
-        IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } selectedOrdinary ? selectedOrdinary : null;
+        IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } selectedOrdinary
+            ? selectedOrdinary : null;
         return
         [
             .. on.Others.Prepend(on).SelectMany(variant => variant.Completed.Select(run => List(run.Run, run.Record))
-                .Concat(variant.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
+                .Concat(
+                    variant.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
                 .DistinctBy(row => row.Key).Select(row => row with
                 {
                     Factors = factors(row.Key.Set),

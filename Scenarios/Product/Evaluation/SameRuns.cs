@@ -98,7 +98,8 @@ internal sealed class SameRuns
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, checksInvariants: false);
             // A rare candidate, or a small chance, may decide nothing in any of these seeds.
             return RunId.HashInputs(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
-                + string.Join(' ', first.EffectiveScenario.Upgrade?.Initial.Select(initial => initial.ChancePerMillion) ?? [])
+                + string.Join(' ',
+                    first.EffectiveScenario.Upgrade?.Initial.Select(initial => initial.ChancePerMillion) ?? [])
                 + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).InputHash));
         }
         catch (ScenarioException)

@@ -72,7 +72,8 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     {
         get
         {
-            var specs = (On?.Completed ?? []).ToDictionary(completed => completed.Run.Key, completed => completed.Run.Spec);
+            var specs = (On?.Completed ?? []).ToDictionary(completed => completed.Run.Key,
+                completed => completed.Run.Spec);
             return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
     }

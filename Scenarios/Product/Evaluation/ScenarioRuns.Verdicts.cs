@@ -89,7 +89,8 @@ internal sealed partial record ScenarioRuns
         get
         {
             VariantRuns runs = AsRuns(AsCondition);
-            return new VariantComparison(Condition, StudyComparison.Of(runs.Runs, OwnCriteria) with { Violated = Violated })
+            return new VariantComparison(Condition,
+                StudyComparison.Of(runs.Runs, OwnCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", Scenario.Origin.Alternatives),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
@@ -111,5 +112,6 @@ internal sealed partial record ScenarioRuns
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
             : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
 
-    private IReadOnlyList<VariantRuns> UnderConditions => [.. In(Scenario.Conditions).Select(variant => variant.Paired)];
+    private IReadOnlyList<VariantRuns> UnderConditions =>
+        [.. In(Scenario.Conditions).Select(variant => variant.Paired)];
 }

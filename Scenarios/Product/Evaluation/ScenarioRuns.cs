@@ -26,7 +26,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     }
 
     /// <summary>All runs of a scenario, with its model variants and its control. Simulates the missing ones.</summary>
-    internal static ScenarioRuns Simulate(ScenarioFile file, Scenario scenario, IRunSource source, CancellationToken cancel)
+    internal static ScenarioRuns Simulate(ScenarioFile file, Scenario scenario,
+        IRunSource source, CancellationToken cancel)
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         PlannedRun[] runs = [.. plan.Where(run => run.Scenario == scenario)];
@@ -55,7 +56,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         };
         return baseCase.AddVariantDivergence(plan);
 
-        ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant, baseline, plan, find, isWhole) with
+        ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant,
+            baseline, plan, find, isWhole) with
         {
             Requested = requested,
             Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
@@ -141,7 +143,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         {
             Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
             Divergence = Divergence is null ? null
-                : DivergenceEvaluation.Evaluate([.. plan.Where(run => run.Scenario == Scenario)], [.. selected.Completed]),
+                : DivergenceEvaluation.Evaluate([.. plan.Where(run => run.Scenario == Scenario)],
+                    [.. selected.Completed]),
         };
         return selected.AddVariantDivergence(plan);
     }

@@ -29,7 +29,8 @@ internal sealed class UnchangedSearch
                 .Select(variant => (variant.Scenario.Origin.Parts,
                     SameRuns.FindAll(variant.Completed).ToDictionary(set => set.Set))),
         ];
-        levels = (scenario.ReportedArms.Count > 0 ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
+        levels = (scenario.ReportedArms.Count > 0
+            ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
             : RunRows.LevelsIn(scenario)).DistinctBy(set => set.Item1)
             .ToDictionary();
     }

@@ -28,7 +28,8 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
 
     public IEnumerable<ResultProblem> Problems() => scenarioRuns.Completed
         .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
-        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])), (set, problem) => problem with { Set = set.Key });
+        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])),
+            (set, problem) => problem with { Set = set.Key });
 
     private IEnumerable<ResultProblem> DueBack(CompletedRun[] runs)
     {

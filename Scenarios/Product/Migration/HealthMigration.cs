@@ -41,7 +41,8 @@ internal static class HealthMigration
         {
             yield return NotStored.WrongClocks;
             // Releases before 0.10.0 included the time that was lost in temporary disturbances.
-            if (error > 0 && run.Periods is { } periods && periods.Disturbances.Any(disturbance => IsDelay(disturbance, periods.End)))
+            if (error > 0 && run.Periods is { } periods
+                && periods.Disturbances.Any(disturbance => IsDelay(disturbance, periods.End)))
                 yield return NotStored.ScheduleError;
         }
 
@@ -89,8 +90,10 @@ internal static class HealthMigration
     private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
         && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
-    private static bool IsDelay(Disturbance disturbance, SimTime end) => disturbance is { IsTemporary: true, AffectsConsensus: true }
-        && !(disturbance.Kind is DisturbanceKind.Fault && new Window(disturbance.From, disturbance.Until).LastsUntil(end));
+    private static bool IsDelay(Disturbance disturbance,
+        SimTime end) => disturbance is { IsTemporary: true, AffectsConsensus: true }
+        && !(disturbance.Kind is DisturbanceKind.Fault
+            && new Window(disturbance.From, disturbance.Until).LastsUntil(end));
 
     /// <summary>Releases before 0.7.0 stored the number of repairs and, with the runbook, their total length.</summary>
     private static IEnumerable<Outage> FindRepairs(Measurement run)
@@ -140,7 +143,8 @@ internal static class HealthMigration
     private static IEnumerable<Stall> FindLongestStalls(Measurement run)
     {
         if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
-            yield return Lasting(StalledStage.Collection, uncollected.Value, uncollected.Censoring is not CensoringKind.None);
+            yield return Lasting(StalledStage.Collection, uncollected.Value,
+                uncollected.Censoring is not CensoringKind.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
         (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
@@ -166,7 +170,8 @@ internal static class HealthMigration
     private static (double, double) Before040(Measurement run)
     {
         if (run.Upgrade is null)
-            return (run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.None } gap ? gap.Value : 0, 0);
+            return (run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.None } gap ? gap.Value : 0,
+                0);
         (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
         double minute = EndedOutages.Shortest.TotalSeconds;
         return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);

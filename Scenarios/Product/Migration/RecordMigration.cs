@@ -118,6 +118,7 @@ internal static class RecordMigration
     {
         if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
         return run[PipelineMetrics.Unsealed.Name] > 0
-            || run.Periods!.Values.Any(value => value is { Censoring: not CensoringKind.None, Name: not RunPeriods.RecoveryLength });
+            || run.Periods!.Values.Any(
+                value => value is { Censoring: not CensoringKind.None, Name: not RunPeriods.RecoveryLength });
     }
 }

@@ -27,7 +27,8 @@ internal static class RedefinedMetrics
         if (IsAmong([TransactionHarm.Slow]) || WasOfWholeRun(metric, before, now)) return true;
 
         // Clients polled at a fixed phase.
-        if (IsBefore(5) && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed])) return true;
+        if (IsBefore(5) && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed]))
+            return true;
         if (IsBefore(6) && IsAmong([Recovery.Overshoot, .. StageLoads.All])) return true;
 
         if (now.Planned is { Spec: var spec })
@@ -100,7 +101,8 @@ internal static class RedefinedMetrics
         bool hasNoSchedule = now.Planned is { HasSchedule: false };
         if (ScheduleDrift.Has(metric)) return hasNoSchedule;
         if (metric != HealthObserver.Symptoms.Name || before.Digest != now.Digest) return false;
-        if (!before.Figures.TryGetValue(metric, out CensoredValue was) || !now.Figures.TryGetValue(metric, out CensoredValue value))
+        if (!before.Figures.TryGetValue(metric, out CensoredValue was)
+            || !now.Figures.TryGetValue(metric, out CensoredValue value))
             return false;
         bool hadDrift = before.Figures.GetValueOrDefault(ScheduleDrift.Drift.Name).Value != 0;
         return was.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
@@ -111,6 +113,7 @@ internal static class RedefinedMetrics
     {
         if (!UnobservedZeros.Concern(metric)) return false;
         if (!before.Figures.TryGetValue(metric, out CensoredValue was) || was.Value != 0) return false;
-        return !now.Figures.TryGetValue(metric, out CensoredValue value) || value is { Value: 0, Censoring: not CensoringKind.None };
+        return !now.Figures.TryGetValue(metric, out CensoredValue value)
+            || value is { Value: 0, Censoring: not CensoringKind.None };
     }
 }

@@ -22,7 +22,8 @@ internal static class RunsByName
         List<(UInt128, RunKey)> found = [];
         foreach (PlannedRun run in plan.Where(run => named.Contains(run.Key)))
         {
-            RunRecord[] fitting = [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(record => record.Digest)];
+            RunRecord[] fitting =
+                [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(record => record.Digest)];
             if (fitting is not [var only]) return [];
             found.Add((RunId.Short(only.Id), run.Key));
         }

@@ -23,7 +23,8 @@ internal static class ScenarioMigration
     }
 
     /// <summary>The file with today's names.</summary>
-    public static YamlNode Migrate(YamlNode file) => FormatOf(file) is First ? new Walk(isOld: true).Migrate(file) : file;
+    public static YamlNode Migrate(YamlNode file) =>
+        FormatOf(file) is First ? new Walk(isOld: true).Migrate(file) : file;
 
     /// <summary>The same, but an old name in a file of today's format gets an error that gives the new one.</summary>
     public static YamlNode MigrateOrThrow(YamlNode file) => new Walk(FormatOf(file) is First).Migrate(file);

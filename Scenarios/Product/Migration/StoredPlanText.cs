@@ -29,7 +29,8 @@ internal static class StoredPlanText
     ];
 
     /// <summary>A current run's plan without the line that the baseline's release did not write.</summary>
-    public static IReadOnlyList<string> Comparable(BaselineRun now, BaselineRun before) => !before.IsDigestOld ? now.Plan
+    public static IReadOnlyList<string> Comparable(BaselineRun now, BaselineRun before) => !before.IsDigestOld
+        ? now.Plan
         : [.. now.Plan.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];
 
     /// <summary>A stored line in the current wording.</summary>

@@ -22,7 +22,8 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
         Conditions.First() is var first && !ReferenceEquals(first, on) ? WithViews(first) : null;
 
     public Overlay? Overlaid(string? subject) => Conditions
-        .Select(variant => OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), WithViews(variant)))
+        .Select(
+            variant => OverlaidCondition.Of(MetricFormatter.Heading(variant.Scenario.Condition), WithViews(variant)))
         .OfType<OverlaidCondition>().ToArray() is [_, ..] all ? new Overlay(all, subject) : null;
 
     private (Measurement Run, RunSpec? Spec)[] WithViews(ScenarioRuns variant)

@@ -34,7 +34,8 @@ internal sealed class PlayedRuns
         }
 
         ownRuns = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
-        ranked = [.. ownRuns.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
+        ranked =
+            [.. ownRuns.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
     }
 
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>

@@ -43,7 +43,8 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
                 Metrics = [.. judged.Study.Metrics.Where(comparison => isShown(comparison.Metric))],
             })));
         foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
-            Show(runs.WithLength(StackedTable.Build(study, isShown)), runs.WithLength(CompareTable.Build(study, isShown)));
+            Show(runs.WithLength(StackedTable.Build(study, isShown)),
+                runs.WithLength(CompareTable.Build(study, isShown)));
         output.Write("\n");
     }
 

@@ -31,7 +31,8 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IR
 
     /// <summary>The error for a cluster whose members depend on themselves.</summary>
     public static ScenarioException Circular(WrittenSelector selector) => selector.At.Error(
-        Invariant($"cluster {selector.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
+        Invariant(
+            $"cluster {selector.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
         + "decide those; select these nodes by 'role' or 'nodes', or list their entry last");
 
     /// <summary>The node indexes of a selector's cluster.</summary>

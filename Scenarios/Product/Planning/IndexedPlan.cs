@@ -27,7 +27,8 @@ internal sealed class IndexedPlan
                 : selection.FirstSeeds is { } max ? [.. scenario.Seeds.Take(max)]
                 : scenario.Seeds;
             blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, checksInvariants),
-                .. variants[(scenario.Name, set.Name)].Select(run => Plan.BySeed(run.Scenario, run.Set, checksInvariants))]));
+                .. variants[(scenario.Name, set.Name)].Select(
+                    run => Plan.BySeed(run.Scenario, run.Set, checksInvariants))]));
             starts.Add(Count);
             Count += seeds.Count;
             Total += seeds.Count * blocks[^1].Variants.Length;

@@ -20,11 +20,12 @@ internal static class LateSelection
 
     /// <summary>The late nodes: the share of all operators, or without operators, of each role.</summary>
     /// <param name="random">Null to take the first by name.</param>
-    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? random) => new(nodes.Count,
-        Pools(late, nodes).SelectMany(operators => operators
-            .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
-            .ThenBy(group => group.Key, StringComparer.Ordinal)
-            .Take(Drawn(late, operators.Length)).SelectMany(group => group)));
+    public static NodeSet Select(WrittenLate late, IReadOnlyList<NodeSpec> nodes, KeyedRandom? random) =>
+        new(nodes.Count,
+            Pools(late, nodes).SelectMany(operators => operators
+                .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
+                .ThenBy(group => group.Key, StringComparer.Ordinal)
+                .Take(Drawn(late, operators.Length)).SelectMany(group => group)));
 
     /// <summary>The number of late operators, which is the same for every seed.</summary>
     public static int CountFor(WrittenLate late, IReadOnlyList<NodeSpec> nodes) =>
@@ -47,7 +48,8 @@ internal static class LateSelection
         double? chance = late.Selector switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
-            { Choice: var selector } when !Selectors.Vary(selector, runs[0].EffectiveScenario) => hit.Length > 0 ? 1 : 0,
+            { Choice: var selector } when !Selectors.Vary(selector, runs[0].EffectiveScenario) =>
+                hit.Length > 0 ? 1 : 0,
             _ => null,
         };
         return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, hit.Length, runs.Length)
@@ -76,8 +78,8 @@ internal static class LateSelection
     /// <summary>The chance that a draw without replacement has any of some operators of consensus nodes.</summary>
     private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int some)
     {
-        int all = Pools(late, nodes).First(pool => pool.Any(group => group.Any(node => nodes[node].Role is Role.Consensus)))
-            .Length;
+        int all = Pools(late, nodes)
+            .First(pool => pool.Any(group => group.Any(node => nodes[node].Role is Role.Consensus))).Length;
         int drawn = Drawn(late, all);
         return 1 - Enumerable.Range(0, some)
             .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));

@@ -16,9 +16,11 @@ internal static class LoneVariant
     /// <param name="keepsExpectations">Whether it gets the expectations that apply under its condition.</param>
     public static YamlMapping Build(InputFile file, Scenario scenario, bool keepsExpectations = true)
     {
-        YamlMapping written = scenario.Expansion ?? ScriptLength.WrittenOut(LoneScenario.Read(file, scenario), scenario);
+        YamlMapping written = scenario.Expansion
+            ?? ScriptLength.WrittenOut(LoneScenario.Read(file, scenario), scenario);
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
-        YamlMapping[] layers = [.. below.Select(variant => variant.Model), written, .. above.Select(variant => variant.Model)];
+        YamlMapping[] layers = [.. below.Select(variant => variant.Model), written,
+            .. above.Select(variant => variant.Model)];
         foreach (Field field in ModelFormat.Assumable.Append(OverrideLayer.Upgrade))
         {
             // A network of consensus nodes ignores the profile's pipeline, and so the profile's variants of it.

@@ -32,7 +32,8 @@ internal sealed class NodeGroups
             Clusters = random is { } seed ? new(scenario, seed, drawn) : null,
             Draws = draws,
         };
-        waiting = [.. Named(scenario).GroupBy(selector => selector.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
+        waiting =
+            [.. Named(scenario).GroupBy(selector => selector.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
     }
 
     public static bool AreIn(Scenario scenario) => Named(scenario).Any();
@@ -56,7 +57,8 @@ internal sealed class NodeGroups
         if (scenario.Nodes.Any(node => Suggestions.IsSame(node.Name, name.Text)))
             throw name.At.Error($"'{name.Text}' is the name of a node; give the group another");
         bool isRandom = uses.Any(selector => selector.HasSize);
-        return uses.Where(selector => isRandom ? selector.HasSize : selector.HasFilter).DistinctBy(selector => selector.Content).ToArray() switch
+        return uses.Where(selector => isRandom ? selector.HasSize : selector.HasFilter)
+            .DistinctBy(selector => selector.Content).ToArray() switch
         {
             [] => throw Undefined(name),
             [var only] => only,
@@ -87,7 +89,8 @@ internal sealed class NodeGroups
         waiting.Remove(next);
     }
 
-    private bool IsWaiting(YamlScalar name) => waiting.Exists(selector => Suggestions.IsSame(selector.Group!.Text, name.Text));
+    private bool IsWaiting(YamlScalar name) =>
+        waiting.Exists(selector => Suggestions.IsSame(selector.Group!.Text, name.Text));
 
     /// <summary>Whether a selector's candidates depend on a group that is not drawn yet.</summary>
     private bool AwaitsGroup(WrittenSelector selector) => selector.Except.Any(IsWaiting) || AwaitsMembers(selector);
@@ -125,7 +128,8 @@ internal sealed class NodeGroups
                 .Select(clone => new WrittenSelector(clone.From!.At, [clone.From], null, null, null, null, null)),
         ];
 
-        IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> selector, Func<T, T, bool> clash) =>
+        IEnumerable<WrittenSelector> Among<T>(IEnumerable<T> all, Func<T, WrittenSelector?> selector,
+            Func<T, T, bool> clash) =>
             all.Where(item => selector(item)?.Group?.Text == group)
                 .SelectMany(item => all.Where(other => clash(item, other))).Select(selector).OfType<WrittenSelector>();
     }

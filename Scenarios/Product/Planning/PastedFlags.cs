@@ -157,8 +157,10 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
 
     /// <summary>The warnings for reports, which name sets instead of lines.</summary>
     private IEnumerable<string> Sentences() => Unapplied(flags => InSet(flags.Layer))
-        .Concat(layers.SelectMany((_, layer) => Flags.Warnings(FlagsIn(layer)).Select(candidate => InSet(layer) + candidate)))
-        .Select(candidate => Analysis.Report.MetricFormatter.Capitalized(candidate) + (candidate.EndsWith('?') ? "" : "."));
+        .Concat(layers.SelectMany(
+            (_, layer) => Flags.Warnings(FlagsIn(layer)).Select(candidate => InSet(layer) + candidate)))
+        .Select(candidate => Analysis.Report.MetricFormatter.Capitalized(candidate)
+            + (candidate.EndsWith('?') ? "" : "."));
 
     private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Format(layers[layer].Find("name")!)}, ";
 

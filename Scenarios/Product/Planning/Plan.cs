@@ -108,7 +108,8 @@ public static class Plan
     /// <param name="seed">The selected seed; null for all.</param>
     /// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
     /// <exception cref="ScenarioException">The file has too many runs, or an error.</exception>
-    internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file, ulong? seed = null, bool checksInvariants = true)
+    internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file,
+        ulong? seed = null, bool checksInvariants = true)
     {
         if (RunLimits.Checked(file) <= SampleSize) return Of(file, checksInvariants);
         int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
@@ -130,7 +131,8 @@ public static class Plan
     {
         Scenario effective = scenario.In(set);
         ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
-        return seed => new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), checksInvariants);
+        return seed =>
+            new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), checksInvariants);
     }
 
     /// <summary>A set's run with all candidates of its random selectors. It is for inspection, not for simulation.
@@ -175,7 +177,8 @@ public static class Plan
             if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
             previous = effective;
             for (int i = 0; i < seeds.Count; i++)
-                runs.Add(new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), checksInvariants));
+                runs.Add(
+                    new PlannedRun(scenario, set, CreateSpec(effective, set, seeds[i], bySeed[i]), checksInvariants));
         }
 
         PlanRules.Validate<PlannedRun[]>([.. runs]);

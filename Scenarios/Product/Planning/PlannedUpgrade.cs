@@ -10,8 +10,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="Spec">The upgrade with resolved nodes; its entries parallel those of <paramref name="Text"/>.</param>
 /// <param name="Starters">The nodes selected by each entry of <c>initial</c>.</param>
 /// <param name="Nodes">The population.</param>
-/// <param name="IsResolvedForSeed">Whether random selectors are resolved for one seed; otherwise they yield all candidates.
-/// </param>
+/// <param name="IsResolvedForSeed">Whether random selectors are resolved for one seed; otherwise they yield all
+/// candidates.</param>
 internal record PlannedUpgrade(
     Scenario Scenario, WrittenUpgrade Text, UpgradeSpec Spec, IReadOnlyList<NodeSet> Starters,
     IReadOnlyList<NodeSpec> Nodes, bool IsResolvedForSeed)

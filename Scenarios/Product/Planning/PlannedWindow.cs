@@ -38,7 +38,8 @@ internal static class PlannedWindow
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
         if (runs[0].Scenario.StoredWindows is var (window, joint))
             return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? window : joint;
-        if (runs.Select(run => run.Scenario.ScriptWindow).MaxBy(divergenceWindow => divergenceWindow?.Until) is { } derived) return derived;
+        if (runs.Select(run => run.Scenario.ScriptWindow)
+            .MaxBy(divergenceWindow => divergenceWindow?.Until) is { } derived) return derived;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
@@ -90,7 +91,8 @@ internal static class PlannedWindow
     {
         Window[] changes = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Compute(run, run.Spec.Upgrade!))];
-        return changes.Length == 0 ? null : new Window(changes.Min(window => window.From), changes.Max(window => window.Until));
+        return changes.Length == 0
+            ? null : new Window(changes.Min(window => window.From), changes.Max(window => window.Until));
 
         static IEnumerable<Window> Compute(PlannedRun run, UpgradeSpec upgrade) =>
         [
@@ -215,7 +217,8 @@ internal static class PlannedWindow
     private static IEnumerable<ulong> Activations(PlannedRun run) =>
     [
         .. (run.EffectiveScenario.Protocol?.Governance ?? []).Select(act => act.NewSoftwareFrom).OfType<ulong>(),
-        .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>().Select(fromHeight => fromHeight.Height.Value),
+        .. Specification.Of(run.Spec).Changes.OfType<SpecifiedChange.FromHeight>()
+            .Select(fromHeight => fromHeight.Height.Value),
     ];
 
     /// <summary>When the nodes that join an epoch bootstrap.</summary>

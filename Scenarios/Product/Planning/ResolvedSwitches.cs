@@ -39,7 +39,8 @@ internal sealed class ResolvedSwitches(
             YamlMapping merged = layers.Aggregate((lower, upper) => lower.With(upper) with { At = upper.At });
             PipelineSpec usual = shared with { Sealing = shared.SealingOf(first), EmergencySealers = null };
             PipelineSpec pipeline = OwnSwitchesFormat.Over(usual, merged, nodes[first].Role);
-            if (pipeline != usual) yield return new NodeSwitches(new NodeSet(nodes.Count, alike), image?.Image.Name, pipeline);
+            if (pipeline != usual)
+                yield return new NodeSwitches(new NodeSet(nodes.Count, alike), image?.Image.Name, pipeline);
         }
     }
 }

@@ -123,7 +123,8 @@ internal sealed class ResolvedUpgrade(
         {
             Image = IndexOf(entry.Image),
             WrongImage = entry.Wrong is null ? 0 : IndexOf(entry.Wrong),
-            Procedure = entry.Plan.Procedure is { } procedure ? OwnProcedureFormat.With(procedure, text.ProcedureSettings) : null,
+            Procedure = entry.Plan.Procedure is { } procedure
+                ? OwnProcedureFormat.With(procedure, text.ProcedureSettings) : null,
         })];
         var chosen = new RandomPicks(picks, (a, b) => RolloutRules.Collide(rollouts[a], rollouts[b]))
             .Assign(entry => text.Rollouts[entry].Nodes!.At.Error("too few of these nodes are available: overlapping "

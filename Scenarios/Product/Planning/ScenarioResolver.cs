@@ -32,7 +32,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             ? new SnapshotLayer(saved, profile, position, written.Model)
             : null;
         profile = snapshot?.Profile ?? profile;
-        if (OrderingExpansion.IsRequested(written)) written = OrderingExpansion.Expand(written) with { Seeds = written.Seeds };
+        if (OrderingExpansion.IsRequested(written))
+            written = OrderingExpansion.Expand(written) with { Seeds = written.Seeds };
         ScenarioVariants variants = new(written, profile) { Files = files };
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = variants.LayersOf(variantName);
         if (written.Study is not null)

@@ -18,7 +18,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
     [
-        .. profile.Assumed.Where(assumption => !scenario.Assumed.Any(ownAssumption => HasName(ownAssumption.Name, assumption.Name.Text))),
+        .. profile.Assumed.Where(
+            assumption => !scenario.Assumed.Any(ownAssumption => HasName(ownAssumption.Name, assumption.Name.Text))),
         .. scenario.Assumed,
     ];
 
@@ -49,8 +50,10 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         ModelVariant[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
         ModelVariant[] above = [.. all.Where(variant => !IsBelow(variant)).OrderBy(variant => variant.OverridesSets)];
         YamlMapping[] mappings = [.. above.Select(variant => variant.Model), scenario.Model];
-        bool isPlaced = mappings.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
-        IEnumerable<ModelVariant> below = all.Where(IsBelow).Select(variant => isPlaced ? WithoutRolePlacement(variant) : variant);
+        bool isPlaced =
+            mappings.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
+        IEnumerable<ModelVariant> below = all.Where(IsBelow)
+            .Select(variant => isPlaced ? WithoutRolePlacement(variant) : variant);
         return ([.. below.Select(variant => WithoutNodeSwitchesSetIn(mappings, variant))], above);
     }
 
@@ -88,8 +91,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
-    internal IEnumerable<string> Written => scenario.Conditions.Select(variant => variant.Name).Concat(scenario.Challenge)
-        .Select(name => name.Text).Concat(scenario.Assumed.SelectMany(assumption =>
+    internal IEnumerable<string> Written => scenario.Conditions.Select(variant => variant.Name)
+        .Concat(scenario.Challenge).Select(name => name.Text).Concat(scenario.Assumed.SelectMany(assumption =>
             assumption.Instead.Select(other => NameOf((assumption.Name.Text, other.Name.Text)))));
 
     private bool IsBelow(ModelVariant variant) =>
@@ -136,7 +139,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
             && keys.Contains(run.Key with { Scenario = run.Scenario.NameInFile }))];
     }
 
-    private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf, string lack, SourcePosition? at)
+    private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf,
+        string lack, SourcePosition? at)
     {
         if (all.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
         string problem = $"{lack} '{wanted}'; " + (all.Count > 0

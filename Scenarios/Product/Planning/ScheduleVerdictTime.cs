@@ -45,7 +45,8 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
     /// <summary>Whether a run has a bound on its schedule, and an image or a live change sets its parameters.</summary>
     public static bool IsNeeded(PlannedRun run) => run.HasSchedule
         && (run.Spec.ImageParameters.Count > 0 || run.Spec.LiveChanges.Any(change => change.ChangesCruiseControl))
-        && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms || ScheduleDrift.Has(metric.Name));
+        && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms
+            || ScheduleDrift.Has(metric.Name));
 
     /// <param name="stepsEnd">When the script's last step is over.</param>
     public SimTime Estimate(SimTime stepsEnd)

@@ -35,7 +35,8 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
     /// <summary>A scenario with a number of seeds, chosen as by <c>--seeds</c>.</summary>
     public static YamlMapping WrittenOut(int count, YamlMapping scenario)
     {
-        IReadOnlyList<ulong> seeds = new SeedChoice(0, [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
+        IReadOnlyList<ulong> seeds =
+            new SeedChoice(0, [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));
         bool isRange = seeds.Index().All(entry => entry.Item == (UInt128)seeds[0] + (ulong)entry.Index);
         return scenario.With("seeds", isRange
             ? Yaml.Word(FormattableString.Invariant($"{seeds[0]}..{seeds[^1]}"))

@@ -11,7 +11,8 @@ internal static class SetChoices
     {
         ParameterSet[] sets = [.. all.Where(set => set.Written is not null).DistinctBy(set => set.Name)];
         if (sets.Length < 2) return null;
-        ILookup<bool, string> isGiven = sets.SelectMany(WrittenBy).Select(entry => entry.Path).Distinct().ToLookup(IsGiven);
+        ILookup<bool, string> isGiven = sets.SelectMany(WrittenBy).Select(entry => entry.Path)
+            .Distinct().ToLookup(IsGiven);
         if (!isGiven.Contains(true)) return null;
         return sets.ToDictionary(set => set.Name,
             set => string.Join('\n', isGiven[false].Select(path => ValueIn(set, path))));
@@ -24,7 +25,8 @@ internal static class SetChoices
     private static string? ValueIn(ParameterSet set, string path)
     {
         if (InputList.FindByName(path) is { Refusal: null } input && input.Path == path) return input.TextIn(set);
-        return WrittenBy(set).Where(entry => entry.Path == path).Select(entry => FlowText.Inner(entry.Value)).FirstOrDefault();
+        return WrittenBy(set).Where(entry => entry.Path == path)
+            .Select(entry => FlowText.Inner(entry.Value)).FirstOrDefault();
     }
 
     private static IEnumerable<(string Path, YamlNode Value)> WrittenBy(ParameterSet set) =>

@@ -113,7 +113,8 @@ internal sealed class SetResolver
         };
         Parameters parameters = layers.Parameters(set.Parameters, epoch.TargetView);
         WrittenLiveChange[] live =
-            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants), (lower, variant) => variant.Over(lower))];
+            [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants),
+                (lower, variant) => variant.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
         ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
         PlanRules.Validate((text, made));
@@ -124,7 +125,8 @@ internal sealed class SetResolver
             Upgrade = set.Upgrade is null ? null : layers.Upgrade(set.Upgrade),
             Pipeline = set.Pipeline is null ? null
                 : layers.Read(PipelineFormat.Section, ModelFormat.Pipeline, set.Pipeline),
-            InjectedFaults = InjectedFaults.AreIn(set.Environment) ? InjectedFaults.Of(text, profile, set, layers.Variants) : null,
+            InjectedFaults = InjectedFaults.AreIn(set.Environment)
+                ? InjectedFaults.Of(text, profile, set, layers.Variants) : null,
             Written = written,
             EditedLists = lists,
             Inherited = layers.Inherited,

@@ -17,7 +17,8 @@ internal static class SimulatedLevels
         ILookup<string, ParameterSet> sets = scenario.Sets.ToLookup(set => set.Name);
         HashSet<string> periods = [.. all.Select(entry => entry.Level).Distinct().GroupBy(level => level.Factor)
             .Where(HasDistinctLengths).Select(factor => factor.Key)];
-        return [.. all.Select(entry => (entry.Set, entry.Level with { Simulated = Simulated(entry.Set, entry.Level) }))];
+        return [.. all.Select(
+            entry => (entry.Set, entry.Level with { Simulated = Simulated(entry.Set, entry.Level) }))];
 
         FactorLevel? Simulated(string set, FactorLevel level) =>
             periods.Contains(level.Factor) ? AsLength(level) : AsNodes(scenario, sets[set].FirstOrDefault(), level);
@@ -49,7 +50,8 @@ internal static class SimulatedLevels
     {
         if (axis.ValueAt(level) is [var (key, value)])
             return AsNodes(scenario, cell, SweepFactors.LevelOf(new YamlEntry(key, value)))?.Nodes;
-        if (level.Liar is { } byzantine) return NodeSelection.ShareOf(byzantine.Who, scenario.In(cell), isByzantine: true);
+        if (level.Liar is { } byzantine)
+            return NodeSelection.ShareOf(byzantine.Who, scenario.In(cell), isByzantine: true);
         return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
     }
 
@@ -104,7 +106,8 @@ internal static class SimulatedLevels
     {
         SourcePosition? at = set.Written?.Environment.Find(key.Path)?.At;
         WrittenSelector[] swept =
-            [.. Selectors.In(scenario.In(set)).Where(candidate => candidate.At == at).DistinctBy(candidate => candidate.Content)];
+            [.. Selectors.In(scenario.In(set)).Where(candidate => candidate.At == at)
+                .DistinctBy(candidate => candidate.Content)];
         if (!key.IsSize || swept is not [var selector]) return null;
         // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
         return key.IsFault || (selector.Role is not null && key.Root != ModelFormat.Protocol) ? selector : null;

@@ -24,7 +24,8 @@ internal sealed class SnapshotLayer
     /// <param name="scenario">The scenario's own sections, if there is a scenario.</param>
     /// <param name="takesMembers">False if the command has its own node list.</param>
     public SnapshotLayer(
-        ProtocolSnapshot snapshot, Profile profile, SourcePosition at, YamlMapping? scenario = null, bool takesMembers = true)
+        ProtocolSnapshot snapshot, Profile profile, SourcePosition at,
+        YamlMapping? scenario = null, bool takesMembers = true)
     {
         (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
         mapping = scenario ?? new YamlMapping(at, []);

@@ -24,8 +24,8 @@ internal static class WrittenSize
     public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> others, Selection? reported = null,
         long? memory = null, int? seedCount = null)
     {
-        ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts).Where(other => other.World is not null)
-            .ToLookup(other => other.Scenario, other => other.World);
+        ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts)
+            .Where(other => other.World is not null).ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
         foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
@@ -50,7 +50,8 @@ internal static class WrittenSize
         string[] named = [.. conditions.Select(node => Scalars.CanonicalName(TextOf(Find(node, "name"))))
             .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(requested.OfType<string>())
             .Distinct()];
-        long variants = named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
+        long variants =
+            named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
         long combined = variants * conditions.Count(node => Find(node, "chance") is { SaysNothing: false });
         // A combination may also be named itself.
         return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));

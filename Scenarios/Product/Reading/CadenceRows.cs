@@ -21,7 +21,8 @@ internal static class CadenceRows
         {
             line += file.Text.AsSpan(read, info.Index - read).Count('\n');
             read = info.Index;
-            var at = new SourcePosition(file.Name, line, read - (read == 0 ? -1 : file.Text.LastIndexOf('\n', read - 1)));
+            var at =
+                new SourcePosition(file.Name, line, read - (read == 0 ? -1 : file.Text.LastIndexOf('\n', read - 1)));
             Match[] fields = [.. Field.Matches(info.Value).Cast<Match>()];
             if (rows.Count == 0) rows.Add([.. fields.Select(field => Cell(field.Groups[1]))]);
             rows.Add([.. fields.Select(field => Cell(field.Groups[2].Success ? field.Groups[2] : field.Groups[3]))]);

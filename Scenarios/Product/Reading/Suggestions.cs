@@ -52,7 +52,8 @@ internal static class Suggestions
     {
         if (written.Length > LongestName) return null;
         string[] words = WordsOf(written);
-        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name)))).Where(entry => entry.Shared >= 0.5)
+        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name))))
+            .Where(entry => entry.Shared >= 0.5)
             .GroupBy(entry => entry.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
     }
 

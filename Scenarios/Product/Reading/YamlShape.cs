@@ -68,7 +68,8 @@ internal abstract class YamlShape
             yield return mistake;
         }
 
-        if (arePartsRight && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception) yield return exception;
+        if (arePartsRight && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception)
+            yield return exception;
     }
 
     /// <summary>The errors of a node's children, each checked separately.</summary>

@@ -24,7 +24,8 @@ internal static class ChangeJson
     private static JsonArray Row(PhaseValues values) =>
         new((int)values.Measure, Row(values.Before), Row(values.During), Row(values.Peak), Row(values.After));
 
-    private static JsonArray? Row(CensoredValue? mean) => mean is { } known ? new(known.Value, (int)known.Censoring) : null;
+    private static JsonArray? Row(CensoredValue? mean) =>
+        mean is { } known ? new(known.Value, (int)known.Censoring) : null;
 
     private static JsonArray Row(MeasureCurve curve) =>
         new((int)curve.Measure, new JsonArray([.. curve.Thousandths.Select(point => (JsonNode?)point)]));

@@ -6,13 +6,16 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's disruptions, as positional arrays.</summary>
 internal static class DisruptionJson
 {
-    public static JsonArray? ToJson(IReadOnlyList<Disruption>? all) => all is null ? null : new([.. all.Select(disruption =>
-        new JsonArray(disruption.Stage.ToString(), disruption.During.From.Nanoseconds, disruption.During.Until?.Nanoseconds, disruption.View,
-            disruption.Held.Nanoseconds, disruption.Obstacle.Cause.ToString(), disruption.Obstacle.Height, disruption.Obstacle.Index,
+    public static JsonArray? ToJson(IReadOnlyList<Disruption>? all) => all is null
+        ? null : new([.. all.Select(disruption =>
+        new JsonArray(disruption.Stage.ToString(), disruption.During.From.Nanoseconds,
+            disruption.During.Until?.Nanoseconds, disruption.View,
+            disruption.Held.Nanoseconds, disruption.Obstacle.Cause.ToString(), disruption.Obstacle.Height,
+            disruption.Obstacle.Index,
             disruption.Obstacle.Timeout.Nanoseconds, new JsonArray([.. disruption.Obstacle.Nodes.Select(node =>
                 new JsonArray(node.Name, node.How.ToString(), node.Image))]),
-            disruption.WasDiagnosed, disruption.SeenAt.Nanoseconds, disruption.Obstacle.Faults.ToString(), ToJson(disruption.OfExecution),
-            disruption.Obstacle.IsExecuted))]);
+            disruption.WasDiagnosed, disruption.SeenAt.Nanoseconds, disruption.Obstacle.Faults.ToString(),
+            ToJson(disruption.OfExecution), disruption.Obstacle.IsExecuted))]);
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
         rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;

@@ -78,14 +78,17 @@ internal static class DivergenceJson
     /// <summary>Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>.</summary>
     private static JsonObject WithOptional(DivergenceLog divergenceLog, JsonObject log)
     {
-        if (divergenceLog.Cases.Any(nodeCase => nodeCase.Group is not null)) log[States] = new JsonArray([.. divergenceLog.Cases.Select(State)]);
+        if (divergenceLog.Cases.Any(nodeCase => nodeCase.Group is not null))
+            log[States] = new JsonArray([.. divergenceLog.Cases.Select(State)]);
         if (divergenceLog.NextStarts.Count > 0)
-            log[NextStarts] = new JsonArray([.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(Row(nodeCase), State(nodeCase)))]);
+            log[NextStarts] = new JsonArray(
+                [.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(Row(nodeCase), State(nodeCase)))]);
         if (divergenceLog.Performance is { } bins)
             log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
                 [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
         if (divergenceLog.Performance?.Any(bin => bin.Transactions != default) is true)
-            log[Transactions] = new JsonArray([.. divergenceLog.Performance.SelectMany(bin => Numbers(bin.Transactions))]);
+            log[Transactions] =
+                new JsonArray([.. divergenceLog.Performance.SelectMany(bin => Numbers(bin.Transactions))]);
         return log;
     }
 
@@ -104,7 +107,8 @@ internal static class DivergenceJson
         NodeDivergence? divergence = nodeCase.Divergence;
         JsonNode?[] row =
         [
-            nodeCase.Node, (int)nodeCase.Role, (int)nodeCase.Kind, nodeCase.Image, nodeCase.BeganAt.Nanoseconds, nodeCase.WasDiverged ? 1 : 0,
+            nodeCase.Node, (int)nodeCase.Role, (int)nodeCase.Kind, nodeCase.Image, nodeCase.BeganAt.Nanoseconds,
+            nodeCase.WasDiverged ? 1 : 0,
             nodeCase.ObservedAt?.Nanoseconds, nodeCase.EndedAt?.Nanoseconds, nodeCase.Exposure?.From.Nanoseconds,
             nodeCase.Exposure?.Until?.Nanoseconds, divergence?.At.Nanoseconds, divergence?.Height,
             divergence?.DetectedAt?.Nanoseconds, (int?)divergence?.DetectedBy, divergence?.RepairedAt?.Nanoseconds,
@@ -140,8 +144,8 @@ internal static class DivergenceJson
     {
         JsonNode?[] row =
         [
-            nodeCase.StateHeight, Cell(nodeCase.Group?.IsImageNew), Cell(nodeCase.Group?.IsStateOld), nodeCase.Idle?.From.Nanoseconds,
-            nodeCase.Idle?.Until?.Nanoseconds, Cell(nodeCase.IsStuck),
+            nodeCase.StateHeight, Cell(nodeCase.Group?.IsImageNew), Cell(nodeCase.Group?.IsStateOld),
+            nodeCase.Idle?.From.Nanoseconds, nodeCase.Idle?.Until?.Nanoseconds, Cell(nodeCase.IsStuck),
         ];
         return new JsonArray(nodeCase.Idle is null ? row[..NeverIdle] : row);
 

@@ -32,7 +32,8 @@ internal static class HealthJson
             (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Censoring.ToString()) : null),
             (Unsealed, health.UnsealedShare),
             (Late, health.LateShare),
-            (Crashes, Rows(health.Crashes, crashes => new JsonArray(crashes.Node, crashes.Cause.ToString(), crashes.Count))),
+            (Crashes,
+                Rows(health.Crashes, crashes => new JsonArray(crashes.Node, crashes.Cause.ToString(), crashes.Count))),
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
             (KeylessNames, Rows(health.Keyless?.Each ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
             (Nodes, health.Nodes is { } nodes ? new JsonArray([.. nodes.Select(Row)]) : null),
@@ -46,15 +47,18 @@ internal static class HealthJson
             (WorstScripts, Row(health.WorstScripts)),
             (Stuck, Rows(health.Stuck, name => name)),
             (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
-            (Held, Rows(health.HeldRollouts, rollout => new JsonArray(rollout.Image, rollout.Restarted, rollout.Planned, rollout.IsOver))),
+            (Held, Rows(health.HeldRollouts,
+                rollout => new JsonArray(rollout.Image, rollout.Restarted, rollout.Planned, rollout.IsOver))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
             (ErrorSeconds, health.ScheduleErrorSeconds),
             (Clocks, health.HasWrongClocks ? true : null),
             (Awaited, Rows(health.Awaited, awaitedNode =>
-                new JsonArray(awaitedNode.Node, awaitedNode.Since.Nanoseconds, awaitedNode.Cause.ToString(), awaitedNode.Start.Nanoseconds))),
+                new JsonArray(awaitedNode.Node, awaitedNode.Since.Nanoseconds, awaitedNode.Cause.ToString(),
+                    awaitedNode.Start.Nanoseconds))),
             (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
-            (Repairs, Rows(health.Repairs, outage => new JsonArray(outage.From.Nanoseconds, outage.Until?.Nanoseconds))),
+            (Repairs,
+                Rows(health.Repairs, outage => new JsonArray(outage.From.Nanoseconds, outage.Until?.Nanoseconds))),
             (RealTime, health.RealTimeBlocks is not { } blocks ? null
                 : new JsonArray(blocks.From.Nanoseconds, blocks.Activation.Nanoseconds, blocks.Until.Nanoseconds)),
         ];
@@ -78,7 +82,8 @@ internal static class HealthJson
             ShortStalls = List(ShortStalls, StallOf),
             Waits = List(Waits, row => new OperatorWait(Named<StalledStage>(row[0]), Named<WaitKind>(row[1]),
                 Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
-            Fallback = Member(Fallback) is { } time ? new CensoredValue(time[0].GetDouble(), Named<CensoringKind>(time[1])) : null,
+            Fallback = Member(Fallback) is { } time
+                ? new CensoredValue(time[0].GetDouble(), Named<CensoringKind>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
             LateShare = Member(Late)?.GetDouble(),
             Crashes = List(Crashes, row =>

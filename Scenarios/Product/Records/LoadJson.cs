@@ -6,9 +6,9 @@ namespace FlowSim.Scenarios.Records;
 /// <summary>JSON form of a run's overloads and of its course under load steps, as positional arrays.</summary>
 internal static class LoadJson
 {
-    public static JsonArray ToJson(Overload overload) => new(overload.Stage.ToString(), overload.Cause.ToString(), Row(overload.During),
-        overload.Offered, overload.Capacity, overload.Unit.ToString(), overload.BacklogSeconds, overload.PerChunk.Tick, overload.PerChunk.Data,
-        overload.PerChunk.Work);
+    public static JsonArray ToJson(Overload overload) => new(overload.Stage.ToString(), overload.Cause.ToString(),
+        Row(overload.During), overload.Offered, overload.Capacity, overload.Unit.ToString(), overload.BacklogSeconds,
+        overload.PerChunk.Tick, overload.PerChunk.Data, overload.PerChunk.Work);
 
     public static JsonArray ToJson(LoadTimeline load) => new(load.PeakRate, load.Transactions, load.Seconds,
         new JsonArray([.. load.Lags.Select(lag => (JsonNode)lag)]), new JsonArray([.. load.Steps.Select(Row)]),
@@ -22,7 +22,8 @@ internal static class LoadJson
         PerChunk = new WorkerTime(row[7].GetDouble(), row[8].GetDouble(), row[9].GetDouble()),
     };
 
-    public static LoadTimeline CourseOf(JsonElement row) => new(row[0].GetDouble(), row[1].GetInt64(), row[2].GetInt32(),
+    public static LoadTimeline CourseOf(JsonElement row) => new(row[0].GetDouble(), row[1].GetInt64(),
+        row[2].GetInt32(),
         [.. row[3].EnumerateArray().Select(lag => lag.GetInt32())], [.. row[4].EnumerateArray().Select(PeriodOf)])
     {
         PeakSeconds = row[5].GetDouble(),

@@ -26,7 +26,8 @@ internal static class PeriodJson
     };
 
     private static JsonArray Row(Disturbance disturbance) =>
-        new((int)disturbance.Kind, disturbance.From.Nanoseconds, disturbance.Until.Nanoseconds, disturbance.AffectsConsensus);
+        new((int)disturbance.Kind, disturbance.From.Nanoseconds, disturbance.Until.Nanoseconds,
+            disturbance.AffectsConsensus);
 
     private static JsonArray Row(MetricValue value) => new(value.Name, value.Value, (int)value.Censoring);
 

@@ -206,7 +206,8 @@ internal sealed record ViewsJson(
         List<double>? Reals(Func<ViewRow, double> selector) =>
             views.Rows.All(row => double.IsNaN(selector(row))) ? null : Column(selector);
 
-        List<int?>? Count(Func<ViewRow, int?> selector) => views.Rows.All(row => selector(row) is null) ? null : Column(selector);
+        List<int?>? Count(Func<ViewRow, int?> selector) =>
+            views.Rows.All(row => selector(row) is null) ? null : Column(selector);
 
         List<T> Column<T>(Func<ViewRow, T> selector) => [.. views.Rows.Select(selector)];
     }

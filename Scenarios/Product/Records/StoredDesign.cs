@@ -102,7 +102,8 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 .. strata.All.Where(entry => entry.Stratum is not null).Select(entry => new Part(
                     entry.Stratum!.Value, entry.LostNodes, strata.Screening?.Find(entry.LostNodes!).Schedules ?? 0,
                     [.. strata.BySeed.Keys.Order().Where(seed =>
-                        strata.Find(seed) == entry.Stratum && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes)])),
+                        strata.Find(seed) == entry.Stratum
+                            && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes)])),
             ]);
 
         /// <summary>Whether both have the same seeds with the same weights.</summary>

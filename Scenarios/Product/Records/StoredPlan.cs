@@ -116,7 +116,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], only: Name);
         return file with
         {
-            Scenarios = [.. file.Scenarios.Select(scenario => Designs.GetValueOrDefault(scenario.Name)?.Over(scenario) ?? scenario)],
+            Scenarios = [.. file.Scenarios.Select(
+                scenario => Designs.GetValueOrDefault(scenario.Name)?.Over(scenario) ?? scenario)],
         };
     }
 

@@ -18,7 +18,8 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     public void Simulate(
         ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
     {
-        ParallelRunner execution = new(store, file, options.Workers, options.IsFresh, options.ChecksInvariants, options.Engine)
+        ParallelRunner execution = new(store, file, options.Workers, options.IsFresh,
+            options.ChecksInvariants, options.Engine)
         {
             Between = Between,
         };

@@ -41,8 +41,8 @@ internal sealed record FinishedRun(
 /// The event queue implementation on which each run is repeated as a cross-check. The default, the timing wheel, means
 /// no repetition.
 /// </param>
-internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int workers, bool isFresh, bool checksInvariants,
-    QueueKind engine = QueueKind.Wheel)
+internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int workers, bool isFresh,
+    bool checksInvariants, QueueKind engine = QueueKind.Wheel)
 {
     /// <summary>
     /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU

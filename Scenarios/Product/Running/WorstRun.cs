@@ -42,7 +42,8 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         foreach (PlannedRun[] selectedRuns in runs.Chunk(16 * options.Workers))
         {
             memory.Simulate(file, selectedRuns, _ => { }, cancel);
-            if (Array.Find(selectedRuns, run => memory.FailureOf(run) is { IsResult: true }) is { } broken) return new(broken);
+            if (Array.Find(selectedRuns, run => memory.FailureOf(run) is { IsResult: true }) is { } broken)
+                return new(broken);
             foreach (PlannedRun run in selectedRuns) records[run.Key] = memory.Find(run)?.Compact();
         }
 
@@ -51,9 +52,10 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 
         // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
-        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) => requested is { Set: not null, Seed: not null }
-            ? requested.Filter(plan)
-            : [.. requested.Filter(plan), .. ScenarioVariants.FindAll(requested.Filter(plan), plan)];
+        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) =>
+            requested is { Set: not null, Seed: not null }
+                ? requested.Filter(plan)
+                : [.. requested.Filter(plan), .. ScenarioVariants.FindAll(requested.Filter(plan), plan)];
     }
 
     /// <summary>The worst of some runs. One without a record has failed, and has no story.</summary>

@@ -79,7 +79,8 @@ public sealed class ProfileConverterTests
         using PEReader reader = new([.. image.ToArray()]);
         MetadataReader metadata = reader.GetMetadataReader();
 
-        IEnumerable<StringHandle> names = metadata.MemberReferences.Select(reference => metadata.GetMemberReference(reference).Name)
+        IEnumerable<StringHandle> names = metadata.MemberReferences
+            .Select(reference => metadata.GetMemberReference(reference).Name)
             .Concat(metadata.TypeReferences.Select(reference => metadata.GetTypeReference(reference).Name));
 
         Assert.That(names.Select(metadata.GetString), Is.SupersetOf((string[])["Measurement", "Find", "Version"]));

@@ -59,7 +59,8 @@ public sealed class ExploreTests
             await report.Press(key);
             string set = $"{time}+KI=0.06";
             JsonElement estimate = tiny.Result().All("estimates").Single(json =>
-                (json.Text("set"), json.Text("metric")) == (set, "wait-to-finality-p50:during")).GetProperty("estimate");
+                (json.Text("set"), json.Text("metric")) == (set, "wait-to-finality-p50:during"))
+                    .GetProperty("estimate");
             Assert.That(await report.Value<string>("document.getElementById('factor-0-field').value"),
                 Is.EqualTo(time));
             string shown = (await report.Texts(".stat-value"))[0];

@@ -164,7 +164,8 @@ public sealed class FirstScreenTests
         foreach ((string metric, double share) in
             new[] { ("wait-to-finality-p50", 0.5), ("wait-to-finality-p99", 0.99) })
         {
-            Assert.That(chart.All("curves").Select(json => json.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
+            Assert.That(
+                chart.All("curves").Select(json => json.All("seconds")[Array.IndexOf(shares, share)].GetDouble()),
                 Is.EqualTo(tiny.Result().All("estimates").Where(json => Says(json, "metric", metric))
                     .Select(json => ValueOf(json.GetProperty("estimate")))).Within(0.001).And.Not.Empty);
         }

@@ -177,7 +177,8 @@ public sealed class LayoutTests
             wrong.AddRange(OfFigures.GetValueOrDefault(key, ["its titles in this test"])
                 .Where(title => !text.Contains(title))
                 .Concat(Regex.Matches(text, @"\b(calm|NaN)\b").Select(word => word.Value))
-                .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions)).Select(candidate => $"{name}: {candidate}"));
+                .Concat(await page.EvaluateExpressionAsync<string[]>(Collisions))
+                .Select(candidate => $"{name}: {candidate}"));
         }
 
         Assert.That(wrong, Is.Empty);

@@ -24,7 +24,8 @@ public sealed class LimitationsTests
         ILookup<bool, JsonElement> limitations = column.All("orderings")
             .ToLookup(json => json.Text("outcome") is "diverges", json => json.GetProperty("limitation"));
         Assert.That(limitations[true].Select(json => json.GetInt32()).Distinct(), Is.EquivalentTo((int[])[1, 3, 4]));
-        Assert.That(limitations[false].Select(json => json.ValueKind), Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
+        Assert.That(limitations[false].Select(json => json.ValueKind),
+            Is.Not.Empty.And.All.EqualTo(JsonValueKind.Null));
         Assert.That(column.Text("inFlowGo"), Is.EqualTo("no"));
         Assert.That(column.GetProperty("executionPausedSeconds").GetDouble(),
             Is.InRange(OrderingGrid.SwapDelaySeconds, OrderingGrid.SwapDelaySeconds + 5));
@@ -38,7 +39,8 @@ public sealed class LimitationsTests
         OrderingArm arm = new(StrategySetup.Hcu) { SwapsVerifiers = true, ForgetsBeacons = true };
         foreach ((Ordering ordering, string row) in Ordering.All.Zip(rows)
             .Where(pair => pair.First.Event == OrderingEvent.Join))
-            Assert.That(row, Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, ordering))},").And.Contain(ordering.Name));
+            Assert.That(row,
+                Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, ordering))},").And.Contain(ordering.Name));
     }
 
     [Test]

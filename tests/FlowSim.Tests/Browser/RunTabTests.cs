@@ -119,7 +119,8 @@ public sealed class RunTabTests
         }
 
         foreach (string state in (string[])[.. await report.Value<string[]>("flagNames"), "image new", "leader"])
-            Assert.That(moments.SelectMany(moment => moment.Lines), Has.Some.Contain(state), "the moments cover each state");
+            Assert.That(moments.SelectMany(moment => moment.Lines), Has.Some.Contain(state),
+                "the moments cover each state");
     }
 
     [Test]
@@ -241,11 +242,13 @@ public sealed class RunTabTests
         for (long view = 0; view < seconds * 1.25; view++)
         {
             foreach (StepSeries series in course.Series)
-                series.Add(StepSeries.Time(800 * view + random.Next(800)), series == course.Leaders ? random.Next(94) : view);
+                series.Add(StepSeries.Time(800 * view + random.Next(800)),
+                    series == course.Leaders ? random.Next(94) : view);
             // A node changes its state in each of the first views.
             if (view < 7_500)
                 course.Events.Add(new TimelineEvent(StepSeries.Time(800 * view + random.Next(800)),
-                    view / 409 % 2 == 0 ? TimelineEventKind.Started : TimelineEventKind.Stopped, (int)(view % 409), 0, 0));
+                    view / 409 % 2 == 0 ? TimelineEventKind.Started : TimelineEventKind.Stopped,
+                    (int)(view % 409), 0, 0));
         }
 
         Measurement run = new(new RunKey("tiny", "base", 1), [], new DurationHistogram(), new ViewSeries(1, []));

@@ -83,11 +83,12 @@ internal sealed class CsvAgreement(JsonElement result, IReadOnlyDictionary<strin
     {
         CsvTable rates = files["divergence-rates.csv"], groups = files["divergence-groups.csv"];
         Cell label = ("label", arm.At("name"));
-        List<string> found = [.. RatesOfRuns.SelectMany(ratesOfRun => rates.Differences([label, ("measure", ratesOfRun.Measure)],
-        [
-            .. Rate(arm, ratesOfRun.Field), ("window-from", result.At("divergenceRates.fromSeconds")),
-            ("window-until", result.At("divergenceRates.untilSeconds")),
-        ]))];
+        List<string> found =
+            [.. RatesOfRuns.SelectMany(ratesOfRun => rates.Differences([label, ("measure", ratesOfRun.Measure)],
+            [
+                .. Rate(arm, ratesOfRun.Field), ("window-from", result.At("divergenceRates.fromSeconds")),
+                ("window-until", result.At("divergenceRates.untilSeconds")),
+            ]))];
         foreach (JsonElement role in arm.All("roles"))
         {
             Cell[] key = [label, ("role", role.At("role"))];

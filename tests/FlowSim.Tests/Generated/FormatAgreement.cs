@@ -119,7 +119,8 @@ internal sealed partial class FormatAgreement
                 yield return $"a rate does not follow from its counts: {json}";
         }
 
-        static bool IsBelow(double? value, double? other) => value < other && !CsvTable.IsClose(value.Value, other.Value);
+        static bool IsBelow(double? value, double? other) =>
+            value < other && !CsvTable.IsClose(value.Value, other.Value);
     }
 
     private IEnumerable<string> Texts() =>
@@ -223,7 +224,8 @@ internal sealed partial class FormatAgreement
     private IEnumerable<string> Csv()
     {
         var tables = FilesOf(".csv").ToDictionary(file => file.Key, file => new CsvTable(file.Key, file.Value));
-        string[] ragged = [.. tables.Where(table => !table.Value.IsRectangular).Select(table => $"{table.Key} is ragged")];
+        string[] ragged =
+            [.. tables.Where(table => !table.Value.IsRectangular).Select(table => $"{table.Key} is ragged")];
         return ragged.Length > 0 ? ragged : new CsvAgreement(result, tables).Violations();
     }
 }

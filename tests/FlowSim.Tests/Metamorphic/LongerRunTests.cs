@@ -37,7 +37,8 @@ public sealed class LongerRunTests
                 bool isSteady = !metric.IsExtreme && Array.TrueForAll(runs, run =>
                     run.Find(metric.Name) is null or { Censoring: CensoringKind.None });
                 if (!isSteady || metric == AskedAgain) continue;
-                Assert.That(claims[metric.Name], Is.Not.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs), metric.Name);
+                Assert.That(claims[metric.Name],
+                    Is.Not.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs), metric.Name);
             }
         }
     }

@@ -66,7 +66,8 @@ public sealed class FilesOf060Tests
     public void A_baseline_has_the_counts_of_its_rate()
     {
         using Release then = new(Release.Eighth);
-        BaselineRun[] runs = [.. CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Where(run => run.Key.Scenario is "rates")];
+        BaselineRun[] runs =
+            [.. CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Where(run => run.Key.Scenario is "rates")];
         Assert.That(runs.Select(run => CountToken.Format(run.CountOf("diverged-per-rejoin"))),
             Is.EqualTo(["0/8", "2/8", "0/10", "0/11"]));
     }

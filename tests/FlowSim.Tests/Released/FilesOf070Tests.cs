@@ -61,7 +61,8 @@ public sealed class FilesOf070Tests
     public void A_baseline_says_which_runs_ended_halted()
     {
         using Release then = new(Release.Ninth);
-        Assert.That(CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Select(run => $"{run.Key.Set} {run.EndsHalted}"),
+        Assert.That(
+            CheckSnapshots.RunsOf(then.PathOf("nightly.baseline")).Select(run => $"{run.Key.Set} {run.EndsHalted}"),
             Is.EqualTo(["hcu+all+0.2 False", "all-require-one True", "some-require-none False"]));
     }
 }

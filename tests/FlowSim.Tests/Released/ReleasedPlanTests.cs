@@ -17,7 +17,8 @@ public sealed class ReleasedPlanTests
         string[] variants = [.. released.Select(run => run.Key.Scenario).Distinct()];
         (UInt128 Id, RunKey Key)[] planned = StoredReading.ReadAs(build, () => Directory.GetFiles(then.PathOf("plans"))
             .SelectMany(path => Plan.Of(ScenarioFile.Of(new SourceFiles(path), others: variants)))
-            .Select(run => (RunId.Short(RunId.Recorded(build, run.InputHash, checksInvariants: true)), run.Key)).ToArray());
+            .Select(run => (RunId.Short(RunId.Recorded(build, run.InputHash, checksInvariants: true)), run.Key))
+            .ToArray());
         Assert.That(released, Has.Length.GreaterThan(500));
         Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(), Is.Empty,
             $"the planner changed: keep its old behaviour in {nameof(OldPlanning)}");

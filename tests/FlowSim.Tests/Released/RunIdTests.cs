@@ -44,7 +44,8 @@ public sealed class RunIdTests
 
     [Test]
     public void Any_new_member_with_another_value_changes_the_text() => Assert.That(
-        Variants.Of(typeof(RunSpec)).Select(entry => Encoding.UTF8.GetString(CanonicalForm.Json(entry.Value!, NoMembers)))
+        Variants.Of(typeof(RunSpec))
+            .Select(entry => Encoding.UTF8.GetString(CanonicalForm.Json(entry.Value!, NoMembers)))
             .CountBy(text => text).Select(text => text.Value), Has.All.EqualTo(1));
 
     [Test]

@@ -100,7 +100,8 @@ public sealed class StoredLayoutTests
     [Test]
     public void No_metric_counts_as_redefined_in_a_baseline_of_this_release()
     {
-        BaselineRun before = new(default, "", "", [], [], new Dictionary<string, CensoredValue> { ["off-schedule"] = 0 }, []);
+        BaselineRun before =
+            new(default, "", "", [], [], new Dictionary<string, CensoredValue> { ["off-schedule"] = 0 }, []);
         BaselineRun now = before with { Figures = new Dictionary<string, CensoredValue>() };
 
         Assert.That(RedefinedMetrics.Has("off-schedule", before, now), Is.False);

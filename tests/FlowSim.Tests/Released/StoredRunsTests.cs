@@ -86,8 +86,10 @@ public sealed class StoredRunsTests
         using Release then = new(commit);
         bool isThird = commit is "f6adba19";
         IReadOnlyList<PlannedRun> runs =
-            StoredReading.ReadAs("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))), new Version(0, 12, 0));
-        Assert.That(runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.InputHashesOfAllReleases.Last() : run.InputHash))),
+            StoredReading.ReadAs("", () => Plan.Of(ScenarioFile.Load(then.PathOf($"{name}.yaml"))),
+                new Version(0, 12, 0));
+        Assert.That(
+            runs.Select(run => (run.Key, Build.ShortOf(isThird ? run.InputHashesOfAllReleases.Last() : run.InputHash))),
             Is.EqualTo(CheckSnapshots.RunsOf(then.PathOf($"{name}.baseline")).Select(run => (run.Key, run.InputHash))));
     }
 

@@ -80,7 +80,8 @@ public sealed class ContractCallTests
         var entry = EpochEntry.Of(setup, EpochPlanner.RootCommit(setup));
         var calm = new KeyValueSnapshot(KeyValueSnapshot.DefaultVersion, null,
             new EpochState(null, entry, null, false), 50, 10);
-        KeyValueSnapshot extended = StateTransition.Next(calm, new View(SomeContracts.End - 5), [], VersionSupport.FlowGo)
+        KeyValueSnapshot extended = StateTransition.Next(calm, new View(SomeContracts.End - 5),
+            [], VersionSupport.FlowGo)
             .Snapshot;
         var node = new AccessNode(state: extended, planner: SomeContracts.Planner);
         node.Finalize(1);

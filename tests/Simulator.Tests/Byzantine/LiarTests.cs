@@ -8,7 +8,8 @@ public sealed class LiarTests
     [Test]
     public void Withholders_of_less_than_a_third_stop_nothing()
     {
-        Watched world = Watched.Run(Watched.World(7, 60, new ByzantineBehaviour.VoteWithholder(Watched.Nodes(7, 0, 1))));
+        Watched world =
+            Watched.Run(Watched.World(7, 60, new ByzantineBehaviour.VoteWithholder(Watched.Nodes(7, 0, 1))));
         Assert.That(world.Count<Notice.Voted>(0), Is.Zero);
         Assert.That(world.Count<Notice.Voted>(2), Is.GreaterThan(50));
         Assert.That(world.Count<Notice.Finalized>(2), Is.GreaterThan(50));
@@ -19,7 +20,8 @@ public sealed class LiarTests
     [Test]
     public void Withholders_of_half_the_weight_stop_certificates_but_not_views()
     {
-        Watched world = Watched.Run(Watched.World(4, 60, new ByzantineBehaviour.VoteWithholder(Watched.Nodes(4, 0, 1))));
+        Watched world =
+            Watched.Run(Watched.World(4, 60, new ByzantineBehaviour.VoteWithholder(Watched.Nodes(4, 0, 1))));
         View[] byQc = [.. world.Of<Notice.QcAssembled>().Select(e => e.Notice.Qc.View)];
         View last = world.Of<Notice.EnteredView>().Max(e => e.Notice.View);
         Assert.That(last.Value, Is.GreaterThan(20));
@@ -87,7 +89,8 @@ public sealed class LiarTests
     [Test]
     public void A_single_spammer_costs_no_view_however_often_it_repeats_itself()
     {
-        Watched world = Watched.Run(Watched.World(4, 60, new ByzantineBehaviour.TimeoutSpammer(Watched.Nodes(4, 3), Tenth)));
+        Watched world =
+            Watched.Run(Watched.World(4, 60, new ByzantineBehaviour.TimeoutSpammer(Watched.Nodes(4, 3), Tenth)));
         Assert.That(world.Count<Notice.TimedOut>(3), Is.GreaterThan(400));
         Assert.That(world.Of<Notice.TimedOut>().Where(e => e.Node == 3).Max(e => e.Notice.Timeout.Tick),
             Is.GreaterThan(3));
@@ -100,7 +103,8 @@ public sealed class LiarTests
     [Test]
     public void Spammers_of_more_than_a_third_make_everyone_join_them()
     {
-        Watched world = Watched.Run(Watched.World(4, 20, new ByzantineBehaviour.TimeoutSpammer(Watched.Nodes(4, 2, 3), Tenth)));
+        Watched world =
+            Watched.Run(Watched.World(4, 20, new ByzantineBehaviour.TimeoutSpammer(Watched.Nodes(4, 2, 3), Tenth)));
         var joined = world.Of<Notice.TimedOut>().Where(e => e.Node == 0).ToArray();
         Assert.That(joined, Has.Length.GreaterThan(50));
         Assert.That(world.Of<Notice.EnteredView>().Count(e => e.Node == 0 && e.Notice.ByTc), Is.GreaterThan(50));

@@ -43,7 +43,8 @@ public sealed class ContractPropertyTests
         ServiceEvent.EpochSetup last = RootOf(Planner).Clock.Current;
         foreach (ServiceEvent emitted in events)
         {
-            if (emitted is ServiceEvent.EpochCommit commit && EpochValidity.Validate(commit, last) != EpochEventFault.None)
+            if (emitted is ServiceEvent.EpochCommit commit
+                && EpochValidity.Validate(commit, last) != EpochEventFault.None)
                 return false;
             if (emitted is not ServiceEvent.EpochSetup setup) continue;
             if (EpochValidity.Validate(setup) != EpochEventFault.None

@@ -62,8 +62,10 @@ public sealed class GossipDeliveryTests
     public void A_cut_link_is_bypassed()
     {
         RunSpec spec = World with { LinkFaults = [new LinkFault.Cut(Trouble, Set(0, 15), Set(29, 1))] };
-        DeliveryEvent[] bypassing = [.. During(Sent(spec, MessageKind.Proposal)).Where(delivery => delivery is { From: < 15, To: 29 })];
-        Assert.That(bypassing.Select(delivery => delivery.Path!.Relays[^1]), Is.Not.Empty.And.All.GreaterThanOrEqualTo(15));
+        DeliveryEvent[] bypassing =
+            [.. During(Sent(spec, MessageKind.Proposal)).Where(delivery => delivery is { From: < 15, To: 29 })];
+        Assert.That(bypassing.Select(delivery => delivery.Path!.Relays[^1]),
+            Is.Not.Empty.And.All.GreaterThanOrEqualTo(15));
     }
 
     [Test]
@@ -75,10 +77,12 @@ public sealed class GossipDeliveryTests
                 [new LinkFault.Cut(Trouble, Set(0, 3), Set(3, 27)), new LinkFault.Cut(Trouble, Set(3, 27), Set(0, 3))],
         };
         DeliveryEvent[] crossing =
-            [.. During(Sent(spec, MessageKind.Proposal, MessageKind.Timeout)).Where(delivery => delivery.From < 3 != delivery.To < 3)];
+            [.. During(Sent(spec, MessageKind.Proposal, MessageKind.Timeout))
+                .Where(delivery => delivery.From < 3 != delivery.To < 3)];
         Assert.That(crossing, Is.Not.Empty);
         Assert.That(crossing.All(delivery => delivery.Path!.IsAnnounced && delivery.Arrival > Trouble.Until));
-        Assert.That(crossing.Min(delivery => delivery.At.TotalSeconds), Is.GreaterThan(26.8), "three heartbeats of history");
+        Assert.That(crossing.Min(delivery => delivery.At.TotalSeconds), Is.GreaterThan(26.8),
+            "three heartbeats of history");
     }
 
     [Test]
@@ -90,7 +94,8 @@ public sealed class GossipDeliveryTests
             RunSpec spec = World with { Seed = seed, NodeFaults = [new NodeFault.Crash(Trouble, Set(0, 3))] };
             DeliveryEvent[] late = [.. Sent(spec, MessageKind.Proposal).Where(delivery => delivery.Path!.IsAnnounced)];
             Assert.That(late.All(delivery => delivery.At >= Trouble.Until && delivery.At.TotalSeconds < 31));
-            Assert.That(late.All(delivery => delivery.Arrival - delivery.At > SimDuration.FromMilliseconds(60)), "three trips");
+            Assert.That(late.All(delivery => delivery.Arrival - delivery.At > SimDuration.FromMilliseconds(60)),
+                "three trips");
             announced += late.Length;
         }
 
@@ -116,7 +121,8 @@ public sealed class GossipDeliveryTests
         DeliveryEvent[] proposals = [.. Sent(spec, MessageKind.Proposal).Where(delivery => delivery.From < 9)];
         Assert.That(proposals.GroupBy(delivery => delivery.Message.Key).Select(copies => copies.Count()),
             Is.Not.Empty.And.All.EqualTo(Nodes - 1));
-        Assert.That(proposals.Select(delivery => delivery.Path!.Relays.Append(delivery.To).First()), Has.All.EqualTo(20));
+        Assert.That(proposals.Select(delivery => delivery.Path!.Relays.Append(delivery.To).First()),
+            Has.All.EqualTo(20));
     }
 
     [Test]
@@ -160,10 +166,12 @@ public sealed class GossipDeliveryTests
 
     private static NodeSet Set(int first, int count) => new(Nodes, Enumerable.Range(first, count));
 
-    private static IEnumerable<DeliveryEvent> During(DeliveryEvent[] deliveries) => deliveries.Where(delivery => Trouble.Contains(delivery.At));
+    private static IEnumerable<DeliveryEvent> During(DeliveryEvent[] deliveries) =>
+        deliveries.Where(delivery => Trouble.Contains(delivery.At));
 
     private static DeliveryEvent[] Sent(RunSpec spec, params MessageKind[] kinds) =>
-        [.. Passages(spec).Where(delivery => delivery.Stage == DeliveryStage.Sent && kinds.Contains(delivery.Message.Kind))];
+        [.. Passages(spec)
+            .Where(delivery => delivery.Stage == DeliveryStage.Sent && kinds.Contains(delivery.Message.Kind))];
 
     private static List<DeliveryEvent> Passages(RunSpec spec)
     {

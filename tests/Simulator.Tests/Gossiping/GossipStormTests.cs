@@ -21,7 +21,8 @@ public sealed class GossipStormTests
             spec = spec with { LinkFaults = [.. spec.LinkFaults, .. Links(spec, world.CalmFrom(), chance)] };
             Check(spec, world);
             var stabilization = new Stabilization(new CheckedNodes(spec));
-            if (stabilization.IsLivenessOwed && stabilization.OwedFrom + stabilization.LongestView < spec.Stop.Time) judged++;
+            if (stabilization.IsLivenessOwed && stabilization.OwedFrom + stabilization.LongestView < spec.Stop.Time)
+                judged++;
         }
 
         TestContext.Out.WriteLine($"liveness was judged in {judged} of {Count} scenarios");

@@ -38,7 +38,8 @@ public sealed class RouteFinderTests
         var linkFaults = new ActiveLinkFaults(faults, keys, random);
         var peers = new PeerStates(gossip, keys, random, linkFaults, []);
         for (int node = 0; node < Nodes; node++) peers.SetOnline(node, true);
-        var mesh = new TopicMesh([.. Enumerable.Range(10, Nodes - 10)], peers, gossip, random.For("mesh"), SimTime.Zero);
+        var mesh = new TopicMesh([.. Enumerable.Range(10, Nodes - 10)], peers,
+            gossip, random.For("mesh"), SimTime.Zero);
         var finder = new RouteFinder(gossip, new Links(ThreeRegions, nodes, keys, random), linkFaults, peers, random);
         return [.. Enumerable.Range(0, 12)
             .SelectMany(origin => finder.Push(new RouteQuery(mesh, origin, wire, null, 0, firstHop)).All.ToArray())];

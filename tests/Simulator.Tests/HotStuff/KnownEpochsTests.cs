@@ -87,7 +87,8 @@ public sealed class KnownEpochsTests
         Assert.That(() => epochs.Extend(First.Timing with { FinalView = new View(8) }),
             Throws.TypeOf<InvariantViolation>());
         Assert.That(() => epochs.Extend(Second.Timing), Throws.TypeOf<InvariantViolation>());
-        Assert.That(() => Committee.Of([new CommitteeMember(new NodeId(0), 1, true), new CommitteeMember(new NodeId(0), 1, true)], 2),
+        Assert.That(() =>
+            Committee.Of([new CommitteeMember(new NodeId(0), 1, true), new CommitteeMember(new NodeId(0), 1, true)], 2),
             Throws.ArgumentException);
     }
 

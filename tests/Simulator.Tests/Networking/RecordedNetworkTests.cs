@@ -43,7 +43,8 @@ public sealed class RecordedNetworkTests
         double copies = hops.Average(row => row.Count(hop => hop == 1)) - 1 + (1.0 / peers);
         double[] simulated = [TimeToReach(0.5), TimeToReach(0.67), TimeToReach(1), copies];
         Assert.That(simulated, Is.EqualTo(recorded).Within(15).Percent);
-        IEnumerable<string> times = recorded[..3].Zip(simulated, (real, value) => Invariant($"{real:0} / {value:0} ms"));
+        IEnumerable<string> times =
+            recorded[..3].Zip(simulated, (real, value) => Invariant($"{real:0} / {value:0} ms"));
         AssertIsInManual([Invariant($"| {peers} | {string.Join(" | ", times)} | {recorded[3]:0.0} / {copies:0.0} |")]);
 
         double TimeToReach(double share) => LinkMs * hops.Average(row => row[(int)Math.Ceiling(share * peers) - 1]);

@@ -98,7 +98,8 @@ public sealed class FlowGoScenarioTests
     [Test]
     public void Two_of_seven_do_not_vote()
     {
-        RunSpec spec = World(7, Constant(1_000)) with { Liars = [new ByzantineBehaviour.VoteWithholder(new NodeSet(7, [0, 1]))] };
+        RunSpec spec = World(7, Constant(1_000)) with
+        { Liars = [new ByzantineBehaviour.VoteWithholder(new NodeSet(7, [0, 1]))] };
         Assert.That(NodeProgress.Of(spec).LeastFinalView(Nodes(7)), Is.GreaterThanOrEqualTo(30));
     }
 

@@ -112,8 +112,10 @@ internal sealed record StormyWorld(
         yield return new ByzantineBehaviour.VoteWithholder(Set(spec, Indexes(Liars, "votes")));
         yield return new ByzantineBehaviour.SelectiveSender(Set(spec, Indexes(Liars, "some")),
             Set(spec, Enumerable.Range(0, Members).Where(i => i % 4 != 3)));
-        yield return new ByzantineBehaviour.LateLeader(Set(spec, Indexes(Liars, "late")), SimDuration.FromMilliseconds(100));
-        yield return new ByzantineBehaviour.TimeoutSpammer(Set(spec, Indexes(Liars, "spam")), SimDuration.FromMilliseconds(500));
+        yield return new ByzantineBehaviour.LateLeader(Set(spec, Indexes(Liars, "late")),
+            SimDuration.FromMilliseconds(100));
+        yield return new ByzantineBehaviour.TimeoutSpammer(Set(spec, Indexes(Liars, "spam")),
+            SimDuration.FromMilliseconds(500));
     }
 
     private static NodeSet Set(RunSpec spec, IEnumerable<int> nodes) => new(spec.Nodes.Count, nodes);

@@ -66,7 +66,8 @@ public sealed class SuccessionTests
     [Test]
     public void A_certificate_of_an_epoch_that_nobody_committed_is_found()
     {
-        var cast = new CheckedNodes(World, [CommittedEpoch.Planned(World.Nodes, World.Epochs, new KeyedRandom(World.Seed))[0]]);
+        var cast = new CheckedNodes(World,
+            [CommittedEpoch.Planned(World.Nodes, World.Epochs, new KeyedRandom(World.Seed))[0]]);
         InvariantViolation? broken = Assert.Throws<InvariantViolation>(
             () => Simulation.Run(World, [new OracleDispatcher(cast, [new CertificatesAddUp(cast)])]));
         Assert.That(broken!.Message, Does.StartWith("certificates-add-up at ")

@@ -9,7 +9,8 @@ public sealed class AllRolesAtHeightsTests
     [Test]
     public void One_after_the_other_costs_no_finality()
     {
-        List<TraceEvent> run = Run(new RoleStops(new StopRange(5, 5), new StopRange(5, 44), AtOnce, new StopRange(0, 30)));
+        List<TraceEvent> run =
+            Run(new RoleStops(new StopRange(5, 5), new StopRange(5, 44), AtOnce, new StopRange(0, 30)));
         Assert.Multiple(() =>
         {
             Assert.That(run.Who<Notice.StoppedAtBoundary>(),

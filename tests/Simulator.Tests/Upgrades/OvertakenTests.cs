@@ -59,7 +59,8 @@ public sealed class OvertakenTests
 
     private static Rollout Rolled(int image, long from, long after) => new(image, One, SimTime.FromSeconds(from))
     {
-        Pace = new Pace.Habits([new AdoptionClass(1_000_000, Quantiles.Constant(after * SimDuration.NanosecondsPerSecond))]),
+        Pace = new Pace.Habits(
+            [new AdoptionClass(1_000_000, Quantiles.Constant(after * SimDuration.NanosecondsPerSecond))]),
     };
 
     private static string Restarts(params Rollout[] rollouts) =>

@@ -88,7 +88,8 @@ public sealed class ProtocolVersionTests
             .. new Strategy[]
             {
                 new HeightCoordinatedUpgrade(), ByVersion, new RollingUpgrade(),
-                new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly, new RoleStops(Verification: default(StopRange))),
+                new HeightCoordinatedUpgrade(BeaconKnowledge.MemoryOnly,
+                    new RoleStops(Verification: default(StopRange))),
             }.Select(strategy => Simulation.Run(StrategyWorld.Spec(strategy, StrategyWorld.TheBoundary) with
             {
                 Stop = new StopCondition(new View(150), SimTime.FromSeconds(39)),

@@ -5,7 +5,8 @@ namespace FlowSim.Tests.Upgrades;
 /// <summary>Images in whole networks. Execution nodes are 8 to 11; all oracles watch.</summary>
 public sealed class UpgradeWorldTests
 {
-    private static readonly KeyedRandom.Purpose Sensitivity = new KeyedRandom(FiveRoles.Spec.Seed).For("sensitive chunk");
+    private static readonly KeyedRandom.Purpose Sensitivity =
+        new KeyedRandom(FiveRoles.Spec.Seed).For("sensitive chunk");
 
     [Test]
     public void An_execution_node_swapped_early_ends_itself_while_the_network_goes_on()

@@ -26,11 +26,14 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
     public static ChangedChunks Of(IEnumerable<(int Changed, int Total)> blocks)
     {
         (int Changed, int Total)[] entries = [.. blocks.Where(block => block.Total > 0)];
-        (long changed, long total) = (entries.Sum(block => (long)block.Changed), entries.Sum(block => (long)block.Total));
-        if (changed == 0) return new(0, total, 0, entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length);
+        (long changed, long total) = (entries.Sum(block => (long)block.Changed),
+            entries.Sum(block => (long)block.Total));
+        if (changed == 0)
+            return new(0, total, 0, entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length);
         (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + Batches - 1) / Batches)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
-        Estimate rate = ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(entries) ? batches : entries)!;
+        Estimate rate =
+            ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(entries) ? batches : entries)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
 
         double Scatter((int Changed, int Total)[] units) =>

@@ -37,7 +37,8 @@ internal static partial class Applies
 
     public static RunCondition WithRemoteScripts => WithAnyScripts.And(new("execution nodes run them",
         "access nodes run all scripts themselves", "write 'script-execution: failover' or 'execution-nodes-only'",
-        use => use.Run.AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.LocalOnly) || use.Run.MayHaveDkg));
+        use => use.Run.AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.LocalOnly)
+            || use.Run.MayHaveDkg));
 
     public static RunCondition BelowClientCap => new("it is below 2s", "flow-go caps this timeout at 2s",
         "write a shorter one", use => use.AnyValue<SimDuration>(time => time < AccessSpec.FlowGo.NodeTimeout)
@@ -54,7 +55,8 @@ internal static partial class Applies
     /// <summary>Emergency sealing also decides when consensus nodes notice an execution fork.</summary>
     public static RunCondition WithApprovals => new("seals need approvals, or results may differ",
         "seals need no approvals", "write a 'required-construction-seal-approvals' above 0",
-        use => use.Spec.Pipeline is not { Deviations: [] } || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
+        use => use.Spec.Pipeline is not { Deviations: [] }
+            || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
             || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
     public static RunCondition WithBoundary => new("governance sets a version boundary", "there is no version boundary",

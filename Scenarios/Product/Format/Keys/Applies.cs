@@ -23,7 +23,8 @@ internal static partial class Applies
     public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
         "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
         use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller") || use.Run
-            .ParametersWith(use.Image).Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
+            .ParametersWith(use.Image)
+            .Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
         .And(InConsensusImage);
 
     /// <summary>For a parameter or rule that other roles do not follow.</summary>

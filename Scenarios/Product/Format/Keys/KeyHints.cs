@@ -7,7 +7,8 @@ internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
-    private static string Counts => Analysis.Report.Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
+    private static string Counts =>
+        Analysis.Report.Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
 
     /// <summary>
     /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.

@@ -82,7 +82,8 @@ internal static class ProfileFormat
     private static readonly Field<string> Description = new("description", Applies.Always, Scalars.Text,
         "The network that the profile models.", true);
 
-    private static readonly Field<IReadOnlyList<ProfileCalibration>> CalibrationField = new("calibration", Applies.Always,
+    private static readonly Field<IReadOnlyList<ProfileCalibration>> CalibrationField = new("calibration",
+        Applies.Always,
         CalibrationFormat.Shape, "A fitted processing time and the data it was fitted to, or a list of them.");
 
     private static readonly Field<WrittenOutage> Outages = new("outages", Applies.Always, OutageFormat.Section,
@@ -183,14 +184,17 @@ internal static class CalibrationFormat
     private static readonly Field<string> Predicts = new("predicts", Applies.Always, Scalars.Text,
         "Measurements that were not used in the fit, including those that the model misses.", true);
 
-    public static readonly Section<ProfileCalibration> Section = new("calibration", [Constant, Cost, FittedOn, Predicts],
+    public static readonly Section<ProfileCalibration> Section = new("calibration",
+        [Constant, Cost, FittedOn, Predicts],
         at => new ProfileCalibration(at.Get(Constant), at.Get(Cost), at.Get(FittedOn), at.Get(Predicts)));
 
     /// <summary>One calibration, or a list of them.</summary>
-    public static readonly YamlShape<IReadOnlyList<ProfileCalibration>> Shape = new EitherShape<IReadOnlyList<ProfileCalibration>>(
-        "a calibration, or a list of calibrations", null,
-        new ListShape<ProfileCalibration>("a list of calibrations", Section, 1, 10),
-        new MappedShape<ProfileCalibration, IReadOnlyList<ProfileCalibration>>(Section, (calibration, _) => [calibration]));
+    public static readonly YamlShape<IReadOnlyList<ProfileCalibration>> Shape =
+        new EitherShape<IReadOnlyList<ProfileCalibration>>(
+            "a calibration, or a list of calibrations", null,
+            new ListShape<ProfileCalibration>("a list of calibrations", Section, 1, 10),
+            new MappedShape<ProfileCalibration, IReadOnlyList<ProfileCalibration>>(Section,
+                (calibration, _) => [calibration]));
 }
 
 /// <summary>An assumed or fitted model input, with its alternatives.</summary>
@@ -268,7 +272,8 @@ internal sealed record ModelVariant(
     internal IReadOnlyList<YamlEntry> Additions { get; init; } = [];
 
     /// <summary>Those of them that are <c>[]</c>, and so remove the entries of the lower layers.</summary>
-    internal IEnumerable<string> Cleared => Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
+    internal IEnumerable<string> Cleared =>
+        Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
 
     /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
     internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower) =>

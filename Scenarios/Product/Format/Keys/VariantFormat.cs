@@ -53,7 +53,8 @@ internal static class VariantFormat
             {
                 ScenarioFormat.RejectSameNames("condition", all, variant => variant.Name);
                 if (all.Sum(variant => variant.Chance?.Share ?? 0) is > StudyFormat.Everything and var sum)
-                    throw all.Last(variant => variant.Chance is not null).Chance!.Value.At.Error("the chances add up to "
+                    throw all.Last(variant => variant.Chance is not null).Chance!.Value.At.Error(
+                        "the chances add up to "
                         + FormattableString.Invariant($"{sum / 1e4m}%, but conditions exclude each other; write at ")
                         + "most 100% in all, and give conditions that coincide an entry of their own");
                 return all;

@@ -31,7 +31,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     /// needed to compute the expected downtime in <c>variant</c>. Empty if <c>variant</c> already has a condition.
     /// </summary>
     /// <param name="variant">The model variant; null for the assumed model.</param>
-    public IEnumerable<string> VariantsUnder(string? variant) => Scenario.ConditionOf(variant) is VariantComparison.BaseCase
-        ? All.Select(entry => variant is null ? entry.Condition : $"{entry.Condition},{variant}")
-        : [];
+    public IEnumerable<string> VariantsUnder(string? variant) =>
+        Scenario.ConditionOf(variant) is VariantComparison.BaseCase
+            ? All.Select(entry => variant is null ? entry.Condition : $"{entry.Condition},{variant}")
+            : [];
 }

@@ -65,7 +65,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
 
             // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
             long shortest = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
-                .Min(config => config.Enabled ? config.MinViewDuration.Nanoseconds / 2 : config.FallbackProposalDelay.Nanoseconds);
+                .Min(config => config.Enabled
+                    ? config.MinViewDuration.Nanoseconds / 2 : config.FallbackProposalDelay.Nanoseconds);
             return spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0
                 ? ulong.MaxValue
                 : (ulong)(time.Nanoseconds / shortest) + 1;
@@ -88,7 +89,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     /// <summary>Whether some node may have another value than a live one, from its flags or the protocol.</summary>
     public bool DiffersFromFlags(LiveValue value)
     {
-        if (value.IsThrottle) return AnyNode(pipeline => pipeline.Clusters.Throttle.With(value) != pipeline.Clusters.Throttle);
+        if (value.IsThrottle)
+            return AnyNode(pipeline => pipeline.Clusters.Throttle.With(value) != pipeline.Clusters.Throttle);
         if (!value.IsCruiseControl) return AnyNode(pipeline => pipeline.Sealing.RequiredApprovals != value.Value);
         return AllParameters.Any(parameters => parameters.CruiseControl.With(value) != parameters.CruiseControl);
     }

@@ -89,7 +89,8 @@ public sealed record Scenario
     internal YamlMapping? Expansion { get; init; }
 
     /// <summary>This variant's conditions and assumptions, which rank below and above the scenario's keys.</summary>
-    internal (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) VariantLayers { get; init; } = ([], []);
+    internal (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) VariantLayers { get; init; } =
+        ([], []);
 
     /// <summary>The strategies of a study that enumerates event <c>orderings</c>; otherwise empty.</summary>
     internal IReadOnlyList<OrderingArm> OrderingArms { get; init; } = [];
@@ -352,7 +353,8 @@ public sealed record Scenario
 
     /// <summary>The metrics of <c>expect</c> and <c>limits</c>.</summary>
     internal IEnumerable<MetricDefinition> BoundedMetrics => Expectations
-        .Select(expectation => MetricCatalogue.Named(expectation.Metric)).Concat(Limits.Select(limit => limit.Limit.Metric));
+        .Select(expectation => MetricCatalogue.Named(expectation.Metric))
+        .Concat(Limits.Select(limit => limit.Limit.Metric));
 
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 

@@ -17,7 +17,8 @@ internal static class SelectorPhrase
             selector.Operator is { } owner ? $"of operator {owner.Text}" : null,
             selector.Region is { } region ? $"in {region.Text}" : null,
             selector.Except.Count > 0 ? $"other than {Listed(selector.Except)}" : null,
-            selector.Group is { } group ? (selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
+            selector.Group is { } group
+                ? (selector.HasSize ? $"(group {group.Text})" : $"of group {group.Text}") : null,
         ];
         return string.Join(' ', parts.OfType<string>());
     }

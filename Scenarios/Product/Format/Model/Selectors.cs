@@ -16,7 +16,8 @@ internal static class Selectors
         .. upgrade.Rollouts.Select(entry => entry.Nodes),
         .. upgrade.Acts.Select(entry => entry.Nodes),
         .. upgrade.Recoveries.SelectMany(entry => entry.Steps).Select(step => step.Nodes),
-        upgrade.Late?.Selector?.Choice, upgrade.WrittenOperator.Restores?.Nodes, upgrade.WrittenOperator.Restarts?.Nodes,
+        upgrade.Late?.Selector?.Choice, upgrade.WrittenOperator.Restores?.Nodes,
+        upgrade.WrittenOperator.Restarts?.Nodes,
     ]);
 
     /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
@@ -63,5 +64,6 @@ internal static class Selectors
         return all;
     }
 
-    private static IEnumerable<WrittenSelector> Written(IEnumerable<WrittenSelector?> all) => all.OfType<WrittenSelector>();
+    private static IEnumerable<WrittenSelector> Written(IEnumerable<WrittenSelector?> all) =>
+        all.OfType<WrittenSelector>();
 }

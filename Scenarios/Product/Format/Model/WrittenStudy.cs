@@ -149,7 +149,8 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 /// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
 /// <param name="Never">The probability that a node misses its wave.</param>
 internal sealed record StudyRollout(
-    IReadOnlyList<long> Due, (SimDuration Time, SourcePosition At)? Over, bool CrossesSwitchover, long? MaxOffline, long Never)
+    IReadOnlyList<long> Due, (SimDuration Time, SourcePosition At)? Over,
+    bool CrossesSwitchover, long? MaxOffline, long Never)
 {
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
     public SimDuration? Staged { get; init; }

@@ -51,5 +51,6 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
 
     /// <summary>An entry's names, both as results spell them and as written.</summary>
     private static IEnumerable<string> NamesOf(YamlNode entry) => NameKeys.Select(((YamlMapping)entry).Find)
-        .OfType<YamlScalar>().Where(Scalars.Name.Takes).SelectMany(scalar => (string[])[Scalars.Name.Read(scalar), scalar.Text]);
+        .OfType<YamlScalar>().Where(Scalars.Name.Takes)
+        .SelectMany(scalar => (string[])[Scalars.Name.Read(scalar), scalar.Text]);
 }

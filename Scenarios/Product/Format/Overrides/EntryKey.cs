@@ -72,7 +72,8 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
     public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
-        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } theirs) || ownAddress.IsLike(theirs));
+        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } theirs)
+            || ownAddress.IsLike(theirs));
 
     /// <summary>Whether one is the count and the other the share of the same selector.</summary>
     public bool IsOtherSize(string name) =>
@@ -153,7 +154,8 @@ internal sealed class EntryKey(EntryStep[] steps)
         ?? string.Join(' ', WordsFrom(1).Prepend(kind.Key));
 
     private EntryKey ForEntry(int depth, IReadOnlyList<YamlNode> items, int index) =>
-        new([.. steps.Select((step, i) => i == depth ? step with { Entry = step.Entry!.Resolve(items, index) } : step)]);
+        new([.. steps.Select((step, i) => i == depth
+            ? step with { Entry = step.Entry!.Resolve(items, index) } : step)]);
 
     private string Missing(int depth, YamlMapping? section, string owner)
     {

@@ -28,7 +28,8 @@ internal static class EntryPaths
     {
         if (name.Split('.') is not { Length: > 1 and <= MaxWords } words || words.Contains("")) return null;
         IEnumerable<string> lists = InjectedFaults.Lists
-            .Where(list => list.Shape.EntryForm!.Kinds.Any(entry => entry.Kind.Key == words[0])).Select(list => list.Key);
+            .Where(list => list.Shape.EntryForm!.Kinds.Any(entry => entry.Kind.Key == words[0]))
+            .Select(list => list.Key);
         return Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."))
             .SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
             .Where(HasEntry).Select(steps => new EntryKey(steps)).FirstOrDefault();

@@ -70,7 +70,8 @@ internal sealed record InjectedFaults(
             new ListEdits(set, variants).Find(list, text)?.Each.OfType<YamlMapping>() ?? [],
             (lower, variant) => variant.Over(list.Key, lower))));
 
-    private static bool IsOff(YamlNode outages) => outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);
+    private static bool IsOff(YamlNode outages) =>
+        outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);
 
     /// <param name="layers">The scenario first.</param>
     private static YamlNode? OutagesOf(Profile profile, YamlMapping?[] layers)

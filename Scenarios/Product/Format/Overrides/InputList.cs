@@ -43,11 +43,13 @@ internal static class InputList
     private static OrderedDictionary<string, InputPath> Endings => field ??= new(
         All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
             .GroupBy(entry => entry.Name, entry => entry.Input)
-            .Select(same => (Name: same.Key, Meant: same.GroupBy(path => path.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
+            .Select(
+                same => (Name: same.Key, Meant: same.GroupBy(path => path.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
             .Where(entry => entry.Meant.Length == 1 && !HasOtherMeaning(entry.Name, entry.Meant[0]))
             .Select(entry => KeyValuePair.Create(entry.Name, entry.Meant[0])));
 
-    private static ILookup<string, InputPath> ByLastWord => field ??= All.ToLookup(path => path.Field.Key.Split('-')[^1]);
+    private static ILookup<string, InputPath> ByLastWord =>
+        field ??= All.ToLookup(path => path.Field.Key.Split('-')[^1]);
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? FindByName(string name) => Declared.GetValueOrDefault(name) ?? FindRow(name)

@@ -34,7 +34,8 @@ internal sealed class InputPath(Field[] chain)
 
     public string Label =>
         Field.Label ?? (IsBare ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
-        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1).Select(candidate => candidate.Key.Replace('-', ' ')))));
+        chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1)
+            .Select(candidate => candidate.Key.Replace('-', ' ')))));
 
     public bool BelongsToStudy => Root == StudyFormat.InSet;
 
@@ -69,7 +70,8 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>Its binding, if it is a flag, a constant or a rule of consensus; otherwise null.</summary>
     public Setting<Parameters>? Setting => !IsParameter ? null : ParameterFormat.FlagSettings
-        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All).FirstOrDefault(setting => setting.Field == Field);
+        .Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All)
+        .FirstOrDefault(setting => setting.Field == Field);
 
     public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(candidate => candidate.AppliesToOrderings);
 
@@ -80,7 +82,8 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>The inputs inside this one that can be varied.</summary>
     public IEnumerable<InputPath> Parts =>
-        InputList.All.Where(inputPath => inputPath.Path.Length > Path.Length && Contains(inputPath) && inputPath.Refusal is null);
+        InputList.All.Where(inputPath => inputPath.Path.Length > Path.Length
+            && Contains(inputPath) && inputPath.Refusal is null);
 
     /// <summary>The keys of entries inside this input that take single values.</summary>
     public IEnumerable<EntryKey> EntryKeys => EntryPaths
@@ -111,7 +114,8 @@ internal sealed class InputPath(Field[] chain)
     {
         if (Setting is { } setting) return setting.TextIn(set.Parameters);
         if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
-        YamlNode? value = Entry is not null && set.InjectedFaults is { } faults && Entry.ValueIn(faults.Keys) is { } edited ? edited
+        YamlNode? value = Entry is not null && set.InjectedFaults is { } faults
+            && Entry.ValueIn(faults.Keys) is { } edited ? edited
             : ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
         return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
     }
@@ -140,7 +144,8 @@ internal sealed class InputPath(Field[] chain)
         (InputPath outer, InputPath inner) = Path.Length <= other.Path.Length ? (this, other) : (other, this);
         return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsRule);
 
-        static bool IsTarget(InputPath inputPath) => inputPath.Path is "epoch.target-view-time" or "epoch.target-duration";
+        static bool IsTarget(InputPath inputPath) =>
+            inputPath.Path is "epoch.target-view-time" or "epoch.target-duration";
     }
 
     /// <summary>The value that a layer writes; null for none.</summary>
@@ -204,7 +209,8 @@ internal sealed class InputPath(Field[] chain)
         foreach (Field field in chain)
         {
             node = (node as YamlMapping)?.Find(field.Key) is { SaysNothing: false } yaml ? yaml : otherwise(field);
-            if (field != Field && node is YamlScalar word && !(field.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
+            if (field != Field && node is YamlScalar word
+                && !(field.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
                 return (node, false);
         }
 

@@ -19,7 +19,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     /// <summary>A layer's changes, each with its value.</summary>
     public static IEnumerable<(EntryKey Key, YamlNode Value)> In(YamlMapping layer) =>
-        OverrideLayer.EntryEdits(layer).Entries.Select(edit => (InputList.FindByName(edit.Key.Text)!.Entry!, edit.Value));
+        OverrideLayer.EntryEdits(layer).Entries.Select(
+            edit => (InputList.FindByName(edit.Key.Text)!.Entry!, edit.Value));
 
     /// <summary>Whether a selector has a count or share of zero.</summary>
     public static bool SelectsNobody(YamlNode? selector) => selector is YamlMapping keys
@@ -29,7 +30,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
 
     /// <summary>A top-level list of the set or else of the scenario, with all changes; null if neither has it.
     /// </summary>
-    public YamlNode? Find(Field list, WrittenScenario text) => Find(new InputPath([list]), text.Source ?? Yaml.Mapping());
+    public YamlNode? Find(Field list, WrittenScenario text) =>
+        Find(new InputPath([list]), text.Source ?? Yaml.Mapping());
 
     /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
     /// <param name="inherited">The keys of all layers but the set.</param>
@@ -97,7 +99,8 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     /// <param name="change">Replaces a node; null removes it from its list.</param>
     private static YamlNode? Rewritten(YamlNode node, Func<YamlNode, YamlNode?> change) => change(node) switch
     {
-        YamlList list => list with { Items = [.. list.Items.Select(yaml => Rewritten(yaml, change)).OfType<YamlNode>()] },
+        YamlList list =>
+            list with { Items = [.. list.Items.Select(yaml => Rewritten(yaml, change)).OfType<YamlNode>()] },
         YamlMapping keys => keys with
         {
             Entries = [.. keys.Entries.Select(entry => entry with { Value = Rewritten(entry.Value, change)! })],

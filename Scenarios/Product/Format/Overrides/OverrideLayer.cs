@@ -91,7 +91,8 @@ internal static class OverrideLayer
 
     private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
     {
-        YamlNode Changed(YamlNode item) => item is YamlMapping mapping && mapping.Find("name") is not null ? change(mapping) : item;
+        YamlNode Changed(YamlNode item) =>
+            item is YamlMapping mapping && mapping.Find("name") is not null ? change(mapping) : item;
         if (keys.Find(key) is not { } node) return keys;
         return keys.With(key, node is YamlList list ? list with { Items = [.. list.Items.Select(Changed)] }
             : Changed(node));

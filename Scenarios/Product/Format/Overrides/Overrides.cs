@@ -41,7 +41,8 @@ internal static class Overrides
     /// affected.</summary>
     public static ModelVariant WithImplied(WrittenScenario text, ModelVariant variant)
     {
-        InputPath chunks = InputList.FindByName("chunks-affected")!, change = InputList.FindByName("upgrade-study.change")!;
+        InputPath chunks = InputList.FindByName("chunks-affected")!,
+            change = InputList.FindByName("upgrade-study.change")!;
         bool HasRules(YamlMapping keys) =>
             InputList.FindByName("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
@@ -66,7 +67,8 @@ internal static class Overrides
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
         // What every set replaces in a profile is no assumption any more, just as if the scenario replaced it.
-        return scenario is not null && all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys) ? [] : all;
+        return scenario is not null && all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys)
+            ? [] : all;
 
         IEnumerable<string> Lost(YamlMapping upper) => Shared(variant.Keys, upper) is { Entries.Count: > 0 } wanted
             ? Replaced(wanted, Merged(wanted, upper), "")
@@ -77,7 +79,8 @@ internal static class Overrides
     private static IEnumerable<string> LostEdits(ModelVariant variant, WrittenSet set) =>
         from edit in ListEdits.In(variant.Model)
         where edit.Key.List.WrittenIn(set.Sections) is not null
-            || ListEdits.In(set.Environment).Any(entry => entry.Key.Path != edit.Key.Path && entry.Key.Overlaps(edit.Key))
+            || ListEdits.In(set.Environment)
+                .Any(entry => entry.Key.Path != edit.Key.Path && entry.Key.Overlaps(edit.Key))
         select edit.Key.Path;
 
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>

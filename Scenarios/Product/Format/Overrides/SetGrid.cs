@@ -91,7 +91,8 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         (Line[] sets, var notes) = AlignedRows.Of(table, header, [.. rows.Select(i => table.Rows[i])]);
         bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
         int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
-        SourcePosition[] gaps = [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
+        SourcePosition[] gaps =
+            [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
         return new SetGrid(header, hasUnits ? sets[1..] : sets)
         {
             Units = hasUnits ? sets[0] : [],

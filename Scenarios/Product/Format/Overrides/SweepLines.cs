@@ -57,7 +57,8 @@ internal sealed class SweepLines
         return Pairs(NameUnder(SetKey), NameUnder(ThanKey))
             ?.Select(pair => entry.With(SetKey, pair.Set).With(ThanKey, pair.Than)) ?? [entry];
 
-        string? NameUnder(string key) => entry.Find(key) is YamlScalar name ? Scalars.CanonicalSetName(name.Text) : null;
+        string? NameUnder(string key) =>
+            entry.Find(key) is YamlScalar name ? Scalars.CanonicalSetName(name.Text) : null;
     }
 
     /// <summary>Each judged set with its reference; null unless one of the names is a line.</summary>

@@ -24,7 +24,8 @@ internal static class LiveChangeAssumptions
     {
         string when = change.Over == SimDuration.Zero ? $"at {StudyText.Span(change.At - SimTime.Zero)}"
             : $"one by one, {FaultAssumptions.Period(new Window(change.At, change.At + change.Over))}";
-        string nodes = SelectorPhrase.Describe(change.Nodes is { Names: not null } named ? named : change.NodesOf(values.Key));
+        string nodes =
+            SelectorPhrase.Describe(change.Nodes is { Names: not null } named ? named : change.NodesOf(values.Key));
         return $"Operators set {LiveText.Format(values)} on {nodes} {when}";
     }
 }

@@ -53,7 +53,8 @@ internal static class OperatorAssumptions
         PerSet<T> sets = all.Where(set => written(set) is not null);
         yield return $"Operators are alerted when a node fails, or when nothing is sealed for {alert}.";
         yield return $"A diagnosis takes {Time(sets, set => RunbookOf(set).Alert.Diagnosis)}, a bug's fix "
-            + $"{sets.Time(set => RunbookOf(set).FixAfter)}, and a spork {sets.Time(set => RunbookOf(set).SporkAfter)}.";
+            + $"{sets.Time(set => RunbookOf(set).FixAfter)}, and a spork "
+            + $"{sets.Time(set => RunbookOf(set).SporkAfter)}.";
         if (sets.Text(set => RunbookOf(set).TriesEmergencySealing ? "refusing verifiers" : null) is { } whom)
             yield return $"Emergency sealing overrides {whom}.";
     }

@@ -29,7 +29,8 @@ internal static class ScenarioAssumptions
 
     /// <param name="conditions">The scenario under each condition that the answer covers.</param>
     /// <param name="release">The sentences on the images of a scripted upgrade.</param>
-    public static IReadOnlyList<AssumptionRow> List(Scenario scenario, Scenario[] conditions, IEnumerable<string> release)
+    public static IReadOnlyList<AssumptionRow> List(Scenario scenario,
+        Scenario[] conditions, IEnumerable<string> release)
     {
         AssumptionRow[] usual = Sentences(scenario);
         bool mayHaveBug = conditions.Any(variant => !variant.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
@@ -37,9 +38,11 @@ internal static class ScenarioAssumptions
         [
             .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
                 .Concat(usual).GroupBy(assumption => (assumption.Label, IsStated: IsStated(scenario, assumption)),
-                    assumption => mayHaveBug && assumption == StudyAssumptions.NoBug ? "The base case has no bug." : assumption.Text)
+                    assumption => mayHaveBug && assumption == StudyAssumptions.NoBug
+                        ? "The base case has no bug." : assumption.Text)
                 .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
-                .Select(same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
+                .Select(
+                    same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
         ];
         if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario, own);
         foreach (Scenario variant in conditions) Add(variant, string.Join(' ', Changes(scenario, usual, variant)));
@@ -62,13 +65,15 @@ internal static class ScenarioAssumptions
     {
         PerSet<ParameterSet> sets = SetsOf(study);
         AssumptionRow[] all =
-            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text), .. study.StudyAssumptionRows];
+            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text),
+                .. study.StudyAssumptionRows];
         string[] summary = [.. all.GroupBy(assumption => assumption.Label, assumption => assumption.Text)
             .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
     }
 
-    public static IEnumerable<AssumptionRow> Under(this IEnumerable<string> sentences, string label, string? keys = null) =>
+    public static IEnumerable<AssumptionRow> Under(this IEnumerable<string> sentences,
+        string label, string? keys = null) =>
         sentences.Select(text => new AssumptionRow(label, text) { Keys = keys });
 
     public static IEnumerable<AssumptionRow> Under(this IEnumerable<AssumptionRow> sentences, string label) =>
@@ -79,7 +84,8 @@ internal static class ScenarioAssumptions
         new("", sentence) { Keys = string.Join(' ', keys) };
 
     private static bool IsStated(Scenario scenario, AssumptionRow assumption) =>
-        assumption.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries).All(path => IsWritten(scenario, path)) is true;
+        assumption.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .All(path => IsWritten(scenario, path)) is true;
 
     private static bool IsWritten(Scenario scenario, string path)
     {
@@ -110,7 +116,8 @@ internal static class ScenarioAssumptions
     private static List<string> Changes(Scenario scenario, AssumptionRow[] usual, Scenario variant)
     {
         ModelVariant[] layers = [.. variant.VariantLayers.Above
-            .ExceptBy(scenario.VariantLayers.Above.Select(candidate => candidate.Name.At), candidate => candidate.Name.At)];
+            .ExceptBy(scenario.VariantLayers.Above.Select(candidate => candidate.Name.At),
+                candidate => candidate.Name.At)];
         List<AssumptionRow> changed = [.. Sentences(variant)];
         foreach (AssumptionRow assumption in usual) changed.Remove(assumption);
         List<string> sentences = [.. FaultAssumptions.Describe(variant, layers.SelectMany(layer => layer.Faults))];
@@ -127,8 +134,9 @@ internal static class ScenarioAssumptions
     /// <summary>A sentence with the written keys that no other sentence tells; null for none.</summary>
     private static string? Settings(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> told)
     {
-        string[] worded = [.. Worded.Where(entry => told.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
-            .Select(entry => entry.Key)];
+        string[] worded =
+            [.. Worded.Where(entry => told.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
+                .Select(entry => entry.Key)];
         string[] settings = [.. layers.SelectMany(variant => Leaves(variant.Model, "").Concat(Leaves(variant.Study, ""))
             .Concat(variant.Cleared.Select(key => $"{key} to []")))];
         return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";

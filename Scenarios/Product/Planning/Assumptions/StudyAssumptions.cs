@@ -11,7 +11,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="variants">The study's sets under one condition, in real time.</param>
 /// <param name="all">Its sets under all conditions, which share a schedule.</param>
 /// <param name="first">The first set, for the times of that schedule.</param>
-internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<StudyVariant> all, UncompressedStudy first)
+internal sealed class StudyAssumptions(StudyVariant[] variants,
+    IReadOnlyList<StudyVariant> all, UncompressedStudy first)
 {
     private const string Section = "upgrade-study";
 
@@ -26,7 +27,8 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
         .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
         .. StudySporks.Assumptions(sets).Under("spork"),
         .. OperatorAssumptions.Recovery(sets, variant => variant.Study.Runbook).Under("recovery"),
-        .. OperatorAssumptions.Reload(sets.Where(variant => MayRollBack(variant.Study)), variant => variant.Network.Reload)
+        .. OperatorAssumptions.Reload(sets.Where(variant => MayRollBack(variant.Study)),
+            variant => variant.Network.Reload)
             .Under("recovery"),
         .. Period().Under("period"), .. Network().Under("network"),
     ];
@@ -60,7 +62,8 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
     {
         if (sets.Text(variant => variant.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
         yield return $"{bug} {BugText.Describe([.. variants.Where(variant => variant.Study.Change.Bug is not null)])}.";
-        string? memory = sets.Where(variant => variant.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
+        string? memory = sets
+            .Where(variant => variant.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
             .Time(variant => variant.Network.TargetView.Times(variant.Study.Change.Bug!.Memory));
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
     }
@@ -74,13 +77,17 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
             events.Add($"is restored from a backup every {restores}");
         if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".Wording();
         PerSet<StudyVariant> restored = sets.Where(variant => variant.Study.RestoreRate is not null);
-        if (restored.Range(variant => variant.Study.RestoreRate!.YoungestBackup, variant => variant.Study.RestoreRate!.OldestBackup)
+        if (restored.Range(variant => variant.Study.RestoreRate!.YoungestBackup,
+            variant => variant.Study.RestoreRate!.OldestBackup)
             is { } age)
             yield return $"A backup is {age} old.".Wording($"{Section}.restores.backup-age");
-        if (variants.Any(variant => variant.Study.RestoreRate?.OldestBackup > first.Clock.RestoreTail) && !OldPlanning.CutsBackups)
+        if (variants.Any(variant => variant.Study.RestoreRate?.OldestBackup > first.Clock.RestoreTail)
+            && !OldPlanning.CutsBackups)
             yield return "The runs are too short for the oldest backups, so simulated rates are lower bounds.";
-        foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, variant => variant.Network.Reload)) yield return load;
-        if (sets.Text(variant => variant.Study.Procedure.Outdated is { } counts ? StudyText.Some(counts) : null) is { } outdated)
+        foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, variant => variant.Network.Reload))
+            yield return load;
+        if (sets.Text(variant => variant.Study.Procedure.Outdated is { } counts
+            ? StudyText.Some(counts) : null) is { } outdated)
             yield return $"An older release runs on {outdated}.".Wording();
         if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
         string? joiners = sets.Number(variant => variant.Network.Joiners.Count is > 0 and var count ? count : null);
@@ -108,14 +115,18 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
 
     /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
     private IEnumerable<AssumptionRow> Habits() => OperatorAssumptions.Habits(Section,
-        OperatorAssumptions.Time(sets.Where(variant => AwaitsOperators(variant.Study)), variant => OperatorsOf(variant).SwapDelay),
-        OperatorAssumptions.Time(sets.Where(variant => Restarts(variant.Study) || HasBug), variant => OperatorsOf(variant).Downtime),
-        sets.Where(variant => StartsExecutors(variant.Study)).Text(variant => string.Join(" or ", variant.Network.Ledgers
+        OperatorAssumptions.Time(sets.Where(variant => AwaitsOperators(variant.Study)),
+            variant => OperatorsOf(variant).SwapDelay),
+        OperatorAssumptions.Time(sets.Where(variant => Restarts(variant.Study) || HasBug),
+            variant => OperatorsOf(variant).Downtime),
+        sets.Where(variant => StartsExecutors(variant.Study))
+            .Text(variant => string.Join(" or ", variant.Network.Ledgers
             .Select(place => place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service"))));
 
     private bool HasBug { get; } = all.Any(variant => variant.Study.Change.Bug is not null);
 
-    private static OperatorSpec OperatorsOf(StudyVariant variant) => OperatorFormat.Section.Read(variant.Study.Operators).Spec;
+    private static OperatorSpec OperatorsOf(StudyVariant variant) =>
+        OperatorFormat.Section.Read(variant.Study.Operators).Spec;
 
     private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
         || study is not { Restarts: null, Restores: null, Runbook: null, Procedure.Own: null };
@@ -158,7 +169,8 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
         if (sets.Time(variant => variant.Study.Rollout.Late?.By) is { } late)
             yield return $"Late operators act {late} after the activation or the rollout."
                 .Wording($"{Section}.rollout.late.by");
-        if (sets.Text(variant => variant.Study.Rollout.Phase == RolloutPhase.None ? null : "the rollout") is { } rollout)
+        if (sets.Text(variant => variant.Study.Rollout.Phase == RolloutPhase.None
+            ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";
         if (!variants.Any(variant => SeemsToMeetDkg(variant.Study.Rollout))) yield break;
         yield return variants.Any(variant => variant.Study.Rollout.Phase == RolloutPhase.Dkg)
@@ -181,9 +193,11 @@ internal sealed class StudyAssumptions(StudyVariant[] variants, IReadOnlyList<St
         if (hcu.Time(variant => variant.Study.Drain?.Window) is { } drain)
             yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
                 .Wording($"{Section}.drain.window");
-        if (hcu.Text(variant => variant.Study.HasEarlyNodes ? StudyText.Some(variant.Study.Procedure.Early!) : null) is { } early)
+        if (hcu.Text(variant => variant.Study.HasEarlyNodes
+            ? StudyText.Some(variant.Study.Procedure.Early!) : null) is { } early)
             yield return $"The new software starts too early on {early}.".Wording();
-        if (hcu.Where(variant => variant.Study.ChoosesImage).Text(variant => StudyOutages.Image(variant.Study)) is { } image)
+        if (hcu.Where(variant => variant.Study.ChoosesImage)
+            .Text(variant => StudyOutages.Image(variant.Study)) is { } image)
             yield return $"A node that missed the upgrade's height returns {image}."
                 .Wording($"{Section}.restarts.returns-with");
     }

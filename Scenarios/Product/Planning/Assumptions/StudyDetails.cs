@@ -11,7 +11,8 @@ internal static class StudyDetails
     public static IEnumerable<string> Describe(UncompressedStudy[] ownStudies)
     {
         UncompressedStudy first = ownStudies[0];
-        PerSet<StudyVariant> sets = new([.. ownStudies.Select(study => study.Variant.Real)], variant => StudyArms.SetOf(variant.Set));
+        PerSet<StudyVariant> sets = new([.. ownStudies.Select(study => study.Variant.Real)],
+            variant => StudyArms.SetOf(variant.Set));
         IEnumerable<string>[] paragraphs =
         [
             StudyValues.Describe(sets), Schedule(first).Concat(Sharing(ownStudies)), Disks(sets),
@@ -34,7 +35,8 @@ internal static class StudyDetails
         if (real.Study.Rollout.Phase is not RolloutPhase.None and var phase)
             yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "
                 + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(real.Variant).FirstEpochViews))}.";
-        if (real.All.SelectMany(study => study.Strategies).Any(setup => setup.HasActivation && setup != StrategySetup.WhenReady))
+        if (real.All.SelectMany(study => study.Strategies)
+            .Any(setup => setup.HasActivation && setup != StrategySetup.WhenReady))
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
                 + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
@@ -58,7 +60,8 @@ internal static class StudyDetails
     private static IEnumerable<string> Sharing(UncompressedStudy[] studies)
     {
         if (studies.Length == 1) yield break;
-        yield return $"These are the times of set '{studies[0].Variant.Set.Name}'. All arms share one divergence window "
+        yield return $"These are the times of set '{studies[0].Variant.Set.Name}'. All arms share one divergence "
+            + $"window "
             + "and one schedule, and meet the same restarts, restores, joiners and affected chunks as far as their "
             + "rates allow.";
     }
@@ -94,12 +97,14 @@ internal static class StudyDetails
 
     private static IEnumerable<string> Strategies(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
-        foreach (string sentence in StudyProcedures.Assumptions(real.Simulated.Variants.Select(variant => variant.Real)))
+        foreach (string sentence in
+            StudyProcedures.Assumptions(real.Simulated.Variants.Select(variant => variant.Real)))
             yield return sentence;
         StrategySetup[] all = [.. real.All.SelectMany(study => study.Strategies)];
         string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
             .Select(setup => setup.Name)];
-        string? stop = sets.Where(variant => variant.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
+        string? stop = sets
+            .Where(variant => variant.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
             .Text(variant => variant.Study.StopsLate ? "after" : "before");
         if (stop is not null)
             yield return $"Under {Words.List(versioned)}, the old image stops {stop} the first block of the new "

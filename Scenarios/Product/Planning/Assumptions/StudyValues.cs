@@ -15,7 +15,8 @@ internal static class StudyValues
             : null),
         ("change.rules", study => study.Change.Rules is { } rules ? FlowText.Inner(rules) : null),
         ("change.switches",
-            study => study.Change.Costs.Switches is { Entries.Count: > 0 } mapping ? OwnSwitchesFormat.TextOf(mapping) : null),
+            study => study.Change.Costs.Switches is { Entries.Count: > 0 } mapping
+                ? OwnSwitchesFormat.TextOf(mapping) : null),
         ("change.processing", study => study.Change.Costs.Processing?.Text),
         ("change.start-up", study => study.Change.Costs.WrittenStartUp is { } time ? FlowText.Inner(time) : null),
         ("rollout.roles", study => study.Rollout.Roles.Listed is var roles && roles.Count < RolesFormat.All.Count

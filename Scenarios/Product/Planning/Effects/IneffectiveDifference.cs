@@ -8,7 +8,8 @@ internal static class IneffectiveDifference
     public static bool IsBetween(PlannedRun planned, PlannedRun other)
     {
         if (!SharesOf(planned).SequenceEqual(SharesOf(other))) return false;
-        if (LayersOf(planned) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers)) return false;
+        if (LayersOf(planned) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers))
+            return false;
         bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
         return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
     }

@@ -44,12 +44,16 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
     private static IneffectiveKey Describe(KeyVerdict key)
     {
         KeyNeed[] causes = [.. key.UnmetNeeds.DistinctBy(need => need.Reason)];
-        return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(need => need.Reason)), causes[0].Remedy)
+        return new IneffectiveKey(key.Key.Path, string.Join(", or ", causes.Select(need => need.Reason)),
+            causes[0].Remedy)
         {
-            Sets = Distinct(key.Writers.Where(writer => writer.Layer.Writer == KeyWriter.Set).Select(writer => writer.Set)),
-            Variants = Distinct(key.Writers.Where(writer => writer.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
+            Sets = Distinct(
+                key.Writers.Where(writer => writer.Layer.Writer == KeyWriter.Set).Select(writer => writer.Set)),
+            Variants = Distinct(
+                key.Writers.Where(writer => writer.Layer.Writer is KeyWriter.Variant or KeyWriter.Challenge)
                 .Select(writer => writer.Layer.Name!)),
-            Where = Where(Distinct(key.Writers.Select(writer => writer.Layer.IsSwept ? "the sweep" : writer.Layer.Name))),
+            Where =
+                Where(Distinct(key.Writers.Select(writer => writer.Layer.IsSwept ? "the sweep" : writer.Layer.Name))),
             Value = key.Writers[0].Layer.Writer == KeyWriter.Scenario
                 && key.Key is { IsInList: false, Value: YamlScalar } ? key.Key.Value.InOneLine : null,
             MovesOnlySchedule = key.MovesOnlySchedule,

@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>The runs of one set in one variant, with the layers of keys that they are planned from.</summary>
 /// <param name="writtenSet">The set as written; null if it is unknown.</param>
 /// <param name="layers">The layers that the user wrote or selected.</param>
-internal sealed class LayeredRun(Scenario scenario, ParameterSet set, WrittenSet? writtenSet, IReadOnlyList<KeyLayer> layers)
+internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
+    WrittenSet? writtenSet, IReadOnlyList<KeyLayer> layers)
 {
     private static readonly KeyNeed NotOverridden =
         new("no set overrides it", "the sets override it", "remove it", _ => false);

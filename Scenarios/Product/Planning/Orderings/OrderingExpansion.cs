@@ -113,7 +113,8 @@ internal static class OrderingExpansion
 
     private static void RejectOthers(YamlNode? section, Field field)
     {
-        Field[] allowed = [.. field.Shape.Forms.SelectMany(form => form.Fields).Where(candidate => candidate.AppliesToOrderings)];
+        Field[] allowed =
+            [.. field.Shape.Forms.SelectMany(form => form.Fields).Where(candidate => candidate.AppliesToOrderings)];
         RejectOthers(section, [.. allowed.Select(candidate => candidate.Key)]);
         foreach (Field inner in allowed) RejectOthers((section as YamlMapping)?.Find(inner.Key), inner);
     }

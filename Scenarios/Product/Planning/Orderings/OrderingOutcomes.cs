@@ -44,7 +44,8 @@ internal static class OrderingOutcomes
     /// The tested node's divergence; null if there was none, or it was repaired before the event under test.
     /// </summary>
     public static DivergenceCase? DivergedIn(Measurement run, Ordering ordering) =>
-        run.Divergence!.Cases.FirstOrDefault(nodeCase => Matches(ordering, nodeCase.Node) && nodeCase.Divergence is { } divergence
+        run.Divergence!.Cases.FirstOrDefault(nodeCase => Matches(ordering, nodeCase.Node)
+            && nodeCase.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
     public static Measurement Simulate(OrderingArm arm, YamlMapping mapping)
@@ -53,7 +54,8 @@ internal static class OrderingOutcomes
                 ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
             .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [mapping]));
         PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
-            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))), checksInvariants: false)[0];
+            BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))),
+                checksInvariants: false)[0];
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
         return observer.Measure(Simulation.Run(run.Spec, [observer]));
     }

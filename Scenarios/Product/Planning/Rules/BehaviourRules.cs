@@ -74,7 +74,8 @@ internal static class BehaviourRules
                         + "behaviour") + handles);
             }
 
-            foreach (WrittenImageBehaviour never in written.Behaviours.Where(imageBehaviour => IsNeverActive(imageBehaviour.Value, run)))
+            foreach (WrittenImageBehaviour never in
+                written.Behaviours.Where(imageBehaviour => IsNeverActive(imageBehaviour.Value, run)))
             {
                 yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
                     + $"'{never.Name.Text}' never applies, as governance never activates its version; write {tie}");

@@ -31,7 +31,8 @@ internal static class BoundRules
             .. scenario.Limits.Where(limit => !limit.IsRelative)
                 .Select(writtenLimit => ("limit", writtenLimit.At, writtenLimit.Limit, writtenLimit.Than is not null)),
             .. scenario.Expectations.Where(expectation => !expectation.AsSetLimit.IsRelative)
-                .Select(expectation => ("expectation", expectation.At, expectation.Limit, expectation.Than is not null)),
+                .Select(
+                    expectation => ("expectation", expectation.At, expectation.Limit, expectation.Than is not null)),
             .. scenario.Map?.Text is { } map ? [("outcome", map.OutcomeAt, map.Outcome, false)]
                 : ((string, SourcePosition, Limit, bool)[])[],
             .. (scenario.Grid?.Text.Scoreboard ?? []).SelectMany(criterion => criterion.All)

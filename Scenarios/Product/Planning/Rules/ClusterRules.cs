@@ -12,11 +12,13 @@ internal static class ClusterRules
         foreach (PlannedRun run in runs.DistinctBy(planned => planned.Set.Name))
         {
             Scenario scenario = run.EffectiveScenario;
-            foreach (WrittenSelector selector in Selectors.In(scenario).Where(candidate => candidate.Cluster is not null))
+            foreach (WrittenSelector selector in Selectors.In(scenario)
+                .Where(candidate => candidate.Cluster is not null))
             {
                 int last = EpochAt(run.End, run);
                 if (ClusterSelection.EpochOf(selector, scenario) <= last) continue;
-                throw selector.At.Error(Invariant($"there is no cluster {selector.Cluster}; clusters count from 0 and on ")
+                throw selector.At.Error(
+                    Invariant($"there is no cluster {selector.Cluster}; clusters count from 0 and on ")
                     + $"through the epochs, and the run ends in {Numbers(last, run)}");
             }
         }

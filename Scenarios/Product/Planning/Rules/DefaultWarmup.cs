@@ -27,11 +27,13 @@ internal static class DefaultWarmup
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
         WrittenFault[] faults = [.. InjectedFaults.AllFaults(text)];
         IEnumerable<WrittenLiveChange> changes = text.Sets.SelectMany(set => set.LiveChangesIn(text))
-            .Concat(text.Conditions.SelectMany(variant => text.Sets.SelectMany(set => set.LiveChangesIn(text, variant))))
+            .Concat(
+                text.Conditions.SelectMany(variant => text.Sets.SelectMany(set => set.LiveChangesIn(text, variant))))
             .Concat(text.Conditions.SelectMany(condition => condition.LiveChanges));
         return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
-            .Concat(Faults(faults, end)).Concat(Changes(changes)).Select(next => Before(next, view)).Append(views).Min();
+            .Concat(Faults(faults, end)).Concat(Changes(changes))
+            .Select(next => Before(next, view)).Append(views).Min();
     }
 
     /// <summary>Warns about events that begin during the warm-up, unless only periods are judged, which cover them.
@@ -53,7 +55,8 @@ internal static class DefaultWarmup
 
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
         && criteria.Decides.All(metric => RunPeriods.Has(metric) || criteria.RanksByPeriod(metric))
-        && scenario.Expectations.Select(expectation => expectation.Limit).Concat(scenario.Limits.Select(writtenLimit => writtenLimit.Limit))
+        && scenario.Expectations.Select(expectation => expectation.Limit)
+            .Concat(scenario.Limits.Select(writtenLimit => writtenLimit.Limit))
             .All(limit => RunPeriods.Has(limit.Metric.Name) || limit.IsOnSymptoms());
 
     private static IEnumerable<Event> Steps(WrittenPipeline? pipeline) =>

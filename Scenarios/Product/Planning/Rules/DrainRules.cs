@@ -17,7 +17,8 @@ internal static class DrainRules
                 + (plan.Scenario.Arms.Count > 0 ? "" : ", the latter with any 'initial-max-version'"));
         if (hcu.VerifierFlag is not null || hcu.Others?.Verification is not null)
             throw at.Error("in a drain, operators restart the verification nodes; remove their stop from 'strategy'");
-        if (DrainFormat.Boundaries(plan.Scenario.Protocol).DistinctBy(boundary => boundary with { Height = default }).Count() != 1
+        if (DrainFormat.Boundaries(plan.Scenario.Protocol)
+            .DistinctBy(boundary => boundary with { Height = default }).Count() != 1
             || DrainFormat.Standing(plan.Scenario.Protocol).Count() > 1 || plan.Spec.Releases is not [var release]
             || !plan.Spec.Images[release.Image].Meets(drain.Boundary.Version)
             || plan.Spec.Images[0].Meets(drain.Boundary.Version))

@@ -44,7 +44,8 @@ internal static class GovernanceRules
         }
     }
 
-    private static void ValidateForImages(PlannedUpgrade plan, SourcePosition at, VersionBoundary boundary, bool isTakenBack)
+    private static void ValidateForImages(PlannedUpgrade plan, SourcePosition at,
+        VersionBoundary boundary, bool isTakenBack)
     {
         SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
@@ -98,7 +99,8 @@ internal static class GovernanceRules
             + "add an earlier 'freeze-period' action, or add 'specified' to simulate the rejection");
     }
 
-    private static void RejectDisorder(PlannedUpgrade plan, SourcePosition at, SortedList<ulong, SemanticVersion> standing)
+    private static void RejectDisorder(PlannedUpgrade plan, SourcePosition at,
+        SortedList<ulong, SemanticVersion> standing)
     {
         for (int i = 1; i < standing.Count; i++)
         {

@@ -30,7 +30,8 @@ internal static class ImageRules
                 WrittenImageBehaviour entry = image.Behaviours[i];
                 RejectIdleBehaviour(plan, entry, i);
                 if (plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade)
-                    && image.Behaviours.Take(i).FirstOrDefault(behaviour => behaviour.Value.Covers(entry.Value)) is { } earlier)
+                    && image.Behaviours.Take(i)
+                        .FirstOrDefault(behaviour => behaviour.Value.Covers(entry.Value)) is { } earlier)
                     throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
                         + FormattableString.Invariant($"one in line {earlier.Name.At.Line} matches the same blocks; ")
                         + "reorder or remove one");
@@ -227,10 +228,12 @@ internal static class ImageRules
         {
             foreach (int node in who.Members)
             {
-                Image newest = given.Where(entry => entry.At < at && entry.Nodes.Contains(node)).Select(entry => entry.Image)
+                Image newest = given.Where(entry => entry.At < at && entry.Nodes.Contains(node))
+                    .Select(entry => entry.Image)
                     .Concat(upgrade.Releases.Where(release => release.At < at && IsHeld(nodes[node].Role, upgrade))
                         .Select(release => release.Image))
-                    .Select(number => upgrade.Images[number]).Append(upgrade.FirstOf(node)).MaxBy(candidate => candidate.Schema)!;
+                    .Select(number => upgrade.Images[number]).Append(upgrade.FirstOf(node))
+                    .MaxBy(candidate => candidate.Schema)!;
                 if (newest.Schema > upgrade.Images[image].Schema)
                     return [new Note("no way back", $"at {PlannedLength.Format(at)} {nodes[node].Name} gets image "
                         + $"'{upgrade.Images[image].Name}', which cannot start once '{newest.Name}' has migrated the "

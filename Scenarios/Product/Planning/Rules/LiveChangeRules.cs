@@ -94,7 +94,8 @@ internal static class LiveChangeRules
         {
             if (written.Contains(setting)) return ValuesOf(change, setting);
             return all.Where(other => other.At <= change.At + change.Over).SelectMany(other => ValuesOf(other, setting))
-                .Concat(pipeline.OfNodes.Select(switches => switches.Spec).Append(pipeline).Select(spec => (long)atStart(spec)));
+                .Concat(pipeline.OfNodes.Select(switches => switches.Spec).Append(pipeline)
+                    .Select(spec => (long)atStart(spec)));
         }
     }
 

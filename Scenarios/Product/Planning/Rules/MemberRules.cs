@@ -25,9 +25,11 @@ internal static class MemberRules
         foreach ((WrittenPipeline? pipeline, SetPopulation? population) in scenario.Sets
             .Select(set => (set.Pipeline ?? scenario.Pipeline, set.Population)).Distinct())
         {
-            if (pipeline is null || Shortage(pipeline.Spec, population?.Nodes ?? scenario.Nodes) is not var (role, need))
+            if (pipeline is null
+                || Shortage(pipeline.Spec, population?.Nodes ?? scenario.Nodes) is not var (role, need))
                 continue;
-            if (population?.Written.Find(CountKey.For(role).Key) is { } count) throw count.At.Error($"the pipeline {need}");
+            if (population?.Written.Find(CountKey.For(role).Key) is { } count)
+                throw count.At.Error($"the pipeline {need}");
             if (pipeline.At.File == scenario.NodesAt.File)
                 throw pipeline.At.Error($"the pipeline {need}");
             throw scenario.NodesAt.Error($"profile {scenario.Profile} has transactions, so it {need}; add nodes, or "
@@ -177,7 +179,8 @@ internal static class MemberRules
 
     /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
     /// </summary>
-    private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members, ByzantineBehaviour[] silent)
+    private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members,
+        ByzantineBehaviour[] silent)
     {
         bool IsSilent(int node) => silent.Any(behaviour => behaviour.Nodes.Contains(node));
         return members.Select(member => member.Node).Where(IsSilent).DefaultIfEmpty(-1).Select(leader =>

@@ -12,8 +12,8 @@ internal static class NetworkRules
         (Scenario scenario, NetworkSpec network) = (resolved.Scenario, resolved.Scenario.Network);
         if (network.UnmeasuredAmong(resolved.Nodes).ToArray() is not [var (number, other), .. var rest]) return;
         throw scenario.RegionsAt[other].Error(
-            $"the round-trip time between '{network.Regions[number]}' and '{network.Regions[other]}' is missing in both "
-            + $"directions, and {NodeIn(number)} and {NodeIn(other)} are there; add it"
+            $"the round-trip time between '{network.Regions[number]}' and '{network.Regions[other]}' is missing in "
+            + $"both directions, and {NodeIn(number)} and {NodeIn(other)} are there; add it"
             + (rest.Length > 0 ? $" and those of {Words.Count(rest.Length, "more pair")}" : "")
             + ", or place the nodes elsewhere");
 

@@ -104,7 +104,8 @@ internal static class OperatorRules
         foreach (int node in restore.Nodes.Members)
         {
             if (plan.Nodes[node].Role is Role.Consensus or Role.Collection)
-                throw text.Nodes.At.Error($"{plan.Nodes[node].Name} could equivocate after a restore; choose execution, "
+                throw text.Nodes.At.Error(
+                    $"{plan.Nodes[node].Name} could equivocate after a restore; choose execution, "
                     + "verification or access nodes");
         }
     }
@@ -120,7 +121,8 @@ internal static class OperatorRules
                 throw entry.Nodes.At.Error(
                     $"{node.Name} could equivocate with another node's safety data; choose execution or access nodes");
             if (node.Role is Role.Verification)
-                throw entry.Nodes.At.Error($"{node.Name} would verify the other node's chunks instead of its own; choose "
+                throw entry.Nodes.At.Error(
+                    $"{node.Name} would verify the other node's chunks instead of its own; choose "
                     + "execution or access nodes");
             if (node.FirstEpoch > 0 && !plan.HasDrawnMembers)
                 throw entry.Nodes.At.Error(
@@ -156,7 +158,8 @@ internal static class OperatorRules
     /// <summary>Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must
     /// all be present; of other selections, one node suffices.</summary>
     public static string? Absence(
-        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector selector, OperatorAct act, IReadOnlyList<int> chosen)
+        Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector selector,
+        OperatorAct act, IReadOnlyList<int> chosen)
     {
         string? absent = null;
         foreach (int node in chosen)
@@ -232,7 +235,8 @@ internal static class OperatorRules
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: not null }) return [];
         Quantiles load = run.Spec.LoadTimes.MaxBy(Typical)!;
         SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(1UL << 63);
-        if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration) down += Typical(migration);
+        if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration)
+            down += Typical(migration);
         SimTime first = FirstRestart(run.Spec, upgrade);
         if (first == SimTime.Never || first + down + Typical(load) < run.End) return [];
         return [new Note("back after the end",

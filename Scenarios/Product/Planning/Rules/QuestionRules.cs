@@ -33,7 +33,8 @@ internal static class QuestionRules
     /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
     public static void Cases(Scenario scenario)
     {
-        foreach (WrittenSelector selector in (scenario.Grid?.Text.Cases ?? []).Select(layer => layer.Nodes).OfType<WrittenSelector>())
+        foreach (WrittenSelector selector in (scenario.Grid?.Text.Cases ?? []).Select(layer => layer.Nodes)
+            .OfType<WrittenSelector>())
             NodeSelection.NamesOf(selector, scenario);
     }
 
@@ -49,11 +50,13 @@ internal static class QuestionRules
         if (scenario.Arms.Count == 0 || !scenario.ComparesSets || !scenario.MeasuresDowntime)
             throw at.Error($"'chance' weights the '{downtime.Name}' of an 'upgrade-study' with 'recovery: runbook' and "
                 + "without 'rare-cause'; write such a study, or remove 'chance'");
-        foreach (Expectation expected in scenario.Expectations.Where(expectation => expectation.Metric.Equals(downtime.Name, Ordinal)))
+        foreach (Expectation expected in
+            scenario.Expectations.Where(expectation => expectation.Metric.Equals(downtime.Name, Ordinal)))
             throw expected.At.Error($"with a 'chance', '{downtime.Name}' is a sum over several runs, and 'expect' "
                 + "tests single runs; write it under 'limits', or expect 'sealing-lost'");
         foreach (WrittenLimit limit in scenario.Limits.Where(writtenLimit => writtenLimit.Limit.Metric == downtime
-            && writtenLimit.AsSetLimit.In.Count > 0 && scenario.Chances.All.Any(entry => writtenLimit.AsSetLimit.HoldsIn(entry.Condition))))
+            && writtenLimit.AsSetLimit.In.Count > 0
+            && scenario.Chances.All.Any(entry => writtenLimit.AsSetLimit.HoldsIn(entry.Condition))))
             throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
     }
 
@@ -82,7 +85,8 @@ internal static class QuestionRules
     {
         if (scenario.Conditions.Count == 0) return;
         PlannedRun[] runs =
-            [.. scenario.Sets.SelectMany(set => scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true)))];
+            [.. scenario.Sets.SelectMany(
+                set => scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true)))];
         foreach (YamlScalar decides in scenario.Decides)
             RejectUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
     }
@@ -105,8 +109,10 @@ internal static class QuestionRules
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
         IEnumerable<Expectation> expectations = scenario.Origin.Alternatives.Any() ? []
-            : scenario.Expectations.Where(expected => expected.HasConditions || scenario.Condition is VariantComparison.BaseCase);
-        foreach (Expectation expected in expectations.Where(expectation => expectation.AsSetLimit.HoldsIn(scenario.Condition)))
+            : scenario.Expectations.Where(expected => expected.HasConditions
+                || scenario.Condition is VariantComparison.BaseCase);
+        foreach (Expectation expected in
+            expectations.Where(expectation => expectation.AsSetLimit.HoldsIn(scenario.Condition)))
         {
             RejectUnpaired(expected, scenario);
             if (ScenarioMigration.MayExpectAnything(scenario)) continue;
@@ -142,7 +148,8 @@ internal static class QuestionRules
             throw than.At.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
-    private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric, PlannedRun[] runs, string fix = OtherMetric)
+    private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric,
+        PlannedRun[] runs, string fix = OtherMetric)
     {
         Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
         if (lacking.Length == 0 || lacking.Any(need => need is null)) return;

@@ -28,7 +28,8 @@ internal static class SelectorRules
     {
         string nodes = SelectorPhrase.Describe(same[0]);
         return new Note($"repeated {nodes}", FormattableString.Invariant(
-                $"{same.Length} steps each draw their own {nodes} (first in line {same.Min(selector => selector.At.Line)}), ")
+                $"{same.Length} steps each draw their own {nodes} (first in line ")
+                    + FormattableString.Invariant($"{same.Min(selector => selector.At.Line)}), ")
             + "so they may get different nodes; add 'group: NAME' to each selector, with one name for the same nodes");
     }
 }

@@ -82,7 +82,8 @@ internal static class StrategyRules
         ulong enough = requested.Within;
         while (Heard(members, enough) < needed) enough *= 2;
         yield return new Note("too few turns",
-            FormattableString.Invariant($"within {requested.Within} views only about {Heard(members, requested.Within)} of ")
+            FormattableString.Invariant(
+                $"within {requested.Within} views only about {Heard(members, requested.Within)} of ")
             + FormattableString.Invariant($"{members} consensus nodes propose a block, but {needed} must signal ")
             + "readiness, so the version will rarely activate; write for instance "
             + FormattableString.Invariant($"'within: {enough}'"));

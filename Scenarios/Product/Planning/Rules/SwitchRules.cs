@@ -21,11 +21,13 @@ internal static class SwitchRules
         var resolved = ResolvedScenario.OfAnySeed(scenario);
         IReadOnlyList<NodeSpec> nodes = resolved.Nodes;
         NodeSelection candidates = new(nodes, scenario.Network.Regions, random: null) { Groups = resolved.Groups };
-        bool Includes(NodeSet knownNodes, Role role) => knownNodes.Members.ToArray().Any(node => nodes[node].Role == role);
+        bool Includes(NodeSet knownNodes, Role role) =>
+            knownNodes.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
                from yamlEntry in entry.Switches.Entries
                where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
-               select Idle(yamlEntry, "node-switches", $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
+               select Idle(yamlEntry, "node-switches",
+                   $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
     }
 
     private static IEnumerable<Note> OfImages(PlannedRun run, Scenario scenario)

@@ -7,15 +7,16 @@ namespace FlowSim.Scenarios.Planning;
 internal static class WaitRules
 {
     /// <summary>The wait of an upgrade that compression divides without a floor; null for none.</summary>
-    public static (SourcePosition At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) => upgrade switch
-    {
-        { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
-        { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
-            (at, "the time offline", "an 'over' and a 'for' of under an hour"),
-        { Strategy.Spork.Preparation.Nanoseconds: > 0 } when !OldPlanning.PreparesSporksInRealTime =>
-            (upgrade.WrittenStrategy.At, "the spork's preparation", "an 'over' of under an hour"),
-        _ => null,
-    };
+    public static (SourcePosition At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) =>
+        upgrade switch
+        {
+            { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
+            { WrittenOperator.Restarts: { Plan.Lasting: not null, At: var at } } =>
+                (at, "the time offline", "an 'over' and a 'for' of under an hour"),
+            { Strategy.Spork.Preparation.Nanoseconds: > 0 } when !OldPlanning.PreparesSporksInRealTime =>
+                (upgrade.WrittenStrategy.At, "the spork's preparation", "an 'over' of under an hour"),
+            _ => null,
+        };
 
     /// <summary>The edits without which <see cref="Compressed"/> would reject a study, as instructions.</summary>
     public static IEnumerable<string> EditsToCompress(WrittenScenario text, IEnumerable<StudyVariant> variants)

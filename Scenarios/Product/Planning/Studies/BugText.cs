@@ -19,7 +19,8 @@ internal static class BugText
     public static string Describe(StudyVariant[] faulty)
     {
         if (HasEveryCombination(BugsOf(faulty))) return Merged(faulty);
-        IEnumerable<string> bySet = faulty.GroupBy(variant => StudyArms.SetOf(variant.Set)).Select(same => Merged([.. same]));
+        IEnumerable<string> bySet = faulty.GroupBy(variant => StudyArms.SetOf(variant.Set))
+            .Select(same => Merged([.. same]));
         return string.Join(", or ", bySet.Distinct());
     }
 
@@ -36,7 +37,8 @@ internal static class BugText
     public static string Conditions(params StudyVariant[] faulty)
     {
         StudyBug[] bugs = BugsOf(faulty);
-        string heights = Alternatives.Format(bugs.Select(bug => bug.From?.Height ?? 0), height => Invariant($"{height}"));
+        string heights = Alternatives.Format(bugs.Select(bug => bug.From?.Height ?? 0),
+            height => Invariant($"{height}"));
         string images = Alternatives.Format(bugs.Select(bug => bug.IsInBoth ? "both images" : "the new image"));
         string[] verifiers = [.. faulty.Zip(bugs, (variant, bug) => bug.Conditions.Verifiers(Reached(variant, bug)))
             .Distinct()];

@@ -190,5 +190,6 @@ internal sealed class ExpectedStarts
     private SimDuration Pause(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
         new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
-    private sealed record Member(int Node, ulong Key, bool Joins, (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
+    private sealed record Member(int Node, ulong Key, bool Joins,
+        (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
 }

@@ -40,7 +40,8 @@ internal sealed class OneByOneWaves
         long? limit = rollout.Late is null ? null : role.LimitFor(Sizes.Max());
         // Beside a limit, only a gate lets the soak time wait for a node. Without one, each wave takes its allowance.
         bool isTimed = limit is not null && role.WaitsForCatchUp && rollout.Gate is null && Sizes.Count > 1;
-        return new PlannedRollout("new", mapping, from, SimDuration.Zero, limit, rollout.Never, isTimed ? role.Turn : null)
+        return new PlannedRollout("new", mapping, from, SimDuration.Zero, limit,
+            rollout.Never, isTimed ? role.Turn : null)
         {
             Waves = [.. Sizes.Select(size => new Wave.Canaries(size, rollout.Soak))],
             Gate = role.Gate,

@@ -96,11 +96,12 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
                 Yaml.Mapping((key, Overrides.Study(scaled, set))))))],
         };
 
-        YamlMapping Put(YamlMapping mapping, YamlMapping before, YamlMapping now) => parts.Aggregate(mapping, (keys, part) =>
-            Times(part.QuantityIn(before), factor) is { } value
-                && FlowText.Format(value) != FlowText.Format(part.ValueIn(now)!)
-                ? part.Put(keys, Yaml.At(text.Study!.At, value))
-                : keys);
+        YamlMapping Put(YamlMapping mapping, YamlMapping before, YamlMapping now) =>
+            parts.Aggregate(mapping, (keys, part) =>
+                Times(part.QuantityIn(before), factor) is { } value
+                    && FlowText.Format(value) != FlowText.Format(part.ValueIn(now)!)
+                    ? part.Put(keys, Yaml.At(text.Study!.At, value))
+                    : keys);
     }
 
     private YamlNode? Times(YamlNode? value, double factor) => value is null or YamlScalar { Text: Field.None } ? null

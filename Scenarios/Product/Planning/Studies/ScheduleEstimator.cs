@@ -37,7 +37,8 @@ internal sealed class ScheduleEstimator
         (set, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
         isUnsafe = starts.ByOrdering(IsUnsafe);
         Upgrades.UpgradeSpec upgrade = run.Spec.Upgrade!;
-        double affected = upgrade.Images[1].Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion) / 1e9;
+        double affected =
+            upgrade.Images[1].Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
         double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
             / starts.Activation.TotalSeconds;
@@ -133,7 +134,8 @@ internal sealed class ScheduleEstimator
         foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
             if (isUnsafe(start)) exposed.Add(start);
 
-        exposed.Sort((start, other) => (start.Node, start.At, start.Kind).CompareTo((other.Node, other.At, other.Kind)));
+        exposed.Sort(
+            (start, other) => (start.Node, start.At, start.Kind).CompareTo((other.Node, other.At, other.Kind)));
         (double total, double correct, int node) = (0, 1, -1);
         foreach (ExpectedStart start in exposed)
         {

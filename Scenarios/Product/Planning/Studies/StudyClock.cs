@@ -65,12 +65,13 @@ internal sealed class StudyClock
             throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{timed}'");
         bool isLong = variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
-        foreach (StudyVariant variant in variants) StudyProcedures.ValidateCompression(variant.Study, written?.Factor, isLong);
+        foreach (StudyVariant variant in variants)
+            StudyProcedures.ValidateCompression(variant.Study, written?.Factor, isLong);
         CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
             .Select(entry => CompressionLimit.Of(entry.Factor, entry.Subject, entry.Predicate))];
         CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
-        if (written is var (factor, position) && ofBugs.MinBy(compressionLimit => compressionLimit.Factor) is { } strictest
-            && factor > strictest.Factor)
+        if (written is var (factor, position)
+            && ofBugs.MinBy(compressionLimit => compressionLimit.Factor) is { } strictest && factor > strictest.Factor)
             throw position.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
                 + SmallerFactor(limits.Min(compressionLimit => compressionLimit.Factor)));
         if (timed is not null)
@@ -122,7 +123,8 @@ internal sealed class StudyClock
     /// times.</summary>
     public string Downtimes(StudyVariant variant)
     {
-        if (variants.Any(studyVariant => studyVariant.Study.Runbook is not null)) return "Downtimes and recoveries are not compressed.";
+        if (variants.Any(studyVariant => studyVariant.Study.Runbook is not null))
+            return "Downtimes and recoveries are not compressed.";
         if (variants.Any(studyVariant => studyVariant.Study.IsRealAroundHeight))
             return "Downtimes and the verifiers' restarts around the height are not compressed.";
         OperatorSpec simulated = OperatorsOf(Compressed(variant));
@@ -193,7 +195,8 @@ internal sealed class StudyClock
         {
             SimDuration floor = InputList.FindByName(key)!.Field.CompressedDownTo!.Value;
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
-            return delay is not null && Median(delay) > floor ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);
+            return delay is not null && Median(delay) > floor
+                ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);
         }
     }
 
@@ -281,7 +284,8 @@ internal sealed class StudyClock
         CompressionLimit[] binding = [.. limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))];
         int wanted = blocks.Append(enough).Min(block => block.Factor);
         long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
-        if (written is null && binding.Where(candidate => candidate.Factor < needed).MinBy(candidate => candidate.Factor) is { } strictest)
+        if (written is null && binding.Where(candidate => candidate.Factor < needed)
+            .MinBy(candidate => candidate.Factor) is { } strictest)
         {
             IEnumerable<string> remedies =
                 CompressionLimit.Remedies([.. binding.Where(candidate => candidate.Factor < wanted)], wanted)
@@ -296,7 +300,8 @@ internal sealed class StudyClock
         CompressionLimit compressionLimit = binding.Append(enough).MinBy(candidate => candidate.Factor)!;
         CompressionLimit usual = limits.MinBy(candidate => candidate.Factor)!;
         bool keepsRollout = isIncidental
-            && limits.Any(candidate => candidate.LimitsRollout && candidate.Factor < (written?.Factor ?? compressionLimit.Factor));
+            && limits.Any(candidate => candidate.LimitsRollout
+                && candidate.Factor < (written?.Factor ?? compressionLimit.Factor));
         return (keepsRollout || !HasRealDurations ? compressionLimit : usual, keepsRollout);
     }
 
@@ -304,10 +309,12 @@ internal sealed class StudyClock
     private (CompressionLimit, bool)? WithOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit compressionLimit = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout)).MinBy(candidate => candidate.Factor)
+        CompressionLimit compressionLimit = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))
+            .MinBy(candidate => candidate.Factor)
             ?? limits[0];
         int usual = limits.Min(candidate => candidate.Factor);
-        if (!BackupAges.AreHeldOnlyAt(compressionLimit.Factor, HasRealDurations ? usual : 1, variants, rollout)) return null;
+        if (!BackupAges.AreHeldOnlyAt(compressionLimit.Factor, HasRealDurations ? usual : 1, variants, rollout))
+            return null;
         return (compressionLimit, isIncidental && usual < (written?.Factor ?? compressionLimit.Factor));
     }
 
@@ -327,7 +334,8 @@ internal sealed class StudyClock
     {
         if (written is not null || KeepsRollout || Simulated(rollout) <= ShortestReal.Times(2)) return null;
         (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(variant => variant.Overrides.Count == 0)
-            .Select(variant => (variant.Set.Name, Limits(variant).MinBy(compressionLimit => compressionLimit.Factor)!)).OrderBy(entry => entry.Item2.Factor)];
+            .Select(variant => (variant.Set.Name, Limits(variant).MinBy(compressionLimit => compressionLimit.Factor)!))
+            .OrderBy(entry => entry.Item2.Factor)];
         ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
         if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
         return $"each run simulates over {StudyText.Span(StudySchedule.Seconds(Simulated(rollout)))}, which is slow: "
@@ -359,7 +367,8 @@ internal sealed class StudyClock
     /// <summary>The advice on a factor that is too large. A long time offline may be refused without one.</summary>
     private string SmallerFactor(int max)
     {
-        bool hasWait = variants.Any(variant => variant.Study.Rollout.Late is not null || variant.Study.Restarts?.For is not null);
+        bool hasWait =
+            variants.Any(variant => variant.Study.Rollout.Late is not null || variant.Study.Restarts?.For is not null);
         if (hasWait && editsToCompress.Any()) return "write 'time-compression: 1'";
         return Invariant($"write at most {max}")
             + (StudyOutages.Longest(variants) < ShortestReal ? ", or remove 'time-compression'" : "");

@@ -53,7 +53,8 @@ internal static class StudyDefaults
                where studyDefault.IsWaiting && !IsWritten(text, studyDefault.StudyPath ?? studyDefault.Path)
                let planned = Texts(layers.SelectMany(layer => KeyPath.Values(layer, studyDefault.Path)))
                where planned.Length > 0
-               let usual = Texts(KeyPath.Values(profile.Model, studyDefault.Path)).FirstOrDefault(studyDefault.Otherwise)
+               let usual = Texts(KeyPath.Values(profile.Model, studyDefault.Path))
+                   .FirstOrDefault(studyDefault.Otherwise)
                // Time compression scales a study's own keys in the expansion.
                let values = studyDefault.StudyPath is null ? planned.Except([usual]) : [studyDefault.InStudy]
                where values.Any()
@@ -69,7 +70,8 @@ internal static class StudyDefaults
 
     /// <summary>The key, with its section if it means little without.</summary>
     private static string NameOf(StudyDefault studyDefault) =>
-        studyDefault.Path.Split('.') is [.., var section, "views"] ? $"{section}.views" : studyDefault.Path.Split('.')[^1];
+        studyDefault.Path.Split('.') is [.., var section, "views"]
+            ? $"{section}.views" : studyDefault.Path.Split('.')[^1];
 
     private static string[] Texts(IEnumerable<YamlNode> values) => [.. values.Select(FlowText.Inner).Distinct()];
 

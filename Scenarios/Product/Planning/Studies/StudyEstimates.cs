@@ -31,7 +31,8 @@ internal sealed class StudyEstimates
     /// <summary>The divergence estimate of each study arm that supports one, up to <c>MostArms</c> arms.</summary>
     public IReadOnlyList<ScheduleEstimate> All { get; }
 
-    public static StudyEstimates Of(Scenario scenario) => Known.GetValue(scenario, candidate => new StudyEstimates(candidate));
+    public static StudyEstimates Of(Scenario scenario) =>
+        Known.GetValue(scenario, candidate => new StudyEstimates(candidate));
 
     /// <summary>States the estimate for each of these sets in which a node can diverge.</summary>
     public IEnumerable<string> Lines(IEnumerable<string> sets) => All
@@ -39,7 +40,8 @@ internal sealed class StudyEstimates
         .Select(estimate => EstimateText.Line(estimate, scenario.Arms[ArmOf(estimate.Set)].Label));
 
     /// <summary>All divergence estimates; the first few include their sensitivity to the study's inputs.</summary>
-    public IReadOnlyList<ScheduleEstimate> Ranked() => [.. All.Select((estimate, i) => i < MaxRanked ? Ranked(estimate) : estimate)];
+    public IReadOnlyList<ScheduleEstimate> Ranked() =>
+        [.. All.Select((estimate, i) => i < MaxRanked ? Ranked(estimate) : estimate)];
 
     /// <summary>
     /// All divergence estimates. Only one includes its sensitivity to the study's inputs: that of the first parameter
@@ -47,7 +49,8 @@ internal sealed class StudyEstimates
     /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {
-        ScheduleEstimate? first = All.FirstOrDefault(estimate => estimate.Causes.Count > 0 && sets.Contains(estimate.Set));
+        ScheduleEstimate? first =
+            All.FirstOrDefault(estimate => estimate.Causes.Count > 0 && sets.Contains(estimate.Set));
         return [.. All.Select(estimate => ReferenceEquals(estimate, first) ? Ranked(estimate) : estimate)];
     }
 
@@ -81,7 +84,8 @@ internal sealed class StudyEstimates
                 Scenario varied = other.IsInput
                     ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
                     : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, other.Name.Text)));
-                if (varied.Variant is not null && varied.Cancelled.Any(cancelled => ArmOf(cancelled.Set) == arm)) return null;
+                if (varied.Variant is not null && varied.Cancelled.Any(cancelled => ArmOf(cancelled.Set) == arm))
+                    return null;
                 return ScheduleEstimator.Estimate(varied, arm, estimate.Schedules) is { Share: var share }
                     ? new InputLevel(other.Name.Text, other.Phrase, share)
                     : null;

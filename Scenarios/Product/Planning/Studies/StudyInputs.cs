@@ -36,7 +36,8 @@ internal sealed class StudyInputs
         List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, [])[..text.Sets.Count];
         StudyVariant variant = sets.First(studyVariant => set is null || ReferenceEquals(studyVariant.Set, set));
         return [.. new StudyInputs(text, set is null ? text.Study : variant.Study, variant).All(set is null ? sets : [])
-            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text), assumption => assumption.Name.Text)];
+            .ExceptBy(new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text),
+                assumption => assumption.Name.Text)];
     }
 
     /// <summary>Returns the scenario with one input changed.</summary>
@@ -48,7 +49,8 @@ internal sealed class StudyInputs
         if (set is not null && input.Study is not null)
         {
             WrittenSet changed = set.With(Overrides.Merged(set.Sections, input.Keys));
-            return text with { Sets = [.. text.Sets.Select(writtenSet => ReferenceEquals(writtenSet, set) ? changed : writtenSet)] };
+            return text with
+            { Sets = [.. text.Sets.Select(writtenSet => ReferenceEquals(writtenSet, set) ? changed : writtenSet)] };
         }
 
         return text with { Source = Over(text.Source!, input.Keys), Model = Over(text.Model, input.Model) };
@@ -70,7 +72,8 @@ internal sealed class StudyInputs
             .OrderBy(path => path.Field.Range!.Order))
         {
             SensitivityRange range = input.Field.Range!;
-            if (text.Assumed.SelectMany(assumption => assumption.Instead).Any(other => input.WrittenIn(other.Keys) is not null))
+            if (text.Assumed.SelectMany(assumption => assumption.Instead)
+                .Any(other => input.WrittenIn(other.Keys) is not null))
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
             Assumption common = Varied(range.Name, range.Label, input.Path, levels ?? []);
@@ -155,7 +158,8 @@ internal sealed class StudyInputs
             yield return Range(StudyClock.Milliseconds(youngest.Times(max.Nanoseconds, oldest.Nanoseconds)), max);
 
         static Level Range(SimDuration from, SimDuration to) => from == to ? Time(to) : new Level(
-            $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}", $"{StudyText.Format(from)}..{StudyText.Format(to)}");
+            $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}",
+            $"{StudyText.Format(from)}..{StudyText.Format(to)}");
     }
 
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>

@@ -209,8 +209,8 @@ internal sealed class StudyNetwork
         string costs = ModelFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
-                profile.Model.Find(costs), .. profile.Calibrations.Select(calibration => calibration.Layer), text.Model.Find(costs),
-                condition?.Model.Find(costs), set.Processing,
+                profile.Model.Find(costs), .. profile.Calibrations.Select(calibration => calibration.Layer),
+                text.Model.Find(costs), condition?.Model.Find(costs), set.Processing,
             ]);
         WrittenPipeline written = PipelineOf(set, condition);
         IEnumerable<PipelineSpec> specs = written.NodeSwitches.Select(entry => entry.Switches)

@@ -24,7 +24,8 @@ internal static class StudyNotes
             PlanCaveats.Once(cause, variants, study => study.Variant.Set.Name, notes);
         return
         [
-            .. CaveatsOf("short-window", study => study.Period.ShortWindow is { } text ? [new Note("window", text)] : []),
+            .. CaveatsOf("short-window", study => study.Period.ShortWindow is { } text
+                ? [new Note("window", text)] : []),
             .. CaveatsOf("few-affected-chunks", FewAffectedChunks), .. CaveatsOf("never-ready", NeverReady),
             .. CaveatsOf("time-offline", StudyOutages.Notes),
         ];
@@ -49,7 +50,8 @@ internal static class StudyNotes
             (study.DivergenceWindow!.From, study.DivergenceWindow.Until, study.Compression?.Factor);
     }
 
-    private static IEnumerable<string> Once(IReadOnlyList<UncompressedStudy> all, Func<UncompressedStudy, IEnumerable<Note>> notes) =>
+    private static IEnumerable<string> Once(IReadOnlyList<UncompressedStudy> all,
+        Func<UncompressedStudy, IEnumerable<Note>> notes) =>
         PlanNotes.Once(all, study => study.Variant.Set.Name, notes);
 
     /// <summary>Warns about safeguards that change the runs, but cannot protect them in any set.</summary>
@@ -58,7 +60,8 @@ internal static class StudyNotes
         bool IsWeak(Func<WrittenStudy, bool> has, Func<WrittenStudy, bool> works) =>
             studies.Any(has) && !studies.Where(has).Any(works);
         if (IsWeak(study => study.Rollout.Canary is not null,
-            study => !study.Strategies.Contains(StrategySetup.Hcu) || study.Strategies.Any(setup => setup.RollsOutExecution)))
+            study => !study.Strategies.Contains(StrategySetup.Hcu)
+                || study.Strategies.Any(setup => setup.RollsOutExecution)))
             yield return "under hcu, execution and verification nodes change their image only at the height, so no "
                 + "'canary' executes the new rules, and none can prevent a divergence";
         if (IsWeak(study => study.Rollout.Soak > SimDuration.Zero, study => study.HasWaves))

@@ -102,7 +102,8 @@ internal static class StudyOutages
         static bool HasOutage(StudyVariant variant) => variant.Study.Restarts is { IsOrdinary: false };
         if (all.Text(variant => HasOutage(variant) ? Whom(variant.Study.Restarts!) : null) is not { } whom) return null;
         PerSet<StudyVariant> sets = all.Where(HasOutage);
-        string what = sets.Time(variant => variant.Study.Restarts!.For) is { } time ? $"An outage of {time}" : "A restart";
+        string what = sets.Time(variant => variant.Study.Restarts!.For) is { } time
+            ? $"An outage of {time}" : "A restart";
         return $"{what} takes {whom} offline {sets.Text(variant => When(variant.Study.Restarts!))}.";
     }
 

@@ -40,8 +40,8 @@ internal static class StudyProcedures
     private static IEnumerable<string> Assumptions(StudyVariant variant)
     {
         if (variant.Study.OwnAtHeight is { } procedure)
-            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.Time)} from the "
-                + "height to upgrade the execution and verification nodes.";
+            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.Time)} "
+                + $"from the " + "height to upgrade the execution and verification nodes.";
         if (variant.Study.OwnWaves is { } waves)
             yield return $"The procedure '{waves.Code.Name}' replaces the waves, with their canaries and offline "
                 + $"limit, and has {StudyText.Interval(waves.Within ?? variant.Waves.Length)}.";

@@ -34,7 +34,7 @@ internal static class StudyRules
                 + StudyText.Format(SimDuration.Max(target, min)));
         if (!CanHold(cruise, target))
             throw (target < ShortestView ? epoch : at).Error($"{Why}, and views cannot meet a target of "
-                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(min)} and at "
-                + $"most 'cruise-ctl-max-view-duration', which is {StudyText.Format(cruise.MaxViewDuration)}");
+                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(min)} "
+                + $"and at most 'cruise-ctl-max-view-duration', which is {StudyText.Format(cruise.MaxViewDuration)}");
     }
 }

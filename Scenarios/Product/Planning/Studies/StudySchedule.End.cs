@@ -10,10 +10,12 @@ internal sealed partial class StudySchedule
 
     /// <summary>How long runs wait for the last restarted or restored node to load its state and catch up.</summary>
     public SimDuration Reloading => Seconds(variants.Max(variant =>
-        variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState)).Times(5, 4));
+        variant.Network.LoadRestored - (LoadsAtRandom(variant) ? SimDuration.Zero : variant.Network.LoadState))
+            .Times(5, 4));
 
     /// <summary>Whether a random restart makes a node load its state for longer than runs follow a window.</summary>
-    public bool HasLongRestarts => variants.Any(variant => LoadsAtRandom(variant) && variant.Study.RestartsEvery is not null);
+    public bool HasLongRestarts =>
+        variants.Any(variant => LoadsAtRandom(variant) && variant.Study.RestartsEvery is not null);
 
     /// <summary>Until when runs wait for nodes that went offline before a time.</summary>
     /// <remarks>A single outage ends at the activation, so its node mostly returns while the window is open.</remarks>

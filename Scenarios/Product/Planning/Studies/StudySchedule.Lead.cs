@@ -19,8 +19,10 @@ internal sealed partial class StudySchedule
     {
         SimDuration dkg = TimeOf(3 * dkgPhaseViews);
         // How long before the rollout's end a node that computes results may first have the new image.
-        SimDuration early = SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
-        if (OldPlanning.CutsBackups || variants.Any(variant => variant.Study.Strategies.Any(strategySetup => strategySetup.RollsOutExecution)))
+        SimDuration early =
+            SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
+        if (OldPlanning.CutsBackups
+            || variants.Any(variant => variant.Study.Strategies.Any(strategySetup => strategySetup.RollsOutExecution)))
             early = SimDuration.Max(early, LongestRollout);
         SimDuration history =
             Seconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead) + early - LongestRollout));
@@ -45,7 +47,8 @@ internal sealed partial class StudySchedule
     private Lead ProportionalLead(SimDuration rollout)
     {
         SimDuration history = BackupLead + SimDuration.Max(
-            SimDuration.Zero, SimDuration.Max(variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
+            SimDuration.Zero,
+            SimDuration.Max(variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
                 clock.Real(Reach)) - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
         if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
@@ -92,7 +95,8 @@ internal sealed partial class StudySchedule
     /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
     private (SimDuration Time, SourcePosition At)? WrittenJoinLead()
     {
-        WrittenStudy[] joined = [.. variants.Where(variant => variant.Network.Joiners.Count > 0).Select(variant => variant.Real.Study)];
+        WrittenStudy[] joined =
+            [.. variants.Where(variant => variant.Network.Joiners.Count > 0).Select(variant => variant.Real.Study)];
         if (joined.Select(study => study.Joiners!.Before).LastOrDefault(entry => entry is not null) is not { } before)
             return null;
         if (joined.Any(study => study.Joiners!.Before?.Time != before.Time))

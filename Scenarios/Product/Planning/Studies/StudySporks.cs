@@ -48,7 +48,8 @@ internal static class StudySporks
 
     public static IEnumerable<AssumptionRow> Assumptions(PerSet<StudyVariant> all)
     {
-        if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time) yield break;
+        if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time)
+            yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
             .Wording($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
         yield return "Every node starts the new software from the spork's root, and clients keep sending.";

@@ -151,7 +151,8 @@ internal sealed class StudyWaves
     public void RejectShortOver()
     {
         if (bottleneck is not { } slowest || rollout.Over is not var (over, at) || over >= MinOver) return;
-        throw at.Error($"{StudyText.Format(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
+        throw at.Error(
+            $"{StudyText.Format(over)} is too short for {Words.Count(rollout.Due.Count, "wave")}: the largest "
             + $"wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
             + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Format(slowest.Turn)}"
             + (slowest.Comparison > SimDuration.Zero
@@ -175,7 +176,8 @@ internal sealed class StudyWaves
 
     private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)
     {
-        if (writtenProcedure is not null && strategy.RollsOutExecution) return [RolloutOf(writtenProcedure, strategy, from)];
+        if (writtenProcedure is not null && strategy.RollsOutExecution)
+            return [RolloutOf(writtenProcedure, strategy, from)];
         Role[] inWaves = [.. rollout.RolesInWaves(strategy)];
         if (OneByOne is null) return inWaves.Select(role => RolloutOf(roles[role], from, Slot, rollout.Soak));
         return inWaves.Intersect(Alongside).Select(role => RolloutOf(roles[role], from, Slot, SimDuration.Zero))

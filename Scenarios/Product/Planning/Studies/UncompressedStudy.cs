@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="Simulated">The schedule of the study's runs.</param>
 /// <param name="Clock">Converts between simulated and real time.</param>
 /// <param name="Period">The divergence window and run duration.</param>
-internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Simulated, StudyClock Clock, StudyPeriod Period)
+internal sealed record UncompressedStudy(StudyVariant Variant, StudySchedule Simulated,
+    StudyClock Clock, StudyPeriod Period)
 {
     public WrittenStudy Study => Variant.Real.Study;
 

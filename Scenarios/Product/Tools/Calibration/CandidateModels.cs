@@ -74,7 +74,8 @@ internal sealed class CandidateModels(
         ScenarioFile file = Written(options.File, sections, (Assumed, [(Set, Values(-1, 0))]), (Varied, variants));
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
         string VariantOf(int assumption, int choice) => ScenarioVariants.NameOf(assumed.Index()
-            .Select(entry => (entry.Item, Candidate: entry.Index == assumption ? choice : held.ElementAtOrDefault(entry.Index)))
+            .Select(entry =>
+                (entry.Item, Candidate: entry.Index == assumption ? choice : held.ElementAtOrDefault(entry.Index)))
             .Where(entry => entry.Candidate > 0)
             .Select(entry => (entry.Item.Name.Text, entry.Item.Instead[entry.Candidate - 1].Name.Text)));
         string NameOf(string scenario, int assumption, int choice) =>
@@ -93,8 +94,10 @@ internal sealed class CandidateModels(
                     Name = choice == 0 ? Candidate.Assumed : assumption.Instead[choice - 1].Name.Text,
                 })],
                 held.ElementAtOrDefault(i), CostOf(assumption, sections))),
-            .. unknown.Where(_ => needsRuns).Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
-                [.. parameter.Levels.Select((_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
+            .. unknown.Where(_ => needsRuns)
+                .Select((parameter, i) => new UncertainAssumption(parameter.Key, "it was not given",
+                [.. parameter.Levels.Select(
+                    (_, level) => made[(level == HeldOf(i) ? center : varied, SetOf(i, level))])],
                 HeldOf(i), null) { Parameter = parameter }),
         ], code);
     }

@@ -91,7 +91,8 @@ internal sealed class Dashboard
         bool isCluster = series["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
             || (series["chain"].Length == 0 && series.Name is not MetricSamples.Height
                 && RoleOf(series).Equals("collection", StringComparison.OrdinalIgnoreCase));
-        if (isCluster) use.Ignore(IgnoredAs.OtherChain, series.Name, $"{series}: a collection cluster, not the main chain");
+        if (isCluster)
+            use.Ignore(IgnoredAs.OtherChain, series.Name, $"{series}: a collection cluster, not the main chain");
         return !isCluster;
     }
 
@@ -99,7 +100,8 @@ internal sealed class Dashboard
     /// The node role named at the start of a series' role, instance, pod or job label; empty if there is none.
     /// </summary>
     private static string RoleOf(MetricSeries series) => ((string[])["role", "instance", "pod", "job"])
-        .Select(label => RoleName.Match(series[label]).Groups["role"].Value).FirstOrDefault(role => role.Length > 0, "");
+        .Select(label => RoleName.Match(series[label]).Groups["role"].Value)
+        .FirstOrDefault(role => role.Length > 0, "");
 
     private bool HasTimes(MetricSeries series)
     {
@@ -117,7 +119,8 @@ internal sealed class Dashboard
             // In FlowSim's own export the network label names the seed, so different values do not mean different
             // networks.
             string[] names = [.. all.Where(metricSeries => label is "chain" || metricSeries["job"] is not "flowsim")
-                .Select(metricSeries => metricSeries[label]).Where(name => name.Length > 0).Distinct(StringComparer.OrdinalIgnoreCase)];
+                .Select(metricSeries => metricSeries[label]).Where(name => name.Length > 0)
+                .Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
                 throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
                     + $"select one in the query, as in {{{label}=\"{names[0]}\"}}");
@@ -131,7 +134,8 @@ internal sealed class Dashboard
         foreach (MetricSeries metricSeries in all)
         {
             if (RunOf(metricSeries) == RunOf(all[0])) yield return metricSeries;
-            else use.Ignore(IgnoredAs.OtherChain, RunOf(metricSeries), $"{metricSeries} in {RunOf(metricSeries)}: only {RunOf(all[0])} is used");
+            else use.Ignore(IgnoredAs.OtherChain, RunOf(metricSeries),
+                $"{metricSeries} in {RunOf(metricSeries)}: only {RunOf(all[0])} is used");
         }
     }
 

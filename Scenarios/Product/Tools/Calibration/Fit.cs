@@ -97,13 +97,15 @@ internal sealed class Fit
     public void Withdraw()
     {
         IsWithdrawn = true;
-        Findings = [.. Findings.Select(indication => indication with { Against = [.. indication.Against.Select(_ => 0.0)], Range = null })];
+        Findings = [.. Findings.Select(
+            indication => indication with { Against = [.. indication.Against.Select(_ => 0.0)], Range = null })];
     }
 
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds) => new(
         observations.SelectMany((observation, i) => covariances[i].Scaled(
-            [.. observation.Measured.Zip(observation.Predict(model), (value, other) => value - other)])).Sum(gap => gap * gap),
+            [.. observation.Measured.Zip(observation.Predict(model), (value, other) => value - other)]))
+                .Sum(gap => gap * gap),
         data.Length, viewSeconds,
         model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds));
 
@@ -175,7 +177,8 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// <summary>The candidate models that the data reject.</summary>
     public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
 
-    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
+    public AssumptionVerdict Verdict => Against[0] > 1 ? AssumptionVerdict.Contradicted : Left.Count == 1
+        ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
 
     /// <summary>
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,

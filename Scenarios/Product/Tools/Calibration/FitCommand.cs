@@ -117,7 +117,8 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
     {
         if (fit is not { Parameters.Count: > 0, IsStrange: false }) return [parameters.Plausible];
         double[] estimates = [.. fit.Parameters.Select(indication => Math.Round(
-            indication.Assumption.Parameter!.Levels.Zip(indication.Weights, (level, weight) => level * weight).Sum(), 2))];
+            indication.Assumption.Parameter!.Levels.Zip(indication.Weights, (level, weight) => level * weight).Sum(),
+            2))];
         double[] cautious = [.. fit.Parameters.Select((indication, i) =>
             indication.Verdict == AssumptionVerdict.Contradicted ? estimates[i] : parameters.Plausible[i])];
         return cautious.SequenceEqual(estimates) ? [cautious] : [cautious, estimates];

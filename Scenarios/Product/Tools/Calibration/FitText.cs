@@ -9,8 +9,8 @@ internal static class FitText
 {
     private static readonly (AssumptionVerdict Saying, string Heading)[] Headings =
     [
-        (AssumptionVerdict.Contradicted, "Contradicted assumptions"), (AssumptionVerdict.Settled, "Confirmed assumptions"),
-        (AssumptionVerdict.Open, "Open assumptions"),
+        (AssumptionVerdict.Contradicted, "Contradicted assumptions"),
+        (AssumptionVerdict.Settled, "Confirmed assumptions"), (AssumptionVerdict.Open, "Open assumptions"),
     ];
 
     /// <summary>The opening lines: view time, node count and lost views, all known without simulation.</summary>
@@ -83,7 +83,8 @@ internal static class FitText
                     Table =
                     [
                         ["Statistic", "measured", "simulated"],
-                        .. fit.Figures.Select(figure => (string[])[figure.Name, Text(figure.Measured), Text(figure.Simulated)]),
+                        .. fit.Figures.Select(
+                            figure => (string[])[figure.Name, Text(figure.Measured), Text(figure.Simulated)]),
                     ],
                 },
             ],
@@ -130,7 +131,8 @@ internal static class FitText
 
     private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
         fit is null or { IsStrange: true } ? []
-        : Headings.Select(entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Saying).ToArray()));
+        : Headings.Select(
+            entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Saying).ToArray()));
 
     private static IEnumerable<string> Between(Indication finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);

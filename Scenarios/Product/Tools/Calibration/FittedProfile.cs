@@ -107,7 +107,8 @@ internal sealed class FittedProfile(YamlMapping from, string path, string source
     /// </summary>
     private YamlMapping? StillOpen(YamlMapping assumption)
     {
-        Indication? finding = Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
+        Indication? finding =
+            Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
         if (finding is null) return assumption;
         YamlNode[] left = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
             i + 1 != finding.InProfile && finding.Against[i + 1] <= 1)];

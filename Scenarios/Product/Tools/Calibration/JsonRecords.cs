@@ -107,7 +107,8 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         }
         else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
             AddHeader(frame, height, time);
-        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(frame.Key) && frame["seconds"] is { } whole)
+        else if (outer is not null && Fields[(int)HeaderField.Time].Contains(frame.Key)
+            && frame["seconds"] is { } whole)
         {
             double seconds = Moment.Seconds(whole) + (frame["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
             outer.Values[frame.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };

@@ -43,8 +43,10 @@ internal sealed class MeasuredData
             }
 
             if (headers.Current is [var first, ..] all)
-                Use.Use($"{name}: {all.Count:N0} headers, heights {all.Min(header => header.Height)} to {all.Max(header =>
-                    header.Height)}{(first is { View: null } or { Proposer: null } ? "" : ", with views and proposers")}");
+                Use.Use(
+                    $"{name}: {all.Count:N0} headers, heights {all.Min(header => header.Height)} to {all.Max(header =>
+                    header.Height)}{(first is { View: null } or { Proposer: null }
+                        ? "" : ", with views and proposers")}");
         }
 
         Chain = new ObservedChain(headers.Files);

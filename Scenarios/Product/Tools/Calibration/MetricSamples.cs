@@ -16,14 +16,16 @@ internal sealed class MetricSeries(SortedDictionary<string, string> labels)
 
     /// <summary>A key shared by all series of one node.</summary>
     public string Node => field ??= string.Join(',', labels
-        .Where(label => label.Key is not (MetricSamples.NameLabel or "chain")).Select(label => $"{label.Key}={label.Value}"));
+        .Where(label => label.Key is not (MetricSamples.NameLabel or "chain"))
+        .Select(label => $"{label.Key}={label.Value}"));
 
     /// <summary>The timestamped samples, sorted and deduplicated by time.</summary>
     public IReadOnlyList<MetricSample> Samples
     {
         get
         {
-            if (!isSorted) samples = [.. samples.DistinctBy(sample => sample.Seconds).OrderBy(sample => sample.Seconds)];
+            if (!isSorted)
+                samples = [.. samples.DistinctBy(sample => sample.Seconds).OrderBy(sample => sample.Seconds)];
             isSorted = true;
             return samples;
         }
@@ -101,7 +103,8 @@ internal sealed class MetricSamples(DataUse use)
         else
         {
             string key = string.Concat(labels.Select(label => $"{label.Key}\0{label.Value}\0"));
-            if (!known.TryGetValue(key, out MetricSeries? metricSeries)) series.Add(known[key] = metricSeries = new MetricSeries(labels));
+            if (!known.TryGetValue(key, out MetricSeries? metricSeries))
+                series.Add(known[key] = metricSeries = new MetricSeries(labels));
             return metricSeries;
         }
 

@@ -32,7 +32,8 @@ internal sealed record GivenParameters(
 
     private static IReadOnlyList<YamlEntry> FlagsOf(string text)
     {
-        YamlMapping flags = Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
+        YamlMapping flags =
+            Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
         flags.RejectDuplicates();
         return flags.Entries;
     }

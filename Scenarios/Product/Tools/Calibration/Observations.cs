@@ -169,7 +169,8 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
         double OneWay(int set, int ping, int way)
         {
             ulong randomKey = (ulong)(2 * ping + way);
-            bool isSpike = KeyedRandom.Below(draws.Draw(1, (ulong)set, randomKey), 1_000_000) < network.SpikeChancePerMillion;
+            bool isSpike = KeyedRandom.Below(draws.Draw(1, (ulong)set, randomKey),
+                1_000_000) < network.SpikeChancePerMillion;
             return 1 + network.JitterPerMillion.Value(draws.Draw(0, (ulong)set, randomKey)) / Million
                 + (isSpike ? network.SpikeExtraPerMillion / Million : 0);
         }

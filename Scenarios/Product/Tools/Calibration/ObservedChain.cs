@@ -177,7 +177,8 @@ internal sealed class ObservedChain
         if (ahead.Length == 0) return 0;
         double median = ahead[ahead.Length / 2];
         if (ahead[^1] - ahead[0] > SameClock)
-            throw lookup.Values.First().At.Error("this file and an earlier one have different times for the same heights, "
+            throw lookup.Values.First().At.Error(
+                "this file and an earlier one have different times for the same heights, "
                 + "and no clock offset explains it; they are from two chains");
         if (median != 0)
             notes.Add(lookup.Values.First().At.File

@@ -54,7 +54,8 @@ internal sealed class OfflineInference
         Unexplained = missed.Count;
         silences = [.. Silences().Select(entry => new Silence(entry.Leader, entry.From, entry.Until,
                 TurnsBefore(turn => turn.View <= entry.From.View), TurnsBefore(turn => turn.View < entry.Until.View)))
-            .Where(silence => silence.End > silence.First && missed[silence.End - 1].View - missed[silence.First].View >= MinBetween)];
+            .Where(silence => silence.End > silence.First && missed[silence.End - 1].View
+                - missed[silence.First].View >= MinBetween)];
         absences.ForEach(Explain);
         while (Clearest() is { } found) Add(found);
         Several().ForEach(Add);

@@ -137,7 +137,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             Header header;
             try
             {
-                header = ScalarOf(HeaderField.Height) is { Text.Length: > 0 } height && ScalarOf(HeaderField.Time) is { } time
+                header = ScalarOf(HeaderField.Height) is { Text.Length: > 0 } height
+                    && ScalarOf(HeaderField.Time) is { } time
                     ? headers.Parse(height, time, ScalarOf(HeaderField.View), ScalarOf(HeaderField.Proposer))
                     : throw row[0].At.Error("this line has no height or no time");
                 if (IsSpliced(row, columns[(int)HeaderField.Time], header))
@@ -161,7 +162,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         const double MostBlocksPerSecond = 1000;
         int extra = row.Count - heading.Count;
         return (extra > 0 && row.Count > previous.Count && previous.Count > 0
-                && (Moment.Parse(row[extra + time].Text) is not null || Suggestions.IsSame(row[^1].Text, heading[^1].Text)))
+                && (Moment.Parse(row[extra + time].Text) is not null
+                    || Suggestions.IsSame(row[^1].Text, heading[^1].Text)))
             || (headers.Current is [.., var last] && header.Height > 5 * last.Height
                 && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds)));
     }
@@ -175,7 +177,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         int time = Column(names, HeaderList.Names[(int)HeaderField.Time]);
         SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.Selector(name.Text))];
         if (time < 0 || Array.TrueForAll(labels, lookup => lookup is null)) return null;
-        MetricSeries?[] series = [.. labels.Select(lookup => lookup is null ? null : metrics.SeriesOf(file.Name, lookup))];
+        MetricSeries?[] series =
+            [.. labels.Select(lookup => lookup is null ? null : metrics.SeriesOf(file.Name, lookup))];
         foreach (YamlScalar name in names.Where((_, i) => i != time && labels[i] is null))
             use.Ignore(IgnoredAs.OtherMetric, file.Name, $"{name.At}: column {name.Found} names no metric");
         return row =>

@@ -49,7 +49,8 @@ internal sealed class InputSensitivity
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
         foreach ((string name, _, _) in ModelVariants.List(source.Text.Assumed
-            .Select(assumption => assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] })))
+            .Select(assumption =>
+                assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] })))
         {
             if (assumed is not null && Varied(name) is var varied && SharesIn(varied) is { } there)
             {

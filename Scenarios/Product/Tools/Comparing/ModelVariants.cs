@@ -26,12 +26,14 @@ internal sealed class ModelVariants
         alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
-        bool IsSame(string name) => runs[ScenarioVariants.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
+        bool IsSame(string name) =>
+            runs[ScenarioVariants.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
         NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
             .Where(variants => variants.All(IsSame)).Select(variants => variants.Key), .. Unfit];
         // A variant that the sets cancel needs no runs, but must be reported as not tested.
         alternatives.RemoveAll(variant => IsSame(variant.Name) && !varied.Scenarios.Any(candidate =>
-            candidate.Cancelled.Count > 0 && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
+            candidate.Cancelled.Count > 0
+                && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, variant.Name), Ordinal)));
     }
 
     /// <summary>
@@ -91,7 +93,8 @@ internal sealed class ModelVariants
     public static IEnumerable<(string Name, string Assumption, string Instead)> List(IEnumerable<Assumption> assumed) =>
         from assumption in assumed
         from other in assumption.Instead
-        select (ScenarioVariants.NameOf((assumption.Name.Text, other.Name.Text)), assumption.Name.Text, other.Name.Text);
+        select (ScenarioVariants.NameOf((assumption.Name.Text, other.Name.Text)),
+            assumption.Name.Text, other.Name.Text);
 
     /// <summary>Prints the number and estimated duration of the uncached runs, variants included.</summary>
     public static void PrintCost(PlannedRun[] runs, Batch batch, RunOptions options, TextWriter output)
@@ -136,7 +139,8 @@ internal sealed class ModelVariants
     /// Whether a model variant changes an upgrade-study input that is not listed under the scenario's <c>assumed</c>
     /// key.
     /// </summary>
-    public bool VariesStudyInput(string? variant) => variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
+    public bool VariesStudyInput(string? variant) =>
+        variant?.Split(',').Intersect(Inputs?.Simulated ?? []).Any() == true;
 
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
@@ -161,7 +165,8 @@ internal sealed class ModelVariants
             string of = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
             foreach ((string end, IReadOnlyList<VariantAnswer> otherwise) in answer.Extremes)
             {
-                string name = ScenarioVariants.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
+                string name =
+                    ScenarioVariants.NameOf(otherwise.Select(variant => (variant.Assumption, variant.Instead)));
                 if (Names.Contains(name)) continue;
                 alternatives.Add((name, VariedAnswer.Together, end + of));
                 combined.Add(new CombinedVariant(end + of, name.Split(',')));

@@ -25,13 +25,15 @@ internal sealed class BlockRateForecast
         Default = config.MinViewDuration;
         SimDuration[] tried = [.. ShortestViews.Below(request.At.Lengths.ViewTime, config)];
         Tried = [.. tried.Append(Default).Select(
-            duration => new TriedView(duration, SecondsOf(duration), request.CanLoseANode ? SecondsOf(duration, isAway: true) : null))];
+            duration => new TriedView(duration, SecondsOf(duration),
+                request.CanLoseANode ? SecondsOf(duration, isAway: true) : null))];
         // Keep only minimum view durations with which the network does not fall behind schedule.
         Steps = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
         if (Steps.Count > 0) Steps = [.. tried.SkipWhile(duration => duration > Steps[0]), Default];
         var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
         Deadlines = new Deadlines(request, config, SecondsOf(Default));
-        FallbackState at = request.IsMissed ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
+        FallbackState at = request.IsMissed
+            ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
         Unmoved = Follow([Default], isMoved: false);
         Moved = Follow([Default], isMoved: true);
         Held = Steps.Count == 0 ? null : Follow(Steps, isMoved: true);
@@ -131,7 +133,8 @@ internal static class ShortestViews
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="folder">The folder of the file.</param>
     /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
-    public static string FileOf(RecoveryRequest request, string command, string folder, IReadOnlyList<SimDuration> steps)
+    public static string FileOf(RecoveryRequest request, string command,
+        string folder, IReadOnlyList<SimDuration> steps)
     {
         EpochLengths lengths = request.At.Lengths;
         // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.

@@ -55,7 +55,8 @@ internal sealed record RecoverInput
         // none.
         string name = Profile ?? (saved?.ChainId is "flow-mainnet" ? "mainnet-2024" : "testnet-2026");
         ProfileFile profile = ProfileOf(name);
-        SnapshotLayer? layer = saved is null ? null : new SnapshotLayer(saved, profile, new SourcePosition(saved.File, 1, 1));
+        SnapshotLayer? layer = saved is null
+            ? null : new SnapshotLayer(saved, profile, new SourcePosition(saved.File, 1, 1));
         EpochLengths lengths = EpochLengths.Of(layer?.Profile ?? profile)!;
         FallbackState observed = StateOf(saved, lengths, name);
         ulong afterStaking = AfterStaking ?? lengths.DefaultAfterStaking;

@@ -26,7 +26,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
         [Arguments(), Steps(), Missed(), Rejected(), Surge(), Inputs()],
         [
-            $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per minimum "
+            $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per "
+                + $"minimum "
                 + "view duration. The length of a surge is calculated with the block-time controller alone.",
         ])
     {
@@ -54,7 +55,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                     + "than their target."
                 : "";
         return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}.{pace}"
-            + (request.HasClock ? $" Relative times count from {Short(request.RequestedAt)} UTC, when the view was read." : "")
+            + (request.HasClock
+                ? $" Relative times count from {Short(request.RequestedAt)} UTC, when the view was read." : "")
             + (memberProblems.Count == 0 ? ""
                 : $" Warning: nodes would reject a recovery with the current members: {Joined(memberProblems)}");
     }
@@ -164,7 +166,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 + "cluster, and include two execution nodes, as many verification nodes as check each chunk, and 62% "
                 + "of the holders of a random beacon key.");
         yield return new("Generate the arguments", Actor.Governance,
-            (request.Counter is null ? $"N is {RecoveryCounter}. " : "") + "FILE and DIR have the configuration and keys "
+            (request.Counter is null ? $"N is {RecoveryCounter}. " : "")
+                + "FILE and DIR have the configuration and keys "
                 + "of the internal nodes, which must be more than two thirds of each cluster. For an access node "
                 + "without TLS, give --insecure instead of its key.",
             CommandOf(recovery), "The arguments at the top, with members, clusters and keys.",
@@ -243,7 +246,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             new("Confirm the rejection", Actor.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
                 NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
                 "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
-            new("Retry", Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
+            new("Retry",
+                Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
                     + "missed deadline if the final view is "
                     + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
                     + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
@@ -274,7 +278,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 ],
                 .. forecast.Tried.Select(IReadOnlyList<string> (tried) =>
                 [
-                    $"{GoDuration.FormatFlag(tried.Shortest)}{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
+                    $"{GoDuration.FormatFlag(tried.Shortest)}"
+                        + $"{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
                     FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
                     tried.SecondsWithOneAway is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}") : "no quorum",
                     forecast.SecondsPerHourLate(tried.Seconds) is { } needed ? Words.Time(needed) : "never",
@@ -291,7 +296,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         if (sources.Given.Count > 0)
             points.Add(("Given as options", string.Join(", ", sources.Given)
                 + (sources.Read.Count > 0 ? "; these override the snapshot." : ".")));
-        if (sources.Assumed.Count > 0) points.Add(($"Assumed, with profile {request.Profile}", Joined(sources.Assumed)));
+        if (sources.Assumed.Count > 0)
+            points.Add(($"Assumed, with profile {request.Profile}", Joined(sources.Assumed)));
         if (sources.Conflicts.Count > 0)
             points.Add(("Conflicts with the profile",
                 $"The snapshot's values (first) apply: {Joined(sources.Conflicts)}"));

@@ -28,7 +28,8 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
             : null;
     }
 
-    /// <summary>Like <c>TrialOutcome</c>, but postpones the end by whole regular epochs until a staking phase fits.</summary>
+    /// <summary>Like <c>TrialOutcome</c>, but postpones the end by whole regular epochs until a staking phase fits.
+    /// </summary>
     /// <inheritdoc cref="Ending"/>
     public static RecoveryEpoch EndingFrom(FallbackState at, long end, ulong afterStaking)
     {

@@ -55,7 +55,8 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
 
     /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
     private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
-        from metric in planned.Scenario.NamedMetrics.Where(namedMetric => PeriodMetrics.Find(namedMetric.Name) is not null)
+        from metric in planned.Scenario.NamedMetrics
+            .Where(namedMetric => PeriodMetrics.Find(namedMetric.Name) is not null)
             .Union(run.IsDisturbed ? [PeriodMetrics.RecoveryLength] : [])
         let value = run.Find(metric.Name)
         where value is not null
@@ -96,7 +97,8 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// <summary>
     /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
     /// </summary>
-    internal bool HasInputsOf(BaselineRun now) => now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
+    internal bool HasInputsOf(BaselineRun now) =>
+        now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
 
     /// <summary>Whether the run has the given <see cref="RunFailureCode"/> failure code.</summary>
     public bool Is(string word) => Wrong.Contains(word);
@@ -110,5 +112,6 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
         Counts = Counts,
     };
 
-    private bool HasInputsOf(PlannedRun run) => run.InputHashesOfAllReleases.Any(asked => Build.ShortOf(asked) == InputHash);
+    private bool HasInputsOf(PlannedRun run) =>
+        run.InputHashesOfAllReleases.Any(asked => Build.ShortOf(asked) == InputHash);
 }

@@ -125,7 +125,8 @@ internal static class BaselineText
             .. others.Select(metric => (string[])[metric, .. runs.Select(run => Figure(run, metric))]),
             .. HaltRow(runs),
             .. others.Where(RateMetrics.Has).Select(metric =>
-                (string[])[metric + CountToken.Suffix, .. runs.Select(run => CountToken.Format(run.CountOf(metric)))])]);
+                (string[])[metric + CountToken.Suffix,
+                    .. runs.Select(run => CountToken.Format(run.CountOf(metric)))])]);
     }
 
     /// <summary>The row of <see cref="BaselineRun.EndsHalted"/>; none if no run has it.</summary>

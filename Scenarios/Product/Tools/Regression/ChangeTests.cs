@@ -61,7 +61,8 @@ internal sealed class ChangeTests
         VerdictKind.Worse => 0,
         VerdictKind.Differs => 1,
         VerdictKind.Better => 2,
-        VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.NotMeasured or VerdictKind.Identical or VerdictKind.Equivalent => 3,
+        VerdictKind.Undecided or VerdictKind.Incomplete or VerdictKind.NotMeasured
+            or VerdictKind.Identical or VerdictKind.Equivalent => 3,
         _ => throw new InvalidOperationException($"{verdict} has no place"),
     };
 

@@ -85,8 +85,8 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
 
     /// <summary>
-    /// Report lines that say where the trace of run <see cref="RunToReplay"/> first differs between this build and an older
-    /// one; empty without an older build.
+    /// Report lines that say where the trace of run <see cref="RunToReplay"/> first differs between this build and an
+    /// older one; empty without an older build.
     /// </summary>
     public IReadOnlyList<string> Beginning { get; init; } = [];
 
@@ -150,8 +150,8 @@ internal sealed record RunNote(RunKey Run, string Line)
 /// <param name="MoreSeeds">
 /// The estimated number of further seeds that a verdict needs; null if there is a verdict, or too many are needed.
 /// </param>
-internal sealed record ChangedMetric(string Scenario, string Set, MetricDefinition Metric, Estimate Before, Estimate Now,
-    Estimate Difference, double? Margin, VerdictKind VerdictKind, int? MoreSeeds)
+internal sealed record ChangedMetric(string Scenario, string Set, MetricDefinition Metric, Estimate Before,
+    Estimate Now, Estimate Difference, double? Margin, VerdictKind VerdictKind, int? MoreSeeds)
 {
     /// <summary>Whether the metric is primary in its scenario.</summary>
     internal bool IsPrimary { get; init; }

@@ -135,7 +135,8 @@ internal sealed class CheckCommand(
     /// <summary>Adds a check to the history in the scenario file's results folder.</summary>
     private Check WithHistory(Check check, ScenarioFile file, CurrentResults current, string folder)
     {
-        PlannedRun[][] scenarios = [.. current.Chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray())];
+        PlannedRun[][] scenarios =
+            [.. current.Chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray())];
         IReadOnlyList<BaselineRun> results = current.AsBaseline.Runs;
         HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
         PastChecks past = new(history.Add(check.Date,
@@ -245,7 +246,8 @@ internal sealed class CheckCommand(
         told.Write("\n");
         foreach (string line in check.Beginning) told.Write($"{line}\n");
         if (check.Beginning.Count == 0 && CheckText.WhereItBegins(check) is { } command)
-            told.Write((isSameFile && check.First is { HostChange: null } && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown)
+            told.Write((isSameFile && check.First is { HostChange: null }
+                && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown)
                 ? "The scenario file is unchanged, so the cause is the FlowSim build; see its release notes.\n"
                 : "") + $"To find the first difference: {command}\n");
         told.Write($"To accept the change: {CheckText.AcceptCommand(check)}\n");

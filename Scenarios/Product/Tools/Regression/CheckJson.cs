@@ -80,8 +80,9 @@ internal sealed partial record CheckJson(
         Story = check.Story?.LinesAtWidth(null) ?? [],
         Bounds = [.. check.Bounds.Select(Judged.Of)],
         HistoryNotes = check.HistoryNotes,
-        Findings = [.. check.Findings.Select(entry => new Warned(entry.Scenario, entry.Finding.Scope.Set, entry.Finding.Code,
-            Strings.NameOf(entry.Finding.Severity), entry.Finding.Message))],
+        Findings =
+            [.. check.Findings.Select(entry => new Warned(entry.Scenario, entry.Finding.Scope.Set, entry.Finding.Code,
+                Strings.NameOf(entry.Finding.Severity), entry.Finding.Message))],
     };
 
     /// <summary>An expectation or limit in one set.</summary>

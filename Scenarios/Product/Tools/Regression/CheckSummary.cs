@@ -24,13 +24,15 @@ internal static class CheckSummary
             .Take(MaxSentences)];
         (ScenarioName Scenario, string Text)[] others = [.. check.Baseline.Runs.Count == 0 ? [] : Otherwise(check)];
         ChangedMetric[] moved = [.. check.Moved.Where(change => change.Difference.Censoring is not CensoringKind.InPart)
-            .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric || change.VerdictKind is VerdictKind.Worse)
+            .Where(change => check.Safety.Count == 0 || change.IsPrimary || change.Metric.IsWindowMetric
+                || change.VerdictKind is VerdictKind.Worse)
             .DistinctBy(change => change.Metric.Name)];
         string why = check.Unjudged is { } unjudged ? $"{Incomplete.Text(unjudged)}; " : "";
         // Keep the headline short; the list of changes and the key numbers give the rest.
         string answer = check.Safety.Count == 0 ? CheckText.Answer(check)
             : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
-        MetricHistory[] charts = [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
+        MetricHistory[] charts =
+            [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
         return new PageNews($"Check of {check.Date:yyyy-MM-dd}: {why}{answer}", !check.IsUnchanged)
         {
             Changes = [.. wrong.Select(change => change.Text).Concat(InFile(check).Take(MaxSentences))
@@ -95,7 +97,8 @@ internal static class CheckSummary
         .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
     private static IEnumerable<(ScenarioName Scenario, string Text)> Windows(Check check) => check.Changed
-        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run))).Where(entry => entry.Text is not null)
+        .Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
+        .Where(entry => entry.Text is not null)
         .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
     /// <summary>Failures that the baseline does not accept; chain failures before missed expectations.</summary>

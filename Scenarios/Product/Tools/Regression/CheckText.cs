@@ -40,7 +40,8 @@ internal static class CheckText
     {
         const int Most = 3;
         string[] all = [.. check.Findings.Where(entry => entry.Finding.Severity is not FindingSeverity.Note)
-            .OrderBy(entry => entry.Finding.Severity).Select(entry => $"Warning in {entry.Scenario}: {Line(entry.Finding)}")];
+            .OrderBy(entry => entry.Finding.Severity)
+            .Select(entry => $"Warning in {entry.Scenario}: {Line(entry.Finding)}")];
         return all.Length <= Most ? all : [.. all.Take(Most), Invariant($"check.md has {all.Length - Most} more.")];
     }
 
@@ -92,7 +93,8 @@ internal static class CheckText
         [
             .. Counted(check.Changed.SelectMany(run => run.NewlyWrong).Where(IsMostSevere))
                 .Select(wrong => Wrong(wrong.Word, wrong.Count)),
-            .. told.Select(change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
+            .. told.Select(
+                change => change.What + (isOneSet ? "" : " in " + (isOneScenario ? "" : $"{change.Run.Scenario}, ")
                 + $"set {change.Run.Set}") + change.Verdict),
             .. check.Safety.Count - told.Length is > 0 and var more
                 ? [Invariant($"{more} more {(more == 1 ? "change" : "changes")} in halts or divergence")]
@@ -114,11 +116,13 @@ internal static class CheckText
         if (changed.Length == 0) return "";
         bool hasLead = check.Safety.Count > 0;
         // Failures come first: a halted chain leaves few metrics to compare.
-        if (changed.SelectMany(run => run.NewlyWrong).FirstOrDefault(word => !hasLead || !IsMostSevere(word)) is { } wrong)
+        if (changed.SelectMany(run => run.NewlyWrong)
+            .FirstOrDefault(word => !hasLead || !IsMostSevere(word)) is { } wrong)
             return $"; {Wrong(wrong, changed.Count(run => run.NewlyWrong.Contains(wrong)))}";
         // If the headline already names a safety change, add only the other metrics that are significantly worse.
         if (hasLead)
-            return Named(check.Moved.Except(check.Safety.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
+            return Named(
+                check.Moved.Except(check.Safety.Select(change => change.Test).OfType<ChangedMetric>()).Where(IsWorse));
         int lost = changed.SelectMany(run => run.Recounted.Where(metric => !run.Now!.Figures.ContainsKey(metric)))
             .Distinct().Count();
         if (lost > 0) return Invariant($"; no longer measured: {lost} {(lost == 1 ? "metric" : "metrics")}");
@@ -127,11 +131,13 @@ internal static class CheckText
         if (check.Moved.Count == 0) return "; no metric changed by more than its margin";
         // A metric that moved in several sets is named once, with its gravest verdict.
         ChangedMetric[] mostSevere = [.. check.Moved.GroupBy(change => change.Metric.Name)
-            .Select(sets => sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
+            .Select(sets =>
+                sets.MaxBy(change => (IsWorse(change), change.IsLikelyLoss, IsOpenPrimary(change), !IsOpen(change)))!)];
         // Improved metrics must not hide a likely loss or a primary metric without a verdict.
         string open = Named(mostSevere.Where(IsOpenPrimary));
         string worse = Named(mostSevere.Where(IsWorse))
-            + LikelyLosses(check.Moved.Where(change => mostSevere.Any(its => its.IsLikelyLoss && its.Metric == change.Metric)));
+            + LikelyLosses(
+                check.Moved.Where(change => mostSevere.Any(its => its.IsLikelyLoss && its.Metric == change.Metric)));
         if (worse.Length > 0) return worse + open;
         if (check.Moved.All(change => change.VerdictKind is VerdictKind.Undecided))
             return "; the metric changes are inconclusive, add seeds to the file and its baseline";
@@ -166,7 +172,8 @@ internal static class CheckText
             .DistinctBy(change => change.Metric)];
         return losses.Length == 0 ? "" : $"; {losses[0].Verdict}: "
             + string.Join(", ", losses.Take(MaxLeading).Select(change =>
-                $"{change.Metric.DisplayName} ({PageNews.Change(change.Metric, change.Compared.Before, change.Compared.Now)})"))
+                $"{change.Metric.DisplayName} "
+                    + $"({PageNews.Change(change.Metric, change.Compared.Before, change.Compared.Now)})"))
             + (losses.Length > MaxLeading ? Invariant($" and {losses.Length - MaxLeading} more") : "");
     }
 
@@ -243,7 +250,8 @@ internal static class CheckText
     {
         if (hasSafety)
         {
-            foreach (SafetyChange change in check.Safety.Where(safetyChange => set.Any(run => run.Key == safetyChange.Run)))
+            foreach (SafetyChange change in
+                check.Safety.Where(safetyChange => set.Any(run => run.Key == safetyChange.Run)))
                 yield return change.Text;
             if (set.Select(CountedWindow.Change).OfType<string>().FirstOrDefault() is { } window) yield return window;
         }
@@ -276,7 +284,8 @@ internal static class CheckText
         }
 
         if (changed.FirstOrDefault(run => run.HasOtherInputs) is { } requested)
-            yield return PlanChange(requested.Before!.Plan, StoredPlanText.Comparable(requested.Now!, requested.Before));
+            yield return PlanChange(requested.Before!.Plan,
+                StoredPlanText.Comparable(requested.Now!, requested.Before));
         foreach (HostChange rules in changed.Select(run => run.HostChange).OfType<HostChange>().Distinct())
             yield return rules.Text;
         if (changed.Any(run => run.IsCauseUnknown))

@@ -60,7 +60,8 @@ internal sealed record ComparedRun(
         Baseline baseline, Baseline current, IReadOnlySet<RunKey> requested, Predicate<string> isMeant)
     {
         Dictionary<RunKey, BaselineRun> byKey = baseline.Runs.ToDictionary(run => run.Key);
-        List<BaselineRun> gone = [.. baseline.Runs.Where(run => isMeant(run.Key.Scenario) && !requested.Contains(run.Key))];
+        List<BaselineRun> gone =
+            [.. baseline.Runs.Where(run => isMeant(run.Key.Scenario) && !requested.Contains(run.Key))];
         HashSet<string> known = [.. baseline.Metrics];
         bool isSameFile = baseline.Files == current.Files;
         List<ComparedRun> compared = [];
@@ -70,7 +71,8 @@ internal sealed record ComparedRun(
             {
                 before = gone.Find(run => run.Key.Seed == now.Key.Seed && run.HasInputsOf(now))
                     ?? gone.Find(run => run.Key.Seed == now.Key.Seed && run.Digest == now.Digest)
-                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy && IsSameArm(run.Key, now.Key));
+                    ?? gone.Find(run => run.Key.Seed == now.Key.Seed && now.BelongsToStudy
+                        && IsSameArm(run.Key, now.Key));
                 if (before is not null) gone.Remove(before);
             }
 

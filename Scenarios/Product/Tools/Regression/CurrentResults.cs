@@ -54,7 +54,8 @@ internal sealed class CurrentResults(
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
     public IEnumerable<string> Notes => files == baseline.Files ? [] :
-        from scenario in requested.Where(planned => planned.Scenario.Variant is null).GroupBy(planned => planned.Scenario)
+        from scenario in requested.Where(planned => planned.Scenario.Variant is null)
+            .GroupBy(planned => planned.Scenario)
         from note in PlanNotes.Describe(scenario)
         select $"{scenario.Key.Name}: note: {note}";
 
@@ -129,21 +130,24 @@ internal sealed class CurrentResults(
         ComparedRun[] runs =
         [
             .. ComparedRun.Pair(accepted, current, requested.Select(planned => planned.Key).ToHashSet(), scope.Includes)
-                .Select(comparedRun => comparedRun.Now is null ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
+                .Select(comparedRun => comparedRun.Now is null
+                    ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
         ];
         // If the file and its runs are unchanged, a new reversal can only come from a change in FlowSim's evaluation.
         ILookup<bool, string> turnedNow = turned
             .Where(entry => !accepted.Turned.Contains(entry.Key))
             .ToLookup(entry => IsUnchanged(entry.Scenario), entry => entry.Line);
-        BaselineRun[] parted = [.. runs.Where(comparedRun => comparedRun.HasParted).Select(comparedRun => comparedRun.Now!)];
-        HashSet<string> screened = new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
+        BaselineRun[] parted =
+            [.. runs.Where(comparedRun => comparedRun.HasParted).Select(comparedRun => comparedRun.Now!)];
+        HashSet<string> screened =
+            new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
         ChangeTests tests = new([.. runs.Where(comparedRun => !screened.Contains(comparedRun.Key.Scenario))],
             requested.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
         ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
         var check = new Check(run.File, date, accepted, runs, tests.Moved,
-            [.. runs.Where(comparedRun => comparedRun.NewlyWrong.Any()).SelectMany(comparedRun => notes[comparedRun.Key])
-                .DistinctBy(note => (note.Run.Scenario, note.Line))])
+            [.. runs.Where(comparedRun => comparedRun.NewlyWrong.Any())
+                .SelectMany(comparedRun => notes[comparedRun.Key]).DistinctBy(note => (note.Run.Scenario, note.Line))])
         {
             Bounds = bounds,
             Since = dates?.Since(parted, date) ?? new Dictionary<RunKey, DateOnly>(),
@@ -151,7 +155,8 @@ internal sealed class CurrentResults(
             Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
                 (result, finding) => (result.Scenario, finding))],
             Searches = searches,
-            HasScreenedChanges = runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
+            HasScreenedChanges =
+                runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
             Options = CommandHint.Options(run.Selection, run.Out),
             Turned = [.. turnedNow[false]],
             TurnedByScenario = turned.IntersectBy(turnedNow[false], entry => entry.Line)
@@ -212,7 +217,8 @@ internal sealed class CurrentResults(
             Expectation expectation = variant.Expectations[bound.Entry];
             unmet.AddRange(bound.Check.Failing.Select(check => (check.Key, expectation)));
             missed.AddRange(
-                Expected.Lines(variant, bound).SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
+                Expected.Lines(variant, bound)
+                    .SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
         }
 
         return unmet.ToLookup(entry => entry.Run, entry => entry.Expectation);
@@ -225,7 +231,8 @@ internal sealed class CurrentResults(
         foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))
         {
             if (made.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
-                made[now.Key] = now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(RunFailureCode.IsMissed))] };
+                made[now.Key] =
+                    now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(RunFailureCode.IsMissed))] };
         }
     }
 

@@ -66,7 +66,8 @@ internal static class HaltSummary
             yield return Invariant($"{halted.Length} of {Words.Count(runs.Length, "run")} ")
                 + "with the file's seeds halted";
 
-        static bool HasUnexpectedHalt(ComparedRun run) => run.Now!.Unexpected.Any(symptom => symptom.Kind is SymptomKind.Halt);
+        static bool HasUnexpectedHalt(ComparedRun run) =>
+            run.Now!.Unexpected.Any(symptom => symptom.Kind is SymptomKind.Halt);
 
         static bool IsNew(ComparedRun run) => !run.IsUnchanged && run.Before?.EndsHalted is not true;
     }

@@ -140,12 +140,14 @@ internal sealed record HistoryEntry(
             string? window = sets.SelectMany(set => ownLookup[set.Key with { Seed = 0 }]).Select(CountedWindow.Of)
                 .FirstOrDefault(countedWindow => countedWindow is not null)?.Period;
             YamlMapping written = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
-            string[] planning = [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).InputHash)];
+            string[] planning =
+                [window ?? "", .. sets.Select(run => Plan.BySeed(scenario, run.Set, true)(1).InputHash)];
             return new Checked(scenario.Name, InputsOf(file, written, planning), Build.ShortOf(Build.Hash), 0, null,
             [
                 .. from set in sets
                    let key = set.Key with { Seed = 0 }
-                   select new OfSet(key.Set, ValuesOf(set, metric => scenario.Strata is null ? Over(ownLookup[key], metric)
+                   select new OfSet(
+                       key.Set, ValuesOf(set, metric => scenario.Strata is null ? Over(ownLookup[key], metric)
                        : null), [.. others[key]])
                    {
                        RunInputs = PoolKeys.HashInputs(set),
@@ -157,10 +159,11 @@ internal sealed record HistoryEntry(
                 Release = Build.Version,
             };
 
-            static CensoredValue? Over(IEnumerable<BaselineRun> runs, MetricDefinition metric) => RateMetrics.Has(metric.Name)
-                ? Pooled(runs.Select(run => run.CountOf(metric.Name)))
-                : Centre(metric, runs.Where(run => run.Figures.ContainsKey(metric.Name))
-                    .Select(run => run.Figures[metric.Name]));
+            static CensoredValue? Over(IEnumerable<BaselineRun> runs, MetricDefinition metric) =>
+                RateMetrics.Has(metric.Name)
+                    ? Pooled(runs.Select(run => run.CountOf(metric.Name)))
+                    : Centre(metric, runs.Where(run => run.Figures.ContainsKey(metric.Name))
+                        .Select(run => run.Figures[metric.Name]));
         }
 
         /// <summary>The value of <see cref="Replaces"/> after another check of the same date.</summary>

@@ -71,10 +71,12 @@ internal sealed partial class HistoryFolder(string folder)
         IsNew = all.Count + notes.Count == 0;
         ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(entry => entry.AllChecks())
             .OrderBy(scenario => scenario.Order).ToLookup(entry => entry.Scenario);
-        long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order).DefaultIfEmpty().Max() + 1;
+        long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order)
+            .DefaultIfEmpty().Max() + 1;
         all.TryAdd(night, new HistoryEntry(HistoryEntry.Current, night, []));
         foreach (HistoryEntry.Checked entry in scenarios)
-            all[night] = all[night].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
+            all[night] =
+                all[night].With(HistoryMigration.KeepHash(entry, earlier[entry.Scenario]) with { Order = order });
         if (mayWrite)
             NewFile.Replace(Path.Combine(folder, night.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
                 stream => JsonSerializer.Serialize(stream, all[night], Json.HistoryEntry));

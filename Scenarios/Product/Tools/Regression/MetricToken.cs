@@ -14,7 +14,8 @@ internal static class MetricToken
     /// <summary>Rounds to the precision of a baseline file.</summary>
     public static double Rounded(double value) => double.Parse(Digits(value), CultureInfo.InvariantCulture);
 
-    public static string Format(CensoredValue? figure) => figure is { } known ? Mark(known.Censoring) + Digits(known.Value) : None;
+    public static string Format(CensoredValue? figure) =>
+        figure is { } known ? Mark(known.Censoring) + Digits(known.Value) : None;
 
     /// <summary>Parses a metric value; null if it was not measured.</summary>
     /// <exception cref="FormatException">The text is not a metric value.</exception>

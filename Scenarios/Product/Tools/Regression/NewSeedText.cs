@@ -80,7 +80,8 @@ internal static class NewSeedText
     /// <summary>The halts, findings and pooled rates of one set, for the output of its JUnit test case.</summary>
     public static IEnumerable<string> OfSet(Check check, string scenario, string set) =>
     [
-        .. HaltSummary.Pooled(check).Where(halts => (halts.Scenario, halts.Set) == (scenario, set)).Select(halts => halts.Text),
+        .. HaltSummary.Pooled(check).Where(halts => (halts.Scenario, halts.Set) == (scenario, set))
+            .Select(halts => halts.Text),
         .. Findings(check.NewRuns.Where(run => (run.Key.Scenario, run.Key.Set) == (scenario, set)))
             .Select(run => $"{run.Finding}\n  {run.Hint}"),
         .. Pools(check).Where(pool => pool.Name == scenario)

@@ -100,7 +100,8 @@ internal sealed class NewSeeds(
             }
         }
 
-        foreach (FinishedRun done in batch.Broken.Where(finishedRun => !IsKnown(finishedRun.Run, RunFailureCode.Broken)))
+        foreach (FinishedRun done in
+            batch.Broken.Where(finishedRun => !IsKnown(finishedRun.Run, RunFailureCode.Broken)))
             Add(done.Run, RunFailureCode.Text(RunFailureCode.Broken));
         Failed = batch.Failed;
         return code;
@@ -211,7 +212,8 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         HistoryEntry.ValuesOf(run, record.Measurement), replay);
 
     public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
-        [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.Broken))], HistoryEntry.ValuesOf(run, _ => null), replay);
+        [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.Broken))],
+        HistoryEntry.ValuesOf(run, _ => null), replay);
 
     private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
         IReadOnlyDictionary<string, string> values, string replay) => new(run.Key,

@@ -30,7 +30,8 @@ internal static class PoolKeys
     public static string HashExpectations(PlannedRun set, string? window) => Hash(
     [
         .. ExpectationsFor(set)
-            .Select(expectation => RunFailureCode.CodeOf(expectation) + (expectation.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
+            .Select(expectation => RunFailureCode.CodeOf(expectation)
+                + (expectation.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
             .Distinct().Order(StringComparer.Ordinal),
         // Stored hashes include the first word.
         $"False {set.Scenario.MayHalt}",
@@ -38,7 +39,8 @@ internal static class PoolKeys
 
     /// <summary>The expectations that judge a set's runs with new seeds. Those with <c>than</c> do not.</summary>
     public static IEnumerable<Expectation> ExpectationsFor(PlannedRun set) => set.Scenario.Expectations
-        .Where(expectation => expectation.Than is null && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
+        .Where(expectation => expectation.Than is null
+            && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
 
     private static string Hash(string[] lines) =>
         Build.ShortOf(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)))));

@@ -153,7 +153,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     {
         // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
-            && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped))) yield break;
+            && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped)))
+            yield break;
         (BaselineRun Before, BaselineRun Now)[] pairs =
             [.. set.Select(run => (Completed(run.Before!, run), Completed(run.Now!, run)))];
         foreach ((SafetyMeasure[] inWindow, SafetyMeasure[] inRun) in SafetyMeasure.Concerns)

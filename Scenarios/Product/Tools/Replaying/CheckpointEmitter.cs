@@ -46,7 +46,8 @@ internal sealed class CheckpointEmitter(PlannedRun run)
         View newest = default;
         try
         {
-            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, stop.Token);
+            RunResult result =
+                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, stop.Token);
             return goesOn(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer) : null;
         }
         catch (InvariantViolation broken)
@@ -80,7 +81,8 @@ internal sealed class CheckpointEmitter(PlannedRun run)
         SimTime last = default;
         try
         {
-            RunResult result = Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, cancel);
+            RunResult result =
+                Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = Hear }, cancel);
             if (newest == view) deeds.Add(new DigestCheckpoint(result.Digest, "the run ends"));
         }
         catch (InvariantViolation broken)
@@ -97,7 +99,8 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             View before = newest;
             if (entry.What is Notice.EnteredView { View: var entered }) newest = View.Max(newest, entered);
             if (before == view || (newest == view && before < view))
-                deeds.Add(new DigestCheckpoint(digest.Text, $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
+                deeds.Add(new DigestCheckpoint(digest.Text,
+                    $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
         }
     }
 
@@ -136,10 +139,12 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
     public IEnumerable<string> Since(ViewStory older)
     {
         // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
-        int same = older.DigestEntries.Zip(DigestEntries).TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
+        int same = older.DigestEntries.Zip(DigestEntries)
+            .TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
         int first = Math.Max(same - 1, 0);
         int named = first;
-        while (named < older.DigestEntries.Count && named < DigestEntries.Count && older.DigestEntries[named].Name == DigestEntries[named].Name)
+        while (named < older.DigestEntries.Count && named < DigestEntries.Count
+            && older.DigestEntries[named].Name == DigestEntries[named].Name)
             named++;
         if (named < older.DigestEntries.Count && named < DigestEntries.Count)
         {

@@ -66,16 +66,18 @@ internal sealed class DivergenceMarks : IProbe
         if (log?.Heights?.UnplannedChange is { } height)
             text.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
-        foreach (DivergenceCase nodeCase in (log?.Cases ?? []).Where(candidate => candidate.IsStuck && IsReported(candidate))
-            .DistinctBy(candidate => candidate.Node))
+        foreach (DivergenceCase nodeCase in (log?.Cases ?? [])
+            .Where(candidate => candidate.IsStuck && IsReported(candidate)).DistinctBy(candidate => candidate.Node))
         {
             text.Write(FormattableString.Invariant(
-                $"STUCK {nodeCase.Node}: no work since {nodeCase.Idle!.Value.From.TotalSeconds:0.#} s {CaseOf(nodeCase)}\n"));
+                $"STUCK {nodeCase.Node}: no work since {nodeCase.Idle!.Value.From.TotalSeconds:0.#} s ")
+                    + FormattableString.Invariant($"{CaseOf(nodeCase)}\n"));
         }
 
         if (marks.Count == 0) return;
         text.Write("divergences in the whole run:\n");
-        foreach ((View view, DivergenceCase nodeCase) in marks) RunTimeline.Write(text, nodeCase.Divergence!.At, view, Line(nodeCase));
+        foreach ((View view, DivergenceCase nodeCase) in marks)
+            RunTimeline.Write(text, nodeCase.Divergence!.At, view, Line(nodeCase));
     }
 
     private static string Line(DivergenceCase nodeCase) => FormattableString.Invariant(

@@ -77,7 +77,8 @@ internal sealed class BriefCommand(
         RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(order.Rehearsed)];
         Made made = Rehearse(order, file, command, all, isContinued: false, cancel);
         if (made.Folder is null || !made.Outcomes.ContainsKey(rehearsals[0].Name)) return made.Code;
-        RunbookResult[] outcomes = [.. rehearsals.Select(scenario => made.Outcomes.GetValueOrDefault(scenario.Name)).OfType<RunbookResult>()];
+        RunbookResult[] outcomes =
+            [.. rehearsals.Select(scenario => made.Outcomes.GetValueOrDefault(scenario.Name)).OfType<RunbookResult>()];
         RunbookScenario[] trials =
             [.. FailureCause.FindAll(order, outcomes).Select(cause => cause.Trial(order)).OfType<RunbookScenario>()];
         if (made.Code == ExitCode.Ok && trials.Length > 0)
@@ -114,7 +115,8 @@ internal sealed class BriefCommand(
     /// <summary>Saves the runbook, and prints its verdict and its path.</summary>
     private void Publish(RunbookRequest request, Sheet sheet, ResultsFolder folder, string file, string page)
     {
-        SheetText.WriteOpening(output, sheet with { Summary = [.. sheet.Summary, .. Remarks(request, sheet)] }, columns);
+        SheetText.WriteOpening(output, sheet with { Summary = [.. sheet.Summary, .. Remarks(request, sheet)] },
+            columns);
         output.Write($"Runbook: {folder.Write(file, sheet, page)} (as Markdown: {page}.md)"
             + (sheet.Parts.Count == 0 ? "\n" : $"; send {Words.List(NodeScripts.CalledBy(request))} with it\n"));
     }
@@ -170,8 +172,8 @@ internal sealed class BriefCommand(
     /// </summary>
     private Made Study(string file, string command, IReadOnlyList<YamlMapping> scenarios, CancellationToken cancel) =>
         Make(options with { File = file, PrintsCost = false },
-            BlockText.OfCommand(command, RunbookScenario.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade", "images",
-                "rollouts"), isContinued: true, cancel);
+            BlockText.OfCommand(command, RunbookScenario.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade",
+                "images", "rollouts"), isContinued: true, cancel);
 
     /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
     private Made Make(RunOptions options, string text, bool isContinued, CancellationToken cancel)

@@ -37,7 +37,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
 
             // A spork stops finalization on purpose, and the answer says for how long.
             string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms
-                .Where(symptom => request.Strategy is not BySpork || symptom.Kind is not SymptomKind.FinalizationStall));
+                .Where(symptom => request.Strategy is not BySpork
+                    || symptom.Kind is not SymptomKind.FinalizationStall));
             return others.Length == 0 ? halts : $"{halts}{others} ";
         }
     }
@@ -46,7 +47,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
 
     /// <summary>What the plan's own runs assume.</summary>
     private string Condition => request.IsRollingDowngrade
-        ? $"if {request.Inventory.To} can run on this chain, and no bug of {request.Plan.Abandoned} has struck or strikes"
+        ? $"if {request.Inventory.To} can run on this chain, and no bug of {request.Plan.Abandoned} has struck or "
+            + $"strikes"
         : FirstAnswer.AsPlanned;
 
     private string Simulated => Risk?.Text ?? (request.Factor == 1

@@ -90,7 +90,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         return new FleetSchedule(inventory, previous,
         [
             .. reverts,
-            new(StepKind.AtHeight, [.. inventory.NodesOf(Role.Execution)], inventory.To, SimDuration.Zero, SimDuration.Zero),
+            new(StepKind.AtHeight, [.. inventory.NodesOf(Role.Execution)], inventory.To,
+                SimDuration.Zero, SimDuration.Zero),
             .. Restarts(request, inventory.NodesOf(Role.Verification).Intersect([.. inventory.Older, .. early]),
                     SimDuration.Zero - request.Timing.Before, request.Timing.After)
                 .Select(step => request.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
@@ -107,7 +108,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// that are not upgraded in HCUs, as their versions may be too old to execute current blocks.
     /// </summary>
     private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
-        .Select(role => Inventory.MostCommon(inventory.Older.Intersect(inventory.NodesOf(role)).Select(inventory.Current)))
+        .Select(
+            role => Inventory.MostCommon(inventory.Older.Intersect(inventory.NodesOf(role)).Select(inventory.Current)))
         .FirstOrDefault(version => version is not null);
 
     /// <summary>
@@ -125,7 +127,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 : previous;
             return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
         }).Max()!;
-        SemanticVersion needed = OldestNew(executors), wide = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
+        SemanticVersion needed = OldestNew(executors),
+            wide = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
         return wide.CompareTo(newestOld) > 0 ? wide
             : needed.CompareTo(newestOld) > 0 ? needed
             : throw new ScenarioException($"{inventory.File}: no version boundary stops {newestOld} and admits "
@@ -206,7 +209,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     {
         FleetSchedule plan = PlanFor(request);
         SimDuration height = MomentIn(request);
-        PlannedChange change = ChangeOf(request, height, request.ChunkShare) with { Version = plan.Boundary!.ToString() };
+        PlannedChange change = ChangeOf(request, height, request.ChunkShare) with
+        { Version = plan.Boundary!.ToString() };
         UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
         {
             // Set no strategy options: the runbook is for today's flow-go, which lacks them.
@@ -283,7 +287,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     }
 
     /// <summary>The variants of a drain in which governance postpones it, and cancels it.</summary>
-    private IEnumerable<RunbookScenario> WithChangedBoundary(RunbookRequest request, RunbookScenario planned, SimDuration height)
+    private IEnumerable<RunbookScenario> WithChangedBoundary(RunbookRequest request,
+        RunbookScenario planned, SimDuration height)
     {
         (UpgradePlan upgrade, SimDuration later) = (planned.Upgrade, height + Postponement);
         YamlNode[] deleted =
@@ -303,7 +308,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
 
     /// <summary>The plan in which some nodes start the release half a window before the height.</summary>
     internal static UpgradePlan TooEarly(RunbookRequest request, UpgradePlan upgrade, IEnumerable<NodeSpec> nodes) =>
-        upgrade.With("mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))),
+        upgrade.With(
+            "mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))),
             ("at", RunbookScenario.Text(request.Strategy.MomentIn(request) - Half(request))),
             ("image", RunbookScenario.ImageOf(request.Inventory.To)))));
 
@@ -324,7 +330,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1% of chunks
     /// change, so that a run of minutes shows the effect of days.
     /// </summary>
-    private IEnumerable<RunbookScenario> WithoutThoseBehind(RunbookRequest request, RunbookScenario planned, SimDuration height)
+    private IEnumerable<RunbookScenario> WithoutThoseBehind(RunbookRequest request,
+        RunbookScenario planned, SimDuration height)
     {
         NodeSpec[] behind = [.. request.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];
         if (behind.Length == 0) yield break;

@@ -28,8 +28,8 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
 
     /// <summary>What every verdict depends on, since the simulation gives any release the new version.</summary>
     public static string Assumption(RunbookRequest request) => "The last check requires that this build of "
-        + $"{request.Inventory.To} has activated {NewVersion(request)} on a test network. If the build does not support "
-        + "that version, finalization halts at the activation view.";
+        + $"{request.Inventory.To} has activated {NewVersion(request)} on a test network. If the build does not "
+        + $"support " + "that version, finalization halts at the activation view.";
 
     /// <summary>The section that follows the rollout.</summary>
     /// <remarks>flow-go's rules are in state/protocol/protocol_state/kvstore/upgrade_statemachine.go.</remarks>
@@ -67,8 +67,9 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         };
     }
 
-    public override string CallOff(RunbookRequest request) => $"{base.CallOff(request)} Once the view is set, it can only be "
-        + $"postponed, and nodes older than {request.Inventory.To} stop there.";
+    public override string CallOff(RunbookRequest request) =>
+        $"{base.CallOff(request)} Once the view is set, it can only be "
+            + $"postponed, and nodes older than {request.Inventory.To} stop there.";
 
     public override string InsteadOfFaulty(RunbookRequest request) =>
         $"{base.InsteadOfFaulty(request)} If the view is still ahead, have it postponed.";

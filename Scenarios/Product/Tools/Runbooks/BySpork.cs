@@ -40,7 +40,8 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
         $"All nodes stop, and start again with {request.Inventory.To} on an empty database once the new root snapshot "
             + "is ready.";
 
-    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) => Everybody(request.Window, request.Window);
+    public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
+        Everybody(request.Window, request.Window);
 
     internal override FleetSchedule PlanFor(RunbookRequest request)
     {
@@ -84,7 +85,8 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
         UpgradePlan upgrade = new("spork")
         {
             Options = Yaml.Mapping(("image", RunbookScenario.ImageOf(step.Version)),
-                ("at", RunbookScenario.Text(Start + step.From)), ("preparation", RunbookScenario.Text(step.Until - step.From))),
+                ("at", RunbookScenario.Text(Start + step.From)),
+                ("preparation", RunbookScenario.Text(step.Until - step.From))),
         };
         var planned = RunbookScenario.AsPlanned(upgrade, Start + step.Until + Slowest + Loading(request) + Rest);
         return

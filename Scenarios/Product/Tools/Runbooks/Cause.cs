@@ -81,7 +81,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
 /// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
 internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 {
-    public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight or (NodeByNode and not AfterHeight);
+    public override bool Threatens(StrategyRunbook strategy) =>
+        strategy is ByHeight or (NodeByNode and not AfterHeight);
 
     /// <summary>
     /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without

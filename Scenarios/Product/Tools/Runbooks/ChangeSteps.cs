@@ -31,7 +31,8 @@ internal static class ChangeSteps
             null, "No restart is set for the old height. After a move, set it for the new one.", "Call.");
         if (request.Timing.Drains)
         {
-            yield return new("Move the stop", Actor.Execution, "Send this only on the coordinator's word, and without a "
+            yield return new("Move the stop",
+                Actor.Execution, "Send this only on the coordinator's word, and without a "
                     + Invariant($"restart. If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
                 NodeScripts.StopAt("NEW_HEIGHT"), "'ok'.",
                 "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with NEW_HEIGHT. After "

@@ -20,7 +20,8 @@ internal static class CommonSteps
     /// <summary>What a consensus node logs as it exits (flow-go, cmd/consensus/main.go).</summary>
     public const string KeyMissing = "failed to find a valid beacon key";
 
-    public static SheetPart Preparation(RunbookRequest request) => new("How to prepare?", "") { Steps = [.. Before(request)] };
+    public static SheetPart Preparation(RunbookRequest request) =>
+        new("How to prepare?", "") { Steps = [.. Before(request)] };
 
     public static SheetPart AfterRestart(RunbookRequest request) => new("What follows every restart?",
         "Take the first two steps whenever another step restarts a node.")
@@ -102,15 +103,18 @@ internal static class CommonSteps
         if (request.Plan.IsDowngrade) yield return FindBackup(request.Plan);
 
         // The backup's restart may be what first opens an admin port.
-        yield return new(Watching, Actor.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}. The script "
+        yield return new(Watching,
+            Actor.Coordinator, $"Repeat this until the end, on {NodeScripts.Witness}. The script "
                 + "sees no transactions, so each time also send a few of your own, through an access node on "
                 + $"{request.Inventory.To} if there is one.", NodeScripts.State,
             "HEALTHY, and those transactions are sealed.", "If STALLED, STUCK or an unsealed transaction lasts 2 min"
-                + (request.Strategy is ByHeight ? " beyond the planned pause" : "") + $", go to '{StallSteps.Question}'");
+                + (request.Strategy is ByHeight ? " beyond the planned pause" : "")
+                + $", go to '{StallSteps.Question}'");
     }
 
-    private static SheetStep FetchTool(RunbookRequest request) => NodeScripts.FetchTool("consensus and execution operators",
-        $"your node's version and for {request.Inventory.To}", "Do not begin: a repair would have to wait for it.");
+    private static SheetStep FetchTool(RunbookRequest request) =>
+        NodeScripts.FetchTool("consensus and execution operators",
+            $"your node's version and for {request.Inventory.To}", "Do not begin: a repair would have to wait for it.");
 
     private static SheetStep CallBackup(RestartRule rule) => new("Call each backup", Actor.Coordinator,
         $"{StopText.Condition(rule, Role.Execution)} {StopText.Condition(rule, Role.Verification)} So first have the "

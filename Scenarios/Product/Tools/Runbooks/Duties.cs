@@ -29,8 +29,8 @@ internal static class Duties
     }
 
     /// <summary>
-    /// A task's nodes. Tasks of a user-defined <c>StrategyRunbook</c> list none, so they get all outdated nodes of their
-    /// roles.
+    /// A task's nodes. Tasks of a user-defined <c>StrategyRunbook</c> list none, so they get all outdated nodes of
+    /// their roles.
     /// </summary>
     private static NodeSpec[] MembersOf(OperatorTask task, RunbookRequest request) =>
         [.. task.Step?.Nodes ?? request.Inventory.Older.Where(node => task.Roles.Contains(node.Role))];

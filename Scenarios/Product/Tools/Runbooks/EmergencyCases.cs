@@ -33,22 +33,30 @@ internal static class EmergencyCases
     public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
     {
         if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
-        RunbookScenario worst = request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
+        RunbookScenario worst =
+            request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
         RunbookScenario[] all =
         [
             request.Strategy.Rehearsals(request)[0], worst,
-            worst with { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
+            worst with
+                { Upgrade = ByHeight.TooEarly(request, worst.Upgrade, request.Inventory.NodesOf(Role.Execution)) },
         ];
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
         all = [.. all.Zip(Cases, (scenario, called) =>
             scenario with { Name = called.Name, If = called.If, Seed = called.Name is Planned ? null : 1 })];
         return all.Skip(1).Concat(all.Where(_ => request.EmergencySealing is null).Select(scenario =>
-            scenario with { Name = scenario.Name + On, If = $"{scenario.If}, with emergency sealing", HasEmergencySealing = true }));
+            scenario with
+            {
+                Name = scenario.Name + On,
+                If = $"{scenario.If}, with emergency sealing",
+                HasEmergencySealing = true
+            }));
     }
 
     /// <summary>The runbook's section; empty without runs.</summary>
     /// <param name="outcomes">All simulated scenarios, by name.</param>
-    public static IEnumerable<SheetPart> Part(RunbookRequest request, IReadOnlyDictionary<string, RunbookResult> outcomes)
+    public static IEnumerable<SheetPart> Part(RunbookRequest request,
+        IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
         bool isOn = request.EmergencySealing is true;
         if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + On) is not { } planned

@@ -73,7 +73,8 @@ internal sealed record EpochAhead(DateTime KeysFrom, DateTime KeysUntil, DateTim
     {
         ProtocolSnapshot snapshot = SnapshotReader.Read(path);
         Profile named = Profile.Named(profile);
-        List<string> notes = [.. new SnapshotLayer(snapshot, named, new SourcePosition(path, 1, 1), takesMembers: false).Notes];
+        List<string> notes =
+            [.. new SnapshotLayer(snapshot, named, new SourcePosition(path, 1, 1), takesMembers: false).Notes];
         string members = SnapshotLayer.ByRole(snapshot.Active);
         string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
         if (members.Length > 0 && members != listed)

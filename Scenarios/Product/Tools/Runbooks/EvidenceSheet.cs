@@ -23,7 +23,8 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         Table =
         [
             ["Symptom", "Seen in the simulation"],
-            .. FailureCause.FindAll(request, outcomes).Select(failureCause => failureCause.Row(request, trials.GetValueOrDefault(failureCause.Cause.Name))),
+            .. FailureCause.FindAll(request, outcomes)
+                .Select(failureCause => failureCause.Row(request, trials.GetValueOrDefault(failureCause.Cause.Name))),
             [
                 "Anything else",
                 FailureCause.Unexplained(outcomes) is > 0 and var runs ? $"In {Words.Count(runs, "run")}."
@@ -35,8 +36,9 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
 
     private string[] Assumptions() =>
     [
-        $"Simulated with {Build.Name} and the profile {request.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} of "
-            + $"the plan, and {request.FewerSeeds} of each variant. Node list: {Path.GetFileName(request.Inventory.File)}.",
+        $"Simulated with {Build.Name} and the profile {request.Profile}: {Words.Count(outcomes[0].Runs.Count, "run")} "
+            + $"of the plan, and {request.FewerSeeds} of each variant. Node list: "
+            + $"{Path.GetFileName(request.Inventory.File)}.",
         .. TimeNotes(),
         .. request.HasDefaultKeys ? (string[])[] :
         [
@@ -91,8 +93,8 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         yield return AssumedLoading(request);
         if (NodeByNode.TimesOf(request) is not { } times) yield break;
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
-            + $"{request.TransactionRate} transactions per second and one cluster. A block has one chunk per collection, "
-            + "and one more. With half as many chunks, soak twice as long.";
+            + $"{request.TransactionRate} transactions per second and one cluster. A block has one chunk per "
+            + $"collection, " + "and one more. With half as many chunks, soak twice as long.";
         if (request.Strategy is ByProtocolVersion) yield break;
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }

@@ -25,7 +25,8 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
 
     /// <summary>The nodes of each turn.</summary>
     public NodeSpec[][] Split(IEnumerable<NodeSpec> nodes) =>
-        [.. nodes.Index().GroupBy(entry => Math.Min(entry.Index, Alone), entry => entry.Item).Select(turn => turn.ToArray())];
+        [.. nodes.Index().GroupBy(entry => Math.Min(entry.Index, Alone), entry => entry.Item)
+            .Select(turn => turn.ToArray())];
 
     public ExecutionTurns Compressed(BriefClock clock) => this with
     {
@@ -38,13 +39,15 @@ internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
     {
         foreach ((int turn, NodeSpec[] members) in Split(nodes).Index())
         {
-            PlannedRollout rollout = new(image, UpgradePlan.Named(members.Select(node => node.Name)), from, SimDuration.Zero)
+            PlannedRollout rollout = new(image, UpgradePlan.Named(members.Select(node => node.Name)),
+                from, SimDuration.Zero)
             {
                 AwaitsPrevious = turn > 0,
                 Waves = [new Upgrades.Wave.Rest(SimDuration.Zero)],
                 WaitsForCatchUp = true,
             };
-            yield return Plan?.Applied(rollout with { From = from + Length.Times(turn), WaveTime = Restart }) ?? rollout;
+            yield return Plan?.Applied(rollout with { From = from + Length.Times(turn), WaveTime = Restart })
+                ?? rollout;
         }
     }
 }

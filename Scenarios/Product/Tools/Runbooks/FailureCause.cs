@@ -56,7 +56,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     private static Cause? CauseOf(Measurement run, RunbookRequest request)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any())) return Cause.Of(run);
+        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.WrongOf(run).Any()))
+            return Cause.Of(run);
         return DivergedNode.Only.Guilty(run).Count > 0 ? DivergedNode.Only : null;
     }
 
@@ -66,7 +67,9 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     {
         if (Stopped is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
         if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
-        return request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.Bug) with { Seed = 1 };
+        return request.Strategy.Rehearsals(request)
+            .First(candidate => candidate.Name is NodeByNode.Bug) with
+        { Seed = 1 };
     }
 
     /// <summary>Describes the runs in which this cause occurred.</summary>

@@ -158,7 +158,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
 
     private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
     {
-        if (step.Turns is { } turns) return turns.Rollouts(RunbookScenario.ImageOf(step.Version), nodes, moment + step.From);
+        if (step.Turns is { } turns)
+            return turns.Rollouts(RunbookScenario.ImageOf(step.Version), nodes, moment + step.From);
 
         // In a rolling upgrade, a failed check stops all roles.
         RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
@@ -175,7 +176,8 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             .Where(group => group.Nodes.Any()).Select(group => Rollout([.. group.Nodes], group.Limit)));
 
         PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
-            new(RunbookScenario.ImageOf(step.Version), Choice(selectedNodes), moment + step.From, step.Until - step.From, limit)
+            new(RunbookScenario.ImageOf(step.Version), Choice(selectedNodes),
+                moment + step.From, step.Until - step.From, limit)
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 

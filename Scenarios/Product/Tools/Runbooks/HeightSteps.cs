@@ -71,7 +71,8 @@ internal sealed class HeightSteps(RunbookRequest request)
     {
         if (drains)
         {
-            yield return new("Set the stop", Actor.Execution, $"Send this by {request.Clock.Time(StopsSet)}, and report.",
+            yield return new("Set the stop", Actor.Execution,
+                $"Send this by {request.Clock.Time(StopsSet)}, and report.",
                 NodeScripts.StopAt(Height(0)), "'ok'.", "Call.");
         }
 
@@ -81,7 +82,8 @@ internal sealed class HeightSteps(RunbookRequest request)
         yield return new("Set the boundary", Actor.Governance, $"After those reports, set the version boundary to "
                 + $"{plan.Boundary} for the upgrade height.", null,
             "It is sealed well before the deadline for cancelling.", "Move the upgrade.");
-        yield return new("Check the boundary", Actor.Execution, "Read the node's log once the boundary is sealed.", null,
+        yield return new("Check the boundary", Actor.Execution, "Read the node's log once the boundary is sealed.",
+            null,
             "'New version beacon found', with the upgrade height as stop_height." + (!drains ? ""
                 : " Two lines that look like errors confirm the stop: 'cannot set stopHeight' with the old_stop "
                     + $"stop@{Height(0)}[manual], and 'Cannot change stop boundary'."),

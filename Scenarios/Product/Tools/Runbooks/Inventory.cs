@@ -28,11 +28,12 @@ internal sealed record Inventory(
     /// The most common version among nodes older than the target or, if there are none, among newer nodes.
     /// </summary>
     public SemanticVersion CommonVersion =>
-        MostCommon(Versions.Where(version => version.CompareTo(To) < 0)) ?? MostCommon(Newer.Select(entry => entry.Version))
-            ?? To;
+        MostCommon(Versions.Where(version => version.CompareTo(To) < 0))
+            ?? MostCommon(Newer.Select(entry => entry.Version)) ?? To;
 
     /// <summary>The version that the target replaces on most nodes.</summary>
-    internal SemanticVersion Replaced => IsDowngrade ? MostCommon(Newer.Select(entry => entry.Version))! : CommonVersion;
+    internal SemanticVersion Replaced =>
+        IsDowngrade ? MostCommon(Newer.Select(entry => entry.Version))! : CommonVersion;
 
     /// <summary>The nodes that are older than the target.</summary>
     internal IEnumerable<NodeSpec> Older => Nodes.Where((_, i) => Versions[i].CompareTo(To) < 0);
@@ -79,9 +80,11 @@ internal sealed record Inventory(
             ? problem
             : $"{problem}; list your nodes in a CSV file with the header id,role,weight,region,operator,version"));
         var list = NodeList.Read(file);
-        ListedNode[] listed = [.. list.Nodes.OrderBy(node => node.Id.Text, StringComparer.Ordinal).Select(node => node with
+        ListedNode[] listed = [.. list.Nodes.OrderBy(node => node.Id.Text, StringComparer.Ordinal)
+            .Select(node => node with
         {
-            Version = from is null || node.Version is { Text.Length: > 0 } ? node.Version : node.Id with { Text = from },
+            Version = from is null || node.Version is { Text.Length: > 0 }
+                ? node.Version : node.Id with { Text = from },
             Operator = list.InfersOperators && node.Operator.Text.Length == 0 ? node.Id : node.Operator,
         })];
         SourcePosition start = new(path, 1, 1);
@@ -126,7 +129,8 @@ internal sealed record Inventory(
     private static NodeImage[] ImagesOf(YamlScalar[] cells, NodeImage target)
     {
         NodeImage[] images = [.. cells.Select(cell => NodeImage.Parse(cell.Text))];
-        NodeImage[] tagged = [.. images.Prepend(target).Where(image => image is { Version: not null, Digest: not null })];
+        NodeImage[] tagged =
+            [.. images.Prepend(target).Where(image => image is { Version: not null, Digest: not null })];
         return [.. cells.Zip(images, Resolve)];
 
         NodeImage Resolve(YamlScalar cell, NodeImage image)

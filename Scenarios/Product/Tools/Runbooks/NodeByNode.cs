@@ -49,7 +49,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
                 : window)];
     }
 
-    public override SimDuration OpenFor(RunbookRequest request) => SimDuration.Max(request.Window, PlanFor(request).End);
+    public override SimDuration OpenFor(RunbookRequest request) =>
+        SimDuration.Max(request.Window, PlanFor(request).End);
 
     public override IReadOnlyList<Role> Needed => [];
 
@@ -58,7 +59,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     {
         if (request.Strategy is not NodeByNode || request.IsRollingDowngrade) return null;
         int executors = Changing(request).Count(TakesTurn);
-        return executors == 0 ? null : new RollingTimes(request, executors, Verifiers(request)?.Until ?? SimDuration.Zero);
+        return executors == 0
+            ? null : new RollingTimes(request, executors, Verifiers(request)?.Until ?? SimDuration.Zero);
     }
 
     internal override FleetSchedule PlanFor(RunbookRequest request)
@@ -94,8 +96,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     {
         FleetSchedule plan = PlanFor(request);
         if (plan.IsDowngrade)
-            return $"The coordinator pauses the downgrade if {request.Inventory.To} does not start, or if sealing stops. "
-                + $"Nodes that work do not return to {plan.Abandoned}.";
+            return $"The coordinator pauses the downgrade if {request.Inventory.To} does not start, or if sealing "
+                + $"stops. Nodes that work do not return to {plan.Abandoned}.";
         return "The coordinator stops the rollout if a result differs from the seal, an upgraded node exits, or "
             + $"sealing stops. To return to {request.Replaced}, write a runbook for that downgrade.";
     }
@@ -122,12 +124,14 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     }
 
     /// <summary>What the runbook requires of the release.</summary>
-    private protected virtual string Release(RunbookRequest request) => $"{request.Inventory.To} must be compatible with the "
-        + "current versions, and must not be meant to change any execution result.";
+    private protected virtual string Release(RunbookRequest request) =>
+        $"{request.Inventory.To} must be compatible with the "
+            + "current versions, and must not be meant to change any execution result.";
 
     /// <summary>The scenario of the whole schedule, with the given median downtime.</summary>
     /// <param name="slower">The additional time per block for which the run's length allows.</param>
-    private protected RunbookScenario Rollout(RunbookRequest request, SimDuration downtime, SimDuration slower = default)
+    private protected RunbookScenario Rollout(RunbookRequest request,
+        SimDuration downtime, SimDuration slower = default)
     {
         FleetSchedule plan = Simulated(request, downtime);
         UpgradePlan upgrade = new(StrategySetup.Rolling.Name) { Rollouts = plan.Rollouts(Start) };

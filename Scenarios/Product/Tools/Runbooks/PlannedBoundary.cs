@@ -49,7 +49,8 @@ internal sealed class PlannedBoundary
 
     /// <summary>The height of a boundary with the plan's version at about the upgrade's time, which is taken to be the
     /// plan's own. Otherwise the height of that time or, without a time, the first that governance can set.</summary>
-    private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot,
+        SemanticVersion version, Height head)
     {
         double? lead = snapshot.SecondsUntil(request.At);
         foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > head))

@@ -108,7 +108,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         foreach (IGrouping<string, NodeSpec> group in ByOperator(Role.Execution)
             .Where(ownGroup => ownGroup.Intersect(changing).Count() > 1))
             yield return ("One operator, several execution nodes", FormattableString.Invariant(
-                $"{group.Key} runs {group.Count()} of {all}. Two nodes on the wrong version can cause an execution fork, ")
+                $"{group.Key} runs {group.Count()} of {all}. Two nodes on the wrong version can cause an execution ")
+                    + FormattableString.Invariant($"fork, ")
                 + $"which halts the network. {request.Strategy.WithManyExecutionNodes}");
     }
 
@@ -138,7 +139,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     {
         get
         {
-            int all = inventory.NodesOf(Role.Verification).Count(), restarting = plan.Restarting(Role.Verification).Count;
+            int all = inventory.NodesOf(Role.Verification).Count(),
+                restarting = plan.Restarting(Role.Verification).Count;
             int half = restarting / 2, early = all - restarting;
             double off = restarting * Math.Min(0.5, RestartSeconds / request.Window.TotalSeconds);
             double unverified = Enumerable.Range(0, half + 1)
@@ -176,7 +178,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         double waits = chunksPerSecond * request.Window.TotalSeconds * AllAmong((int)Math.Round(off), all);
         if (waits < 1) yield break;
         yield return ("Short window", FormattableString.Invariant(
-            $"If {restarting} verification nodes restart in {Words.Time(request.Window)}, about {off:0} are offline at ")
+            $"If {restarting} verification nodes restart in {Words.Time(request.Window)}, about {off:0} are offline ")
+                + FormattableString.Invariant($"at ")
             + FormattableString.Invariant($"a time. About {waits:0} chunks then have no verifier online, and sealing ")
             + "stalls until one is back. Doubling the window cuts that to 25 %.");
     }

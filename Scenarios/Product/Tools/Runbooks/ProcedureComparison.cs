@@ -43,7 +43,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
             .. Timings.Select(IReadOnlyList<string> (timing) =>
             [
                 $"{timing.Name}{(timing == Best ? " (this plan)" : "")}: verifiers restart {timing.Text}",
-                .. RunsWith(timing).Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
+                .. RunsWith(timing)
+                    .Select(cell => $"{Words.Time(cell.Downtimes(Share, ProcedureStudy.Outage).Average())}; "
                     + (cell.IsEstimated ? HaltRisk.Share(cell.Risk(Share).Value) : HaltRisk.Runs(cell.Halts))
                     + string.Concat(cell.Symptoms
                         .Where(symptom => symptom is { IsConsequence: false, Kind: not SymptomKind.Halt })
@@ -133,7 +134,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
             .Select(rival => $"'{rival.Timing.Name}'").ToArray()
         group (cell.Stress, Symptom: symptom, Spared: unaffected) by symptom.Kind into same
         orderby same.Key
-        let worst = same.MaxBy(entry => (entry.Spared.Length > 0, entry.Symptom.Each.Count, entry.Symptom.Worst.Size?.Value))
+        let worst =
+            same.MaxBy(entry => (entry.Spared.Length > 0, entry.Symptom.Each.Count, entry.Symptom.Worst.Size?.Value))
         select $"With '{Best.Name}', {SymptomSentences.Clause(worst.Symptom)} {worst.Stress.Where}"
             + (worst.Spared.Length > 0 ? $", unlike with {Words.List(worst.Spared)}." : ", as with every procedure.");
 

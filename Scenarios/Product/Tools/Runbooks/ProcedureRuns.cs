@@ -21,7 +21,8 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
 
     /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
     public int Failures =>
-        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.IsUnverified(run) || Harm.IncorrectSeal.IsIn(run));
+        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.IsUnverified(run)
+            || Harm.IncorrectSeal.IsIn(run));
 
     /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
     public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;

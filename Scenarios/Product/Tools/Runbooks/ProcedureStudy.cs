@@ -42,7 +42,8 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     /// <summary>The time after the last restart in which a halt shows. Emergency sealing needs it twice.</summary>
     private static readonly SimDuration Rest = SimDuration.FromSeconds(120);
 
-    private readonly NodeSpec[] restarting = [.. request.Plan.Restarting(Role.Verification).Where(node => node.Weight > 0)];
+    private readonly NodeSpec[] restarting =
+        [.. request.Plan.Restarting(Role.Verification).Where(node => node.Weight > 0)];
 
     /// <summary>How many verification nodes already run the release, and keep it.</summary>
     private int Early => Staked(Role.Verification) - restarting.Length;
@@ -60,7 +61,8 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
-        IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming ? [verifierTiming] : VerifierTiming.Candidates(request);
+        IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming
+            ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
             [.. from timing in timings from strain in StressCondition.All.Skip(1) select (timing, strain)];
         YamlMapping[] scenarios = [Healthy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];

@@ -20,12 +20,14 @@ internal static class RepairSteps
     private const string Backup = "Restore a backup from before the fault, and wait for 'Re-execute'.";
 
     /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
-    public static bool OffersEmergency(RunbookRequest request) => request is { Strategy: ByHeight, EmergencySealing: not true };
+    public static bool OffersEmergency(RunbookRequest request) =>
+        request is { Strategy: ByHeight, EmergencySealing: not true };
 
     /// <summary>The steps that a runbook offers. Those of the usual repair come first, in their order.</summary>
     public static IEnumerable<SheetStep> For(RunbookRequest request) => Runbook.StepsFor(IncidentCause.Unknown)
         .Union([RunbookStep.RepairInTurn, RunbookStep.EmergencySeal]).Union(Enum.GetValues<RunbookStep>())
-        .Where(step => step != RunbookStep.EmergencySeal || OffersEmergency(request)).SelectMany(step => List(step, request));
+        .Where(step => step != RunbookStep.EmergencySeal || OffersEmergency(request))
+        .SelectMany(step => List(step, request));
 
     /// <summary>Lists a cause's recovery steps by name, as in <c>re-verify and finish</c>.</summary>
     public static string Names(IncidentCause cause) => Names(Runbook.StepsFor(cause));
@@ -44,7 +46,8 @@ internal static class RepairSteps
 
     /// <summary>What follows a failed last check. A verifier may have been right to reject chunks, or have had the
     /// wrong version for them.</summary>
-    public static string AfterLastCheck(RunbookRequest? request) => "A verification node that rejected chunks of a diverged "
+    public static string AfterLastCheck(
+        RunbookRequest? request) => "A verification node that rejected chunks of a diverged "
         + $"node, or of the other version, '{NodeScripts.Unapproved}' until it restarts. Once those blocks are sealed, "
         + "restart such nodes one at a time on the coordinator's word, and call if one reports a new chunk fault."
         + $"{Stopping(request, Role.Verification)} Those that wait for this restart count as working. "
@@ -128,8 +131,8 @@ internal static class RepairSteps
     private static IEnumerable<SheetStep> RollBack(RunbookRequest? request)
     {
         string nodes = IsRolling(request)
-            ? $"Stop each node that diverged. In a stall, also stop all that ran {request.Suspicion.Faulty}, unless the "
-                + "coordinator says that only they match the seal."
+            ? $"Stop each node that diverged. In a stall, also stop all that ran {request.Suspicion.Faulty}, unless "
+                + $"the " + "coordinator says that only they match the seal."
             : "Stop each node that diverged, or ran a wrong or faulty version for an unsealed block.";
         yield return new("Roll back: stop", Actor.Execution,
             $"{nodes} Stop its ledger service too, and leave both stopped until 'Re-execute'. Copy their data, but not "

@@ -45,7 +45,8 @@ internal static class RollingDowngrade
             ("below-height", DivergedAt + 1), ("of", UpgradePlan.Named([node.Name])));
         string condition = $"If {node.Name} has diverged under {plan.Previous}, and";
         SimDuration rollback = Repair + plan.InTurns!.Turns!.Restart;
-        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0) - 1 > ReceiptsPerSeal;
+        bool hasSpare = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0)
+            - 1 > ReceiptsPerSeal;
         // With a spare node, the loading overlaps the other nodes' turns.
         if (!hasSpare) rollback += reload;
         UpgradePlan around = struck with { Rollouts = plan.Rollouts(hasSpare ? start : start + rollback, node) };

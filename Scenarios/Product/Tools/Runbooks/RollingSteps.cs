@@ -61,8 +61,8 @@ internal static class RollingSteps
     }
 
     /// <summary>The section with which an HCU begins if execution nodes run its release too early.</summary>
-    public static SheetPart BeforeRevert(RunbookRequest request) => BeforeLeaving(request, Reinstalling(request.Plan.Previous),
-        Decision(request.Inventory.To.ToString(), request.Plan.Previous),
+    public static SheetPart BeforeRevert(RunbookRequest request) => BeforeLeaving(request,
+        Reinstalling(request.Plan.Previous), Decision(request.Inventory.To.ToString(), request.Plan.Previous),
         new("Revert", Actor.Execution, $"Restart with {request.Plan.Previous}, as 'Who does what?' says. "
                 + StopText.Condition(request.RestartRule, Role.Execution),
             NodeScripts.State, "HEALTHY.", "Begin no other batch. Call unless the node is LAGGING."));
@@ -93,10 +93,11 @@ internal static class RollingSteps
             ? FormattableString.Invariant($"protocol version {known}") : "the current protocol version";
         string boundary = request.Versions?.Boundaries.Count > 0 ? ""
             : " It is not below the version boundary, which --snapshot checks.";
-        string fits = request.HasNodeSteps ? $"It supports {protocol}, and can open the data of {request.Plan.Abandoned}."
+        string fits = request.HasNodeSteps
+            ? $"It supports {protocol}, and can open the data of {request.Plan.Abandoned}."
             : $"It can start from a root snapshot and root state that come from {request.Plan.Abandoned}.";
-        return new("Check the older version", Actor.Coordinator, $"Ask the maintainers of {request.Inventory.To}.", null,
-            fits + boundary, "Do not downgrade.");
+        return new("Check the older version", Actor.Coordinator, $"Ask the maintainers of {request.Inventory.To}.",
+            null, fits + boundary, "Do not downgrade.");
     }
 
     private static SheetStep Decision(string faulty, SemanticVersion target) =>

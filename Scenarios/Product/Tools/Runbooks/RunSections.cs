@@ -38,7 +38,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     {
         IEnumerable<string> endings = outcomes
             .Where(result => result.Scenario.Name is RollingDowngrade.Repaired or RollingDowngrade.Reinstalled)
-            .Select(result => $" {result.Scenario.If}, it recovers in {OfRuns(result.Runs.Count - result.EndDiverged, result)}.");
+            .Select(result =>
+                $" {result.Scenario.If}, it recovers in {OfRuns(result.Runs.Count - result.EndDiverged, result)}.");
         return new SheetPart("Does a node diverge?", $"Any execution node that ran {request.Plan.Abandoned} may have "
             + $"diverged already, or may before its restart.{string.Concat(endings)}")
         { IsSimulated = true };
@@ -46,7 +47,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
 
     private SheetPart Pause()
     {
-        RunbookResult[] choices = [.. outcomes.Where(outcome => outcome == Planned || outcome.Scenario.Choice.Length > 0)];
+        RunbookResult[] choices =
+            [.. outcomes.Where(outcome => outcome == Planned || outcome.Scenario.Choice.Length > 0)];
         int n = Planned.Runs.Count;
         return new SheetPart("How long is the disruption?", string.Join(" ", choices.Select(Back))
             + (choices.Any(choice => choice.Stuck > 0 && Normal(choice).IsOver)
@@ -92,7 +94,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         string runs = Words.Count(Planned.Runs.Count, "run");
         string answer = where == Planned
             ? "Yes, even if all goes as planned: execution nodes diverged in "
-                + FormattableString.Invariant($"{Planned.Runs.Count(run => RunbookResult.WrongOf(run).Any())} of {runs}.")
+                + FormattableString.Invariant(
+                    $"{Planned.Runs.Count(run => RunbookResult.WrongOf(run).Any())} of {runs}.")
             : Planned.Misjudged == 0 ? "No, if all goes as planned."
             : FormattableString.Invariant($"No execution node, if all goes as planned. In {Planned.Misjudged} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
@@ -163,7 +166,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
                 .. outcomes.Select(IReadOnlyList<string> (outcome) =>
                 [
                     outcome == Planned ? "As planned" : outcome.Scenario.If,
-                    FormattableString.Invariant($"{outcome.Runs.Count(RunbookResult.HasHalted)} of {outcome.Runs.Count}"),
+                    FormattableString.Invariant(
+                        $"{outcome.Runs.Count(RunbookResult.HasHalted)} of {outcome.Runs.Count}"),
                     .. Delays(outcome),
                     FormattableString.Invariant($"{outcome.Wrong.Select(start => start.Node)
                         .Distinct().Count()}"),
@@ -179,7 +183,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
     /// <summary>A sentence for each variant that has a kind of symptom that the plan lacks.</summary>
     private IEnumerable<string> VariantSymptoms() => outcomes
         .Where(variant =>
-            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(symptom => symptom.Kind), symptom => symptom.Kind).Any())
+            variant.OtherSymptoms.ExceptBy(Planned.OtherSymptoms.Select(symptom => symptom.Kind),
+                symptom => symptom.Kind).Any())
         .Select(variant => SymptomSentences.Under(variant.Scenario.If, variant.OtherSymptoms));
 
     /// <summary>A sentence for each variant whose rollout exceeds the schedule by a quarter.</summary>
@@ -212,5 +217,6 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         outcome.Normal is { } half ? (half.Censoring == CensoringKind.None, half.Value) : (true, 0);
 
     private static bool IsLonger((bool IsOver, double Seconds) entry, (bool IsOver, double Seconds) other) =>
-        entry.IsOver == other.IsOver ? entry.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
+        entry.IsOver == other.IsOver
+            ? entry.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
 }

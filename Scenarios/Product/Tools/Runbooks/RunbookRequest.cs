@@ -189,7 +189,8 @@ internal sealed record RunbookRequest(
 
     /// <summary>The profile's processing times.</summary>
     internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,
-        [NamedProfile.Model.Find(ModelFormat.Processing.Key), .. NamedProfile.Calibrations.Select(calibration => calibration.Layer)]);
+        [NamedProfile.Model.Find(ModelFormat.Processing.Key),
+            .. NamedProfile.Calibrations.Select(calibration => calibration.Layer)]);
 
     private YamlMapping Pipeline => (YamlMapping)NamedProfile.Model.Find(ModelFormat.Pipeline.Key)!;
 

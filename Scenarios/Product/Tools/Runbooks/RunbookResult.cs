@@ -113,7 +113,8 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     }
 
     private static RunStall? Longest(IEnumerable<Measurement> runs, StalledStage stage) =>
-        runs.SelectMany(RunStalls.FindAll).Where(stall => stall.Stage == stage).MaxBy(stall => stall.Length.Seconds.Value);
+        runs.SelectMany(RunStalls.FindAll).Where(stall => stall.Stage == stage)
+            .MaxBy(stall => stall.Length.Seconds.Value);
 
     private static bool IsCountedAsStuck(RunSymptom symptom) =>
         symptom.Kind is SymptomKind.Fork or SymptomKind.Halt && IsStuck(symptom.Run);

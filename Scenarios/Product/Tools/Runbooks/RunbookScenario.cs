@@ -50,7 +50,8 @@ internal sealed record RunbookScenario(string Name, string If)
         new("as-planned", "") { Upgrade = upgrade, Length = length };
 
     /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
-    internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade, SimDuration longer = default) =>
+    internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade,
+        SimDuration longer = default) =>
         this with { Name = name, If = condition, Upgrade = upgrade, Length = Length + longer };
 
     /// <summary>An image's name in scenarios.</summary>
@@ -62,7 +63,8 @@ internal sealed record RunbookScenario(string Name, string If)
     /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="nodes">The node list's path, relative to the scenario file.</param>
-    public static string FileOf(RunbookRequest request, string command, string nodes, IReadOnlyList<RunbookScenario> scenarios) =>
+    public static string FileOf(RunbookRequest request, string command, string nodes,
+        IReadOnlyList<RunbookScenario> scenarios) =>
         BlockText.OfCommand(command, Advice, scenarios.Select(scenario => scenario.Scenario(request, nodes)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 

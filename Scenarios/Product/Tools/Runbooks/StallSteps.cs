@@ -41,7 +41,8 @@ internal static class StallSteps
                 ],
                 .. NotVoting(request), .. NotCollecting(request),
                 .. FailureCause.FindAll(request, outcomes)
-                    .Select(failureCause => (string[])[failureCause.Cause.Seen(request), failureCause.Cause.Remedy(request)]),
+                    .Select(failureCause =>
+                        (string[])[failureCause.Cause.Seen(request), failureCause.Cause.Remedy(request)]),
                 [
                     "Anything else", $"Call {request.Contact ?? BriefSheet.Blank}, who may order all nodes to "
                         + $"{RepairSteps.Names(IncidentCause.Unknown)}. If two repairs fail, "
@@ -95,5 +96,6 @@ internal static class StallSteps
     }
 
     /// <summary>The version to which a rollout's nodes return.</summary>
-    private static string Before(RunbookRequest request) => request.Plan.IsDowngrade ? request.Plan.Abandoned : request.AfterRepair;
+    private static string Before(RunbookRequest request) =>
+        request.Plan.IsDowngrade ? request.Plan.Abandoned : request.AfterRepair;
 }

@@ -68,9 +68,10 @@ internal static class StopText
 
     /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart
     /// together by design, and the simulation gives that cost.</summary>
-    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest request) => Needed(request, request.Plan.Steps
-        .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
-        .Where(step => request.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
+    private static IEnumerable<IGrouping<Role, NodeSpec>> Restarting(RunbookRequest request) =>
+        Needed(request, request.Plan.Steps
+            .Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
+            .Where(step => request.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
 
     private static IEnumerable<IGrouping<Role, NodeSpec>> Copied(RunbookRequest request) =>
         Needed(request, CommonSteps.BacksUp(request) ? BackedUp.SelectMany(request.Inventory.NodesOf) : []);

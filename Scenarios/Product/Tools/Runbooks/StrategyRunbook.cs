@@ -99,10 +99,12 @@ internal abstract class StrategyRunbook(string name, string moment)
     /// Which node starts which version, and when. By default, outdated nodes restart in their role's window.
     /// </summary>
     /// <exception cref="ScenarioException">The strategy cannot bring this fleet to the target.</exception>
-    internal virtual FleetSchedule PlanFor(RunbookRequest request) => new(request.Inventory, request.Inventory.CommonVersion,
+    internal virtual FleetSchedule PlanFor(RunbookRequest request) => new(request.Inventory,
+    request.Inventory.CommonVersion,
     [
         .. Duties(request).Where(window => window.From != window.Until).SelectMany(window =>
-            Restarts(request, request.Inventory.Older.Where(node => node.Role == window.Role), window.From, window.Until)),
+            Restarts(request, request.Inventory.Older.Where(node => node.Role == window.Role),
+                window.From, window.Until)),
     ]);
 
     /// <summary>How the playbook compresses its scenarios; null for a user's playbook, which gets

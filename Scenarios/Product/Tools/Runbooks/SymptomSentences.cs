@@ -12,7 +12,8 @@ internal static class SymptomSentences
     /// <summary>A symptom with its runs: <c>sealing stalled for up to 4 min in 3 of 10 runs</c>.</summary>
     public static string Clause(SharedSymptom symptom) => $"{SymptomText.Clause(symptom)} {Runs(symptom)}"
         + (symptom.Worst.Cause is { Cause: not StallCause.NotIdentified and var cause }
-            ? $" (cause{(symptom.Each.All(runSymptom => runSymptom.Cause?.Cause == cause) ? "" : " in the worst run")}: "
+            ? $" (cause{(symptom.Each.All(runSymptom => runSymptom.Cause?.Cause == cause)
+                ? "" : " in the worst run")}: "
                 + $"{CauseText.Name(cause)})"
             : "");
 

@@ -38,13 +38,15 @@ internal static class VersionChecks
         }
 
         if (!plan.IsDowngrade && inventory.LeftBehind.ToArray() is { Length: > 0 } old)
-            yield return ("Missed the last upgrade", $"{Run(old)} a version older than {inventory.CommonVersion}. Confirm that "
-                + "their operators receive the announcements.");
+            yield return ("Missed the last upgrade",
+                $"{Run(old)} a version older than {inventory.CommonVersion}. Confirm that "
+                    + "their operators receive the announcements.");
 
         NodeSpec[] Reverting(Role role) => [.. plan.Nodes(StepKind.Revert).Where(node => node.Role == role)];
 
         string PerHour(double exposed) => Preparations.Percent(
-            1 - Math.Exp(-3600 * Preparations.PerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
+            1 - Math.Exp(
+                -3600 * Preparations.PerSecond(request, request.Clusters) * exposed * request.ShareOfAllChunks));
     }
 
     private static string Run(NodeSpec[] nodes) =>

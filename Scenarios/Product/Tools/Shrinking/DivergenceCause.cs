@@ -51,8 +51,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
             foreach (DivergenceCase diverged in CasesOf(attempt).Where(nodeCase => Of(nodeCase) == this))
             {
                 YamlMapping[] acts = [.. all.Where(nodeCase => nodeCase.Node == diverged.Node
-                    && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt)).OfType<YamlMapping>()
-                    .TakeLast(count)];
+                    && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt))
+                    .OfType<YamlMapping>().TakeLast(count)];
                 yield return attempt.Scenario.With("upgrade", upgrade
                     .With("operators", rest.Entries.Count == 0 ? null : rest)
                     .With("mistakes", (object?[])[.. upgrade.Find("mistakes")?.Each ?? [], .. acts]));
@@ -71,7 +71,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     {
         ProcessStart? ended = attempt.Outcome.Record!.Measurement.Starts.LastOrDefault(start =>
             start.Node == nodeCase.Node && start.EndedAtSeconds <= nodeCase.BeganAt.TotalSeconds);
-        if (ended is null || (nodeCase.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash)) return null;
+        if (ended is null || (nodeCase.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash))
+            return null;
         long at = long.Max(1, (long)ended.EndedAtSeconds);
         YamlMapping act = Yaml.Mapping(("act", nodeCase.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
             ("of", Yaml.Mapping(("nodes", Yaml.List(nodeCase.Node)))), ("at", SimDuration.FromSeconds(at)));

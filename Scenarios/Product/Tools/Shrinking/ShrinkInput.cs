@@ -128,7 +128,8 @@ internal static class ShrinkInput
     /// <summary>The expectations on single runs of the parameter set, under any of its names.</summary>
     private static IEnumerable<YamlMapping> Expectations(YamlNode? written, params string[] names) =>
         (written?.Each ?? []).OfType<YamlMapping>().Where(mapping => mapping.Find("than") is null)
-            .Where(mapping => mapping.Find("set") is not { } only || names.Any(name => Is(Scalars.SetName.Read(only), name)))
+            .Where(mapping => mapping.Find("set") is not { } only
+                || names.Any(name => Is(Scalars.SetName.Read(only), name)))
             .Select(mapping => mapping.With("set", null));
 
     private static bool Is(string text, string other) => text == other;

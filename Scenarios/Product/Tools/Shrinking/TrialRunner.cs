@@ -184,5 +184,5 @@ internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcom
 /// <param name="Events">The event count, a machine-independent cost.</param>
 /// <param name="Messages">Messages as <c>run</c> counts them; the arrivals so far if the run threw.</param>
 /// <param name="Elapsed">The wall-clock time.</param>
-internal sealed record TrialOutcome(RunRecord? Record, Exception? Broken, IReadOnlySet<(Role Role, bool IsOutdated)> Stops,
-    long Events, long Messages, TimeSpan Elapsed);
+internal sealed record TrialOutcome(RunRecord? Record, Exception? Broken,
+    IReadOnlySet<(Role Role, bool IsOutdated)> Stops, long Events, long Messages, TimeSpan Elapsed);

@@ -67,7 +67,8 @@ internal sealed class OlderNames
     {
         ILookup<bool, PlannedRun> hasRule = plan.ToLookup(run => OwnRules.Select(run).Length > 0);
         if (!OldPlanning.StoredNoPlans || !hasRule[true].Any()) return [];
-        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash).ToLookup(entry => entry.Key, entry => entry.Id);
+        ILookup<RunKey, UInt128> latest = new NameFiles(results).Parse(build.Hash)
+            .ToLookup(entry => entry.Key, entry => entry.Id);
         ILookup<RunKey, RunRecord> any = build.Records.SelectMany(FindAll, (record, key) => (record, key))
             .ToLookup(entry => entry.key, entry => entry.record);
         PlannedRun[] others = [.. hasRule[false].Where(run => IdsOf(run.Key).Any())];

@@ -31,10 +31,12 @@ internal sealed class PackCommand(string file, string results, TextWriter output
         InputPaths.Add(Baseline.PathOf(file));
         NewFile.EnsureWritable("--to", zip);
         (Scenario Scenario, SavedSearch? Search)[] tuned =
-            [.. SavedSearch.Scenarios(read).Select(candidate => (candidate, SavedSearch.Find(results, read, candidate)))];
+            [.. SavedSearch.Scenarios(read)
+                .Select(candidate => (candidate, SavedSearch.Find(results, read, candidate)))];
         SavedSearch[] searches = [.. tuned.Select(entry => entry.Search).OfType<SavedSearch>()];
         IReadOnlyList<PlannedRun> written = Plan.Of(read);
-        PlannedRun[] ownRuns = [.. written.Concat(searches.SelectMany(search => search.Runs)).DistinctBy(run => run.Key)];
+        PlannedRun[] ownRuns =
+            [.. written.Concat(searches.SelectMany(search => search.Runs)).DistinctBy(run => run.Key)];
         string[] trials = [.. searches.SelectMany(search => search.RunIds)];
         string[] plan = [.. ownRuns.Select(run => run.Id).Union(trials)];
         (string Id, string Digest, RunKey Key)[] named =
@@ -124,7 +126,8 @@ internal sealed class PackCommand(string file, string results, TextWriter output
         while (files.Any(entry => Path.GetRelativePath(top, entry.Path).StartsWith(up, StringComparison.Ordinal)))
             top = Path.GetDirectoryName(top)!;
         string NameOf(string path) => Slashed(Path.GetRelativePath(top, path));
-        return (NameOf(scenario), [.. files.DistinctBy(entry => entry.Path).Select(entry => (NameOf(entry.Path), entry.Read))]);
+        return (NameOf(scenario),
+            [.. files.DistinctBy(entry => entry.Path).Select(entry => (NameOf(entry.Path), entry.Read))]);
     }
 
     private static Func<byte[]> Reader(string path) => () => File.ReadAllBytes(path);

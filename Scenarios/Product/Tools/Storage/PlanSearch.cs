@@ -20,7 +20,8 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
     {
         HashSet<string?> wanted = new(named.Select(run => run.Digest));
         (StoredScenario? best, HashSet<string> covered, bool isGiven) = (null, [], false);
-        foreach (ScenarioFile file in files.All.Where(scenarioFile => !taken.Contains(scenarioFile.Name) && Has(scenarioFile)))
+        foreach (ScenarioFile file in
+            files.All.Where(scenarioFile => !taken.Contains(scenarioFile.Name) && Has(scenarioFile)))
         {
             foreach (StoredPlan plan in plans.Where(plan => plan.Matches(file))) OfferStored(plan, file.Name);
             if (covered.Count < wanted.Count && best is not { Stored: not null, IsStratified: true }
@@ -66,7 +67,8 @@ internal sealed class PlanSearch(StoredBuild build, StoredScenarioFiles files, O
     private StoredScenario PlannedAgain(ScenarioFile file, IReadOnlyList<Measurement> named)
     {
         // 'sensitivity' and 'robustness' simulate variants that the file does not list.
-        string[] others = [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(scenario => scenario.Name))];
+        string[] others =
+            [.. named.Select(run => run.Key.Scenario).Except(file.Scenarios.Select(scenario => scenario.Name))];
         ScenarioFile whole = others.Length > 0 ? files.With(file, others) ?? file : file;
         return new StoredScenario(build, whole, name, named,
             plan => names.WithOwnRules(file, plan).Concat(RunsByName.Match(build, names, plan)))

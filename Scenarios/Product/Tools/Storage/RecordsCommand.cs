@@ -118,7 +118,9 @@ internal sealed class RecordsCommand(
     {
         string[] parts =
         [
-            .. new[] { (CacheFileKind.Run, "run"), (CacheFileKind.Violation, "violation"), (CacheFileKind.Damaged, "damaged record") }
+            .. new[]
+                { (CacheFileKind.Run, "run"), (CacheFileKind.Violation, "violation"),
+                    (CacheFileKind.Damaged, "damaged record") }
                 .Select(kind => (Number: Runs(files, kind.Item1, ids), kind.Item2))
                 .Append((Number: files.Count(file => file.IsNewer), "newer file"))
                 .Where(kind => kind.Number > 0)
@@ -132,7 +134,8 @@ internal sealed class RecordsCommand(
         Runs(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
 
     /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
-    private static int Runs(IReadOnlyList<StoredFile> files, CacheFileKind kind, Func<StoredFile, IEnumerable<UInt128>> ids) =>
+    private static int Runs(IReadOnlyList<StoredFile> files, CacheFileKind kind,
+        Func<StoredFile, IEnumerable<UInt128>> ids) =>
         kind == CacheFileKind.Damaged
             ? files.Count(file => file.Kind == kind && !file.IsNewer)
             : files.Where(file => file.Kind == kind && !file.IsNewer).SelectMany(ids).Distinct().Count();

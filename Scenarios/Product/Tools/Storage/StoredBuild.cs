@@ -56,13 +56,15 @@ internal sealed class StoredBuild
     /// <summary>The build's runs, including duplicates.</summary>
     public IReadOnlyList<RunRecord> Copies { get; }
 
-    public IEnumerable<Violation> Violations => violations.OrderBy(violation => violation.Key).Select(violation => violation.Value);
+    public IEnumerable<Violation> Violations =>
+        violations.OrderBy(violation => violation.Key).Select(violation => violation.Value);
 
     /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>
     public RunRecord? RecordOf(UInt128 id) => records.GetValueOrDefault(id);
 
     /// <summary>The record with the first of the ids that has one; null for none.</summary>
-    public RunRecord? RecordOf(IEnumerable<UInt128> ids) => ids.Select(RecordOf).FirstOrDefault(record => record is not null);
+    public RunRecord? RecordOf(IEnumerable<UInt128> ids) =>
+        ids.Select(RecordOf).FirstOrDefault(record => record is not null);
 
     /// <summary>The violation that ended a run with one of the ids; null for none.</summary>
     public Violation? ViolationOf(IEnumerable<UInt128> ids) => violations.Count == 0 ? null

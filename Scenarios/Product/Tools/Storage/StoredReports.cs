@@ -131,7 +131,8 @@ internal sealed class StoredReports(
     /// <summary>Writes a scenario's HTML report, and returns its path.</summary>
     private string WritePage(ScenarioOutcome outcome, string file, ReportFolder reports)
     {
-        PageReport page = new([.. outcome.On!.Completed.Select(run => run.Run)], new PageCommand(Quote.Argument(file), ""));
+        PageReport page = new([.. outcome.On!.Completed.Select(run => run.Run)],
+            new PageCommand(Quote.Argument(file), ""));
         page.Add(outcome);
         using MemoryStream html = new();
         ResultPage.Write(html, Path.GetFileName(file), BuildName, page.Beside([]));

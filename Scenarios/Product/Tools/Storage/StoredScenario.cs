@@ -88,7 +88,8 @@ internal sealed class StoredScenario
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
-        || Runs.Others.Prepend(Runs).Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned) ? null
+        || Runs.Others.Prepend(Runs).Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned)
+        ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
             names.IsSearch(variants[0].Name));
 
@@ -117,7 +118,8 @@ internal sealed class StoredScenario
     private Measurement? UnderOtherSeed(RunKey key) =>
         Array.Find(variants, variant => variant.Name == key.Scenario) is { } scenario
         && scenario.Sets.FirstOrDefault(set => set.Name == key.Set) is { } parameterSet
-        && StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed)) is { } run
+        && StoredScenarioFiles.OrNothing(
+            () => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed)) is { } run
         && build.RecordOf(build.IdsOf(run)) is { } record
             ? record.Measurement with { Key = key }
             : null;

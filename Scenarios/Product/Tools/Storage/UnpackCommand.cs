@@ -56,7 +56,8 @@ internal sealed class UnpackCommand(string zip, TextWriter output)
                 + "FlowSim");
         if (archive.GetEntry(Bundle.Name) is not { } entry || Bundle.Read(TextOf(entry)) is not { } bundle)
             throw Wrong($"not a FlowSim bundle: it has no valid {Bundle.Name}; create one with 'flowsim pack'");
-        string[] names = [.. archive.Entries.Select(archiveEntry => archiveEntry.FullName).Where(name => name is not Bundle.Name)];
+        string[] names =
+            [.. archive.Entries.Select(archiveEntry => archiveEntry.FullName).Where(name => name is not Bundle.Name)];
         if (names.FirstOrDefault(LeadsOut) is { } outside)
             throw Wrong($"'{outside}' points outside the bundle's folder; do not trust this file");
         if (names.Concat(bundle.Sums.Keys).FirstOrDefault(name => !bundle.Sums.ContainsKey(name)

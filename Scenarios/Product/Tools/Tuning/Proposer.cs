@@ -53,7 +53,8 @@ internal sealed class Proposer(TunedScenario tuned, TrialRuns runs)
         Space space = new([.. free.Select(at => tuned.Space.Levels[at])], Part(Home),
             part => tuned.IsAllowed(Whole(part), free));
         Search search = null!;
-        search = new Search(space, requested => runs.Make([.. requested.Select(entry => (Whole(entry.Set), entry.Seed))]),
+        search = new Search(space,
+            requested => runs.Make([.. requested.Select(entry => (Whole(entry.Set), entry.Seed))]),
             left => Leading?.Invoke(Whole(left[0]), search.Means(left[0])))
         {
             Start = [.. start.Select(Part)],

@@ -38,7 +38,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         ScenarioFile proposals = tuned.WithProposals(found);
         var on = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (on.Completed.Count > 0)
-            return new SearchEvaluation(tuned, proposals, found, source, checksInvariants: true, cancel) { Log = log }.Evaluate(on);
+            return new SearchEvaluation(tuned, proposals, found, source, checksInvariants: true, cancel)
+            { Log = log }.Evaluate(on);
         ScenarioOutcome failed = Evaluator.CommonOutcome(on);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
@@ -67,8 +68,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         ParameterSet today = on.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
         if (comparison.Study.Sets[0] != today.Name) return result with { PlannedSubject = AnswerSubject.Tune };
-        TuneResult tune = TuneEvaluation.Evaluate(comparison, [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))],
-            searchedFlags: tuned.Flags.Count > 0);
+        TuneResult tune = TuneEvaluation.Evaluate(comparison,
+            [.. on.Scenario.Sets.Skip(1).Select(set => Describe(set, today))], searchedFlags: tuned.Flags.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(proposedSet => proposedSet.Set)];
         ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([today.Name, .. chosen]);
         if (varied is not null) Log.Add("robustness", varied);
@@ -161,7 +162,8 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             && scenario.Seeds.Take(TuneBudget.VariantSeeds).Contains(run.Spec.Seed))];
         FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
-        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..], runs, source.Find, broken, requested: null);
+        ScenarioRuns on = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..],
+            runs, source.Find, broken, requested: null);
         return on.Completed.Count == 0 ? null : on;
     }
 
@@ -175,13 +177,15 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
-        TrialRuns runs = new(tuned, source, checksInvariants, cancel) { Made = (run, made) => Log.Add("step", run, made) };
+        TrialRuns runs = new(tuned, source, checksInvariants, cancel)
+        { Made = (run, made) => Log.Add("step", run, made) };
         Trial[][] all = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
             .SelectMany(point => Enumerable.Range(0, Seeds).Select(seed => (point, seed)))]).Chunk(Seeds)];
         return (
             from i in Enumerable.Range(0, steps.Length)
             let trials = all[i + 1]
-            let isOut = 2 * trials.Count(trial => trial.IsOut) > Seeds && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
+            let isOut = 2 * trials.Count(trial => trial.IsOut) > Seeds
+                && 2 * all[0].Count(trial => trial.IsOut) <= Seeds
             from aim in tuned.Scenario.Criteria.Deciding.Decides.Index()
             let margins = trials.Zip(all[0], (trial, other) => trial.Aims[aim.Index] - other.Aims[aim.Index]).Average()
             orderby isOut descending, margins descending

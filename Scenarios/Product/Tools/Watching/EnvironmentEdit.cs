@@ -18,7 +18,8 @@ internal static class EnvironmentEdit
             if (input.WrittenIn(set) is not null)
                 set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
             // A set may replace a whole section, as a constant replaces a distribution.
-            if (TextIn(Overrides.Merged(shared, new SectionReader(set).Only([input.Root]))) == TextIn(shared)) return set;
+            if (TextIn(Overrides.Merged(shared, new SectionReader(set).Only([input.Root]))) == TextIn(shared))
+                return set;
             throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
         });
 

@@ -148,7 +148,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
         try
         {
             return StudyRules.CanHold(ParameterFormat.Section.Read(
-                RelativeDuration.In(new SectionReader(set).Only(ParameterFormat.FlagFields), target)).CruiseControl, target);
+                RelativeDuration.In(new SectionReader(set).Only(ParameterFormat.FlagFields), target)).CruiseControl,
+                    target);
         }
         catch (ScenarioException)
         {
@@ -197,13 +198,16 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
             : key.Put(condition, Yaml.Word(value), key.PlacesIn(condition, condition.At, $"condition '{name}'"));
     }
 
-    private LiveControl CreateControl(InputPath input, YamlMapping[] writers, Func<ControlSource, YamlMapping> effective)
+    private LiveControl CreateControl(InputPath input, YamlMapping[] writers,
+        Func<ControlSource, YamlMapping> effective)
     {
-        string[] values = [.. writers.Where(mapping => IsIn(input, mapping)).Select(mapping => Text(input, input.WrittenIn(mapping)))];
+        string[] values = [.. writers.Where(mapping => IsIn(input, mapping))
+            .Select(mapping => Text(input, input.WrittenIn(mapping)))];
         string[] stops = hasOrderings ? Words(input)
             : input is { BelongsToStudy: true, Field.Stops: not null } ? [.. StopsOf(input.Field)
                 .Union(Words(input).Intersect(values))]
-            : [.. Around(input, values).Where(stop => Fits(input, writers.First(mapping => IsIn(input, mapping)), stop))];
+            : [.. Around(input, values)
+                .Where(stop => Fits(input, writers.First(mapping => IsIn(input, mapping)), stop))];
         // A set cannot unset what the scenario writes.
         if (input.Entry is not { IsHappening: true } && input.ValueIn(Effective(scenario, written)) is null)
             stops = [Automatic, .. stops];
@@ -222,7 +226,8 @@ internal sealed class InputControls(YamlMapping written, Scenario scenario, Name
     /// <summary>Stops for an input without declared ones: its words, or multiples of the file's values.</summary>
     private IEnumerable<string> Around(InputPath input, string[] values)
     {
-        if (NodesFormat.Roles.FirstOrDefault(entry => Suggestions.IsSame(entry.Name, input.Field.Key)) is (not null, var role))
+        if (NodesFormat.Roles.FirstOrDefault(entry => Suggestions.IsSame(entry.Name, input.Field.Key)) is (not null,
+            var role))
             return Steps(0, scenario.Nodes.Count(node => node.Role == role) - 1, 1);
         IEnumerable<string> multiples =
             from value in values.Append(input.Field.Default ?? "")

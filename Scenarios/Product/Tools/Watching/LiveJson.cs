@@ -19,7 +19,8 @@ internal static class LiveJson
         ["isValid"] = state.IsValid,
         ["isCurrent"] = state.IsCurrent,
         ["isIdle"] = state.IsIdle,
-        ["error"] = state.FileError ?? state.RunError ?? (state.Error is { Control: null } error ? error.Message : null),
+        ["error"] = state.FileError ?? state.RunError
+            ?? (state.Error is { Control: null } error ? error.Message : null),
         ["elsewhere"] = state.Elsewhere,
         ["notices"] = Texts(state.Notices.Concat(Suspended(state)).Append(state.SaveError).OfType<string>()),
         ["offers"] = new JsonArray([.. state.Offers.Select(offer => Named(offer.Name, offer.Summary))]),
@@ -59,7 +60,8 @@ internal static class LiveJson
         ["flagsOf"] = draft.Now.Own.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = $"{CommandHint.Executable} run {Quote.Argument(scenario.FileName)}"
-            + (draft.Scenario.Variant is not null || draft.File.Scenarios.Count(candidate => candidate.Variant is null) > 1
+            + (draft.Scenario.Variant is not null
+                || draft.File.Scenarios.Count(candidate => candidate.Variant is null) > 1
                 ? $" --scenario {Quote.Argument(scenario.Name)}"
                 : "") + CommandHint.SeedsOption(draft.File.SeedCount),
         ["needs"] = Texts(draft.Needs),

@@ -180,7 +180,8 @@ internal sealed class LiveScenario
             is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
 
         // Drop the edited parameter set if none of its values has changed.
-        return draft.Candidate is not null && !Controls.Any(control => control.ChangesCandidate && draft.IsChanged(control))
+        return draft.Candidate is not null
+            && !Controls.Any(control => control.ChangesCandidate && draft.IsChanged(control))
             ? Draft(edits.StartingAt(StartOf(edits).Name), seeds)
             : draft;
     }
@@ -216,7 +217,8 @@ internal sealed class LiveScenario
         Scenario now = read.Scenarios.First(candidate => candidate.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(now, Plan.Of(read, plan[0].ChecksInvariants));
         ParameterSet start = Find(scenario, from.Name) ?? Find(now, from.Name)!;
-        HashSet<string> known = [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
+        HashSet<string> known =
+            [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPlaces)];
         string[] needs = NeedsOf(read);
         ParameterSet subject = changed is null ? Find(now, from.Name) ?? start : Find(now, changed.Name)!;
         return new LiveDraft(text + Comment(needs), read, runs, new ControlSource(written, scenario, start, from),
@@ -318,7 +320,8 @@ internal sealed class LiveScenario
         }
         else if (scenario.Factors.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
         {
-            return scenario.Sets.FirstOrDefault(parameterSet => set == (parameterSet.Written!.Series ?? SetFormat.DefaultName));
+            return scenario.Sets.FirstOrDefault(
+                parameterSet => set == (parameterSet.Written!.Series ?? SetFormat.DefaultName));
         }
 
         return scenario.Sets.FirstOrDefault(parameterSet => parameterSet.Name == set);

@@ -119,7 +119,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     {
         if (runs.Length == 0) return;
         if (draft.IsOriginal)
-            new PlanFiles(options.Out, Build.Hash).Write(StoredPlan.Create(draft.File, runs.Where(run => !run.IsControl)));
+            new PlanFiles(options.Out, Build.Hash).Write(
+                StoredPlan.Create(draft.File, runs.Where(run => !run.IsControl)));
         IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
             options with { IsFresh = false, ChecksInvariants = runs[0].ChecksInvariants, Engine = QueueKind.Wheel });
         source.Simulate(draft.File, runs, done =>

@@ -81,8 +81,8 @@ internal sealed class SessionFiles(string results, string watched)
     private static YamlMapping Write(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
         ("content", edits.Content),
         ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
-            ("anchor", value.Control.Anchor), ("label", value.Control.Label), ("of-set", value.Control.ChangesCandidate),
-            ("value", Yaml.Quoted(value.Text))))),
+            ("anchor", value.Control.Anchor), ("label", value.Control.Label),
+            ("of-set", value.Control.ChangesCandidate), ("value", Yaml.Quoted(value.Text))))),
         ("from", edits.From), ("from-keys", edits.FromKeys), ("candidate", edits.Candidate?.Written),
         ("pins", edits.Pins.Select(pin => pin.Written)),
         ("confirmations", edits.Confirmations.Select(confirmation =>

@@ -31,7 +31,8 @@ public sealed class ClusterCauseTests
             + "target-view-time: 800ms }\n    protocol: { staking-views: 10, dkg-phase-views: 40, "
             + "safety-threshold: 10 }", seconds: 260);
 
-        Blocker cause = run.Measured.Disruptions!.Last(disruption => disruption.Stage is StalledStage.Collection).Obstacle;
+        Blocker cause = run.Measured.Disruptions!
+            .Last(disruption => disruption.Stage is StalledStage.Collection).Obstacle;
         Assert.That(cause.Cause, Is.EqualTo(StallCause.LostClusterQuorum));
         Assert.That(cause.Nodes.Select(node => node.How), Has.Exactly(2).EqualTo(NodeStallState.CatchingUp));
     }

@@ -37,8 +37,10 @@ public sealed class FormatCauseTests
         Measurement run = StalledRun.Simulate(Images(kinds, senders, isMutual) + faults, 130, collectors: 4);
 
         // The restart itself stalls a stage for a while.
-        Disruption[] stalls = [.. run.Disruptions!.Where(disruption => restarted is null || disruption.During.Until is null)];
-        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.MessageFormat));
+        Disruption[] stalls =
+            [.. run.Disruptions!.Where(disruption => restarted is null || disruption.During.Until is null)];
+        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause),
+            Is.Not.Empty.And.All.EqualTo(StallCause.MessageFormat));
         Assert.That(stalls[0].Obstacle.Nodes.Select(node => node.How),
             Is.Not.Empty.And.All.EqualTo(NodeStallState.CannotDecode));
     }

@@ -40,7 +40,8 @@ public sealed class GeneratedStallTests
               recovery: {{recovery}}
             """, 420, executors: 4, collectors: 3, seed));
 
-        Assert.That(causes.Where(blocker => !IsPossible(blocker.Cause) || blocker.Faults is not FaultKinds.None), Is.Empty);
+        Assert.That(causes.Where(blocker => !IsPossible(blocker.Cause) || blocker.Faults is not FaultKinds.None),
+            Is.Empty);
 
         bool IsPossible(StallCause cause) => cause switch
         {

@@ -136,7 +136,8 @@ public sealed class PlantedCauseTests
         Assert.That(lost.During, Is.EqualTo(new Outage(SimTime.FromSeconds(20), SimTime.FromSeconds(90))));
         told.AssertTold(lost, "lost-cluster-quorum",
             told.Chain.First(entry => entry.At > lost.During.From).Block.Height, "collection-002, collection-004");
-        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
+        Assert.That(new Told(keys, "collection-002", collectors: 4).Run.Disruptions!
+            .Select(disruption => disruption.Obstacle.Cause),
             Is.Not.Empty.And.All.AnyOf(StallCause.UnavailableLeaders, StallCause.TimeoutBackOff));
     }
 
@@ -147,7 +148,8 @@ public sealed class PlantedCauseTests
         const string nodes = "consensus-001, consensus-003, consensus-004";
         Told told = new(keys, nodes, seconds: 130);
 
-        told.AssertTold(told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Epochs), "epoch-fallback",
+        told.AssertTold(told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Epochs),
+            "epoch-fallback",
             told.Chain.First(entry => entry.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);
@@ -330,7 +332,8 @@ public sealed class PlantedCauseTests
             Assert.That((Strings.NameOf(found.Obstacle.Cause), storyEvent.Block!.Value,
                     string.Join(", ", storyEvent.Nodes.Except(bystanders))),
                 Is.EqualTo((cause, block.Value, nodes)));
-            foreach (string node in storyEvent.Nodes) Assert.That(storyEvent.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));
+            foreach (string node in storyEvent.Nodes)
+                Assert.That(storyEvent.Text, Does.Match($"{node[^4..]}|[Aa]ll [45] "));
         }
     }
 }

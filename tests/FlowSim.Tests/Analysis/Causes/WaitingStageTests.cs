@@ -50,7 +50,8 @@ public sealed class WaitingStageTests
             """, 330);
 
         Assert.That(RunStalls.HaltOf(run)?.Cause?.Cause, Is.EqualTo(StallCause.NotExecuted));
-        Assert.That(RunStalls.FindAll(run).Where(stall => stall is { Stage: StalledStage.Collection, IsOpen: true }), Is.Empty);
+        Assert.That(RunStalls.FindAll(run).Where(stall => stall is { Stage: StalledStage.Collection, IsOpen: true }),
+            Is.Empty);
     }
 
     [Test]

@@ -15,7 +15,8 @@ public sealed class RunStallTests
             Disruptions = [new(StalledStage.Finalization, later, 1, new(StallCause.LostQuorum, 9, []), Seconds(290))],
         };
         RunStall only = RunStalls.FindAll(run).Single();
-        Assert.That((only.Start, only.Length.Seconds), Is.EqualTo((At(200), new CensoredValue(300, CensoringKind.AtLeast))));
+        Assert.That((only.Start, only.Length.Seconds),
+            Is.EqualTo((At(200), new CensoredValue(300, CensoringKind.AtLeast))));
         Assert.That((only.Cause?.Cause, only.Ending, only.IsHalt),
             Is.EqualTo((StallCause.LostQuorum, StallEnding.Open, true)));
     }

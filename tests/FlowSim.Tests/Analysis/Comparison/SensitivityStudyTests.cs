@@ -21,7 +21,8 @@ public sealed class SensitivityStudyTests
     [TestCase(0.5, 2, VerdictKind.Undecided, false, false)]
     [TestCase(0.01, 0, VerdictKind.Undecided, false, false)]
     [TestCase(-0.5, 2, VerdictKind.Undecided, false, true)]
-    public void A_verdict_is_reversed_or_may_be(double slower, double noise, VerdictKind verdict, bool reverses, bool may)
+    public void A_verdict_is_reversed_or_may_be(double slower, double noise,
+        VerdictKind verdict, bool reverses, bool may)
     {
         OtherRuns world = World("load", "high", slower, noise);
         VariantEffect variant = Of(world).Variants.Single();

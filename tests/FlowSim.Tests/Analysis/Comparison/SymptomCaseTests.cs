@@ -49,7 +49,8 @@ public sealed class SymptomCaseTests
         "faults: [ { crash: { nodes: [consensus-003] }, loses: keys, during: 30s..40s }, "
             + "{ pause: { nodes: [consensus-003] }, during: 299s..301s } ]")]
     public void An_unrelated_fault_excuses_no_node(object kind, params string[] keys) => Assert.That(
-        Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(symptom => symptom.Kind), Does.Contain(kind));
+        Own(Result([Small, Load, Epoch, "duration: 300s", .. keys])).Select(symptom => symptom.Kind),
+        Does.Contain(kind));
 
     /// <summary>The only collection node restarts with a collection that no execution node has fetched yet.</summary>
     [Test]
@@ -167,7 +168,8 @@ public sealed class SymptomCaseTests
             Is.EqualTo(("finalization-stall", "none", "lost-quorum")));
         Assert.That(first.GetProperty("size").GetDouble(), Is.InRange(86_400, 86_500));
         Measurement run = result.Samples[0].Runs[0];
-        Assert.That(RealLengths.Compute(run, run.Disruptions!.First(disruption => disruption.Obstacle.Cause is StallCause.LostQuorum))
+        Assert.That(RealLengths.Compute(run,
+            run.Disruptions!.First(disruption => disruption.Obstacle.Cause is StallCause.LostQuorum))
             .Seconds.Value, Is.InRange(86_400, 86_500));
     }
 

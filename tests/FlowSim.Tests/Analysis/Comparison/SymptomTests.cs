@@ -102,7 +102,8 @@ public sealed class SymptomTests
 
         run = Symptoms.Counted(run, Compressed);
         Assert.That(RealLengths.Compute(run, stall),
-            Is.EqualTo(new RealLength(new(seconds, isUnderstated ? CensoringKind.AtLeast : CensoringKind.None), isUnderstated)));
+            Is.EqualTo(new RealLength(new(seconds, isUnderstated ? CensoringKind.AtLeast : CensoringKind.None),
+                isUnderstated)));
         Assert.That(run["symptoms"], Is.EqualTo(isUnderstated ? 0 : 1));
     }
 
@@ -149,7 +150,8 @@ public sealed class SymptomTests
                    }
                    select isCounted ? Symptoms.Counted(run, null) : run,
             ];
-            return [.. StudyComparison.Of(runs, Criteria.Default).Metrics.Single(compared => compared.Metric == CollectionWatch.Longest)
+            return [.. StudyComparison.Of(runs, Criteria.Default).Metrics
+                .Single(compared => compared.Metric == CollectionWatch.Longest)
                 .Others.Select(verdict => verdict.AdjustedP)];
         }
     }
@@ -197,12 +199,14 @@ public sealed class SymptomTests
             Assert.That(Lists(ownHealth), Is.EqualTo(Lists(health)));
             ownHealth = ownHealth with { Repairs = health.Repairs, Crashes = health.Crashes };
             Assert.That(
-                ownHealth with { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
+                ownHealth with
+                { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
                 Is.EqualTo(health));
         }
 
         static object[] Lists(Health sourceHealth) =>
-            [.. sourceHealth.Stalls, .. sourceHealth.Waits, .. sourceHealth.Stuck, .. sourceHealth.Behind, .. sourceHealth.Repairs, .. sourceHealth.Crashes];
+            [.. sourceHealth.Stalls, .. sourceHealth.Waits, .. sourceHealth.Stuck, .. sourceHealth.Behind,
+                .. sourceHealth.Repairs, .. sourceHealth.Crashes];
     }
 
     private static SimDuration Seconds(long seconds) => SimDuration.FromSeconds(seconds);

@@ -40,7 +40,8 @@ public sealed class CalculatedRiskTests
             Run("strategies: hcu, change: { chunks-affected: 50% }, early: { execution: 1, before: 4m }");
         DivergenceArm arm = result.Divergence!.Arms[0];
 
-        Assert.That(arm.Cases.Max(windowed => windowed.Risk?.Chunks), Is.EqualTo(ChunksPerSecond * 250).Within(20).Percent);
+        Assert.That(arm.Cases.Max(windowed => windowed.Risk?.Chunks),
+            Is.EqualTo(ChunksPerSecond * 250).Within(20).Percent);
     }
 
     [TestCase("strategies: rolling")]

@@ -164,7 +164,8 @@ public sealed class CaseRecorderTests
         && nodeCase.Node == Networks.FiveRoles.Spec.Nodes[node].Name)];
 
     /// <summary>Each kind, with its first wrong height; in brackets if the node had diverged before.</summary>
-    private string Cases(int node) => string.Join(' ', Of(node).Select(nodeCase => nodeCase.WasDiverged ? $"({nodeCase.Kind})"
-        : nodeCase.Divergence is { } wrong ? FormattableString.Invariant($"{nodeCase.Kind}@{wrong.Height}")
-        : $"{nodeCase.Kind}"));
+    private string Cases(int node) =>
+        string.Join(' ', Of(node).Select(nodeCase => nodeCase.WasDiverged ? $"({nodeCase.Kind})"
+            : nodeCase.Divergence is { } wrong ? FormattableString.Invariant($"{nodeCase.Kind}@{wrong.Height}")
+            : $"{nodeCase.Kind}"));
 }

@@ -47,7 +47,8 @@ public sealed class CoverageTests
         double truth = pool.Sum(run => run.Diverged) / (double)pool.Sum(run => run.Cases);
         Estimate[] intervals = [.. Enumerable.Range(0, Samples)
             .Select(_ => ClusteredRate.Compute(random.GetItems(pool, seeds))).OfType<Estimate>()];
-        double coverage = intervals.Count(estimate => estimate.Low <= truth && truth <= estimate.High) / (double)intervals.Length;
+        double coverage =
+            intervals.Count(estimate => estimate.Low <= truth && truth <= estimate.High) / (double)intervals.Length;
         TestContext.Out.WriteLine(FormattableString.Invariant($"coverage at {seeds} seeds: {coverage:F3}"));
         return coverage;
     }
@@ -59,7 +60,8 @@ public sealed class CoverageTests
     [TestCase(20, 7)]
     public void Runs_whose_cases_all_go_one_way_give_the_Clopper_Pearson_interval(int failed, int cases)
     {
-        Estimate rate = ClusteredRate.Compute(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
+        Estimate rate =
+            ClusteredRate.Compute(Enumerable.Range(0, 20).Select(run => (run < failed ? cases : 0, cases)))!;
         Estimate exact = Proportion.Exact(failed, 20);
         Assert.That((double[])[rate.Low, rate.High], Is.EqualTo((double[])[exact.Low, exact.High]).Within(1e-9));
     }
@@ -73,7 +75,8 @@ public sealed class CoverageTests
         static double Widening(int events) => Width([.. Enumerable.Repeat((events, 2), 19), (4 * events, 8)])
             / Width(Enumerable.Repeat((events, 2), 20));
 
-        static double Width(IEnumerable<(int, int)> runs) => ClusteredRate.Compute(runs)!.High - ClusteredRate.Compute(runs)!.Low;
+        static double Width(IEnumerable<(int, int)> runs) =>
+            ClusteredRate.Compute(runs)!.High - ClusteredRate.Compute(runs)!.Low;
     }
 
     [Test]

@@ -129,7 +129,8 @@ public sealed class DivergenceOutputTests
         var record = RunRecord.Of(run, Simulation.Run(run.Spec, [observer]), observer);
         PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
         IReadOnlyList<DivergenceCase> simulated = record.Measurement.Divergence!.Cases;
-        Assert.That(simulated, Has.Some.Matches<DivergenceCase>(nodeCase => nodeCase?.Divergence?.DetectedAt is not null));
+        Assert.That(simulated,
+            Has.Some.Matches<DivergenceCase>(nodeCase => nodeCase?.Divergence?.DetectedAt is not null));
         Assert.That(RecordText.Read(RecordText.Write(record), run.Key).Measurement.Divergence!.Cases,
             Is.EqualTo(simulated));
         Assert.That(shard.Read(run.Id, shard.Write(record), run.Key).Measurement.Divergence!.Cases,

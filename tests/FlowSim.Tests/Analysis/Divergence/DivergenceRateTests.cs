@@ -28,9 +28,11 @@ public sealed class DivergenceRateTests
         RoleDivergence Executors(int seconds) =>
             Simulated(Restored.But(Lasting(220, seconds))).Result.Arms[0].Find(Role.Execution)!;
         Assert.That(Executors(150).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Censoring: CensoringKind.AtLeast, Value: < 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(
+                time => time is { Censoring: CensoringKind.AtLeast, Value: < 35 }));
         Assert.That(Executors(220).TimesToDetection,
-            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(time => time is { Censoring: CensoringKind.None, Value: > 35 }));
+            Has.Count.EqualTo(2).And.All.Matches<CensoredValue>(
+                time => time is { Censoring: CensoringKind.None, Value: > 35 }));
     }
 
     [Test, Long]
@@ -70,7 +72,8 @@ public sealed class DivergenceRateTests
         Assert.That(shortest.Arms[0].RunsHalted, Is.EqualTo(longer.Arms[0].RunsHalted));
 
         T Pick<T>(params T[] among) => among[random.Next(among.Length)];
-        static int Censored(DivergenceResult divergence) => divergence.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
+        static int Censored(DivergenceResult divergence) =>
+            divergence.Arms[0].Roles.Sum(role => role.Kinds.Sum(kind => kind.Censored));
     }
 
     [TestCase("0.000001", true)]
@@ -148,7 +151,8 @@ public sealed class DivergenceRateTests
             ($"      mistakes: [ {Restore} ]\n", ""), (NewRules, "bugs: [ { name: slip, chance: 0.003 } ]"));
         (int, int)[] pool = [.. arm.Cases
             .Where(windowed => windowed is { IsCounted: true, Case: { Role: Role.Execution, Kind: CaseKind.Upgrade } })
-            .GroupBy(windowed => windowed.Run).Select(run => (run.Count(windowed => windowed.DivergedInWindow), run.Count()))];
+            .GroupBy(windowed => windowed.Run)
+            .Select(run => (run.Count(windowed => windowed.DivergedInWindow), run.Count()))];
         Assert.That(pool, Has.Some.EqualTo((4, 4)));
         Assert.That(((int[])[5, 10, 20, 40]).Select(seeds => CoverageTests.Coverage(pool, seeds)),
             Is.All.AtLeast(0.93));

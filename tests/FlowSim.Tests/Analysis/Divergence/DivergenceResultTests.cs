@@ -167,7 +167,8 @@ internal sealed class DivergenceResultTests
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
             Assert.That(answer.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),
                 Is.EqualTo(halted.Length > 0), terminal.ToString());
-            Assert.That(answer.Diagnostics.Where(finding => finding.Code is "halt").SelectMany(finding => finding.Occurrences)
+            Assert.That(answer.Diagnostics.Where(finding => finding.Code is "halt")
+                    .SelectMany(finding => finding.Occurrences)
                     .Select(occurrence => (occurrence.Scope.Set, occurrence.Evidence.Runs)),
                 Is.EquivalentTo(halted.Select(arm => (arm.Set, arm.Halts.Count))));
         }

@@ -205,7 +205,8 @@ public sealed class ExposureTests
         var named = Answered.Of(tiny, "--figures");
         Assert.That(Rows(), Is.EquivalentTo(unnamed));
         Assert.That(named.Result.Limits.Select(limit => limit.State), Has.Some.EqualTo(LimitState.Broken));
-        Assert.That(named.Result.Contrasts.Select(contrast => contrast.Metric), Does.Contain(ExposureMetrics.Diverged.Name));
+        Assert.That(named.Result.Contrasts.Select(contrast => contrast.Metric),
+            Does.Contain(ExposureMetrics.Diverged.Name));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("Risk per exposed start"));
 
         File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
@@ -294,7 +295,8 @@ public sealed class ExposureTests
         int compared = 0;
         foreach (Scenario study in files.SelectMany(file => ShippedFile.Load(file).Scenarios))
         {
-            foreach (var level in study.Arms.GroupBy(arm => string.Join(' ', arm.Factors.Select(factorLevel => factorLevel.Text)))
+            foreach (var level in study.Arms
+                .GroupBy(arm => string.Join(' ', arm.Factors.Select(factorLevel => factorLevel.Text)))
                 .Where(level => level.Select(arm => arm.Strategy)
                     .Distinct().Skip(1).Any()))
             {

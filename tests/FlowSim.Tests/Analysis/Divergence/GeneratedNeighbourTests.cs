@@ -40,7 +40,8 @@ internal sealed class GeneratedNeighbourTests
 
         Assert.That(expanded.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
         Assert.That(stored.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
-        Assert.That(Plan.Of(expanded).Select(run => run.InputHash), Is.EqualTo(Plan.Of(file).Select(run => run.InputHash)));
+        Assert.That(Plan.Of(expanded).Select(run => run.InputHash),
+            Is.EqualTo(Plan.Of(file).Select(run => run.InputHash)));
     }
 
     [Long, TestCaseSource(nameof(Simulated))]

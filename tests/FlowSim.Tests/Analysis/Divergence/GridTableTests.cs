@@ -66,7 +66,8 @@ public sealed class GridTableTests
     [Test]
     public void A_censored_loss_is_a_bound_without_an_interval()
     {
-        Estimate? mean = Estimate.OfMean([10, new CensoredValue(200, CensoringKind.AtLeast), new CensoredValue(300, CensoringKind.AtLeast)], "s");
+        Estimate? mean = Estimate.OfMean(
+            [10, new CensoredValue(200, CensoringKind.AtLeast), new CensoredValue(300, CensoringKind.AtLeast)], "s");
         GridCell cell = Empty("a") with { Lost = [new GridLoss(DivergenceMetrics.NormalAfter, mean, null)] };
         SummaryTable table =
             Table(new("g", ["a"], [First], [1], null, 3, [cell], []), "normal-after (s per run)" + All);

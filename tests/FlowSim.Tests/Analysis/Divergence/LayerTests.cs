@@ -42,7 +42,8 @@ public sealed class LayerTests
         for (ulong height = 1; height <= 200; height++) Final(height, height);
         for (ulong height = 1; height <= 130; height++) Executed(height, height <= 100 ? height : height + 60);
         Assert.That(execution.Lost(At(191)).Censoring, Is.EqualTo(CensoringKind.None));
-        Assert.That(Outage.Total(execution.Outages(At(191)), At(191)), Is.EqualTo(new CensoredValue(91, CensoringKind.AtLeast)));
+        Assert.That(Outage.Total(execution.Outages(At(191)), At(191)),
+            Is.EqualTo(new CensoredValue(91, CensoringKind.AtLeast)));
     }
 
     /// <summary>A block in nine seconds is no standstill, and not the usual rate.</summary>

@@ -97,10 +97,11 @@ public sealed class NetworkReferenceTests
             }
 
             string[] contradicting = [.. trace.Executed
-                .Where(entry => trace.Sealed.TryGetValue(entry.Result.BlockId, out ResultId id) && id != entry.Result.Id)
+                .Where(entry => trace.Sealed.TryGetValue(entry.Result.BlockId, out ResultId id)
+                    && id != entry.Result.Id)
                 .Select(entry => run.Spec.Nodes[entry.Node].Name).Distinct()];
-            Assert.That(diverged.Where(nodeCase => nodeCase.Divergence!.Height <= log.Heights!.Sealed).Select(nodeCase => nodeCase.Node)
-                .Distinct(), Is.EquivalentTo(contradicting), run.Name);
+            Assert.That(diverged.Where(nodeCase => nodeCase.Divergence!.Height <= log.Heights!.Sealed)
+                .Select(nodeCase => nodeCase.Node).Distinct(), Is.EquivalentTo(contradicting), run.Name);
             Assert.That(diverged.Where(nodeCase => nodeCase is { Kind: CaseKind.Restore, Group.IsImageNew: true })
                 .Select(nodeCase => nodeCase.Group!.Value.IsStateOld), Has.All.True, run.Name);
             split += contradicting.Length > 0 ? 1 : 0;
@@ -129,7 +130,8 @@ public sealed class NetworkReferenceTests
     private static string Text(string executors, string verifiers, string newImage)
     {
         IEnumerable<string> On(string role, string images) =>
-            images.Index().Where(entry => entry.Item == 'n').Select(entry => Invariant($"{role}-{entry.Index + 1:000}"));
+            images.Index().Where(entry => entry.Item == 'n')
+                .Select(entry => Invariant($"{role}-{entry.Index + 1:000}"));
         string nodes = string.Join(", ", On("execution", executors).Concat(On("verification", verifiers)));
         return Invariant($$"""
             format: 2
@@ -159,7 +161,8 @@ public sealed class NetworkReferenceTests
     private static string Marks(DivergenceLog log, int executors, int verifiers)
     {
         string Of(string role, int count) => string.Concat(Enumerable.Range(1, count).Select(node => log.Cases.Any(
-            nodeCase => nodeCase.Divergence is not null && nodeCase.Node == Invariant($"{role}-{node:000}")) ? 'x' : '-'));
+            nodeCase => nodeCase.Divergence is not null && nodeCase.Node == Invariant($"{role}-{node:000}"))
+                ? 'x' : '-'));
         return $"{Of("execution", executors)} {Of("verification", verifiers)}";
     }
 

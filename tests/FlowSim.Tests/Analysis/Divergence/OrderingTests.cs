@@ -39,7 +39,8 @@ public sealed class OrderingTests
             from isNew in (bool[])[false, true]
             select Of(what, at, isNew, stateAt, role);
         Assert.That(classified.Distinct(), Is.EquivalentTo(Ordering.All));
-        Assert.That(Ordering.All.CountBy(ordering => ordering.Role).Select(role => role.Value), Is.EqualTo((int[])[42, 36]));
+        Assert.That(Ordering.All.CountBy(ordering => ordering.Role).Select(role => role.Value),
+            Is.EqualTo((int[])[42, 36]));
         Assert.That(Ordering.All.Select(ordering => (ordering.Role, ordering.Name)), Is.Unique);
         Assert.That(Of(Restore, 80, true, 10).Name, Is.EqualTo("restore-after-activation-from-before-activation-new"));
     }

@@ -76,7 +76,8 @@ public sealed class PairedRatesTests
         Differences[] gaps = Sampled(seeds, pair);
         Assert.That(gaps.Count(gap => gap.Typical!.Low <= truth && truth <= gap.Typical.High),
             Is.AtLeast(0.95 * Samples));
-        if (truth == 0) Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtMost(EquivalenceTest.Alpha * Samples));
+        if (truth == 0)
+            Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtMost(EquivalenceTest.Alpha * Samples));
     }
 
     /// <summary>The differences of samples in which both sets have a case.</summary>

@@ -31,7 +31,8 @@ public sealed class SpecificationTests
             new ContractCall.Emit(new ServiceEvent.ProtocolStateVersionUpgrade(3, new View(99))));
         Assert.That(specification.Changes, Has.Count.EqualTo(1), "asking again is no second change");
         KeyValueSnapshot state = SomeEpochs.In(EpochPhase.Staking);
-        Assert.That(specification.RulesFor(ResultAt(default, state with { Version = 2 })), Is.EqualTo(Behaviour.Specified));
+        Assert.That(specification.RulesFor(ResultAt(default, state with { Version = 2 })),
+            Is.EqualTo(Behaviour.Specified));
         Assert.That(specification.RulesFor(ResultAt(default, state with { Version = 3 })), Is.EqualTo(Metering));
     }
 

@@ -81,7 +81,8 @@ internal sealed class SplitRateTests
         Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Restore)
                 .Select(nodeCase => (nodeCase.Group, nodeCase.Divergence!.Height - nodeCase.StateHeight)),
             Is.Not.Empty.And.All.EqualTo(((CaseGroup?)TooNew, (ulong?)1)));
-        Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Upgrade).Select(nodeCase => (nodeCase.Group, nodeCase.StateHeight)),
+        Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Upgrade)
+            .Select(nodeCase => (nodeCase.Group, nodeCase.StateHeight)),
             Is.Not.Empty.And.All.EqualTo(((CaseGroup?)New, (ulong?)99)));
     }
 

@@ -58,7 +58,8 @@ public sealed class StructuralZeroTests
         Assert.That(cases.Where(nodeCase => nodeCase.Kind == CaseKind.Restart), Is.Not.Empty);
         Assert.That(cases.Where(nodeCase => nodeCase is not { Divergence: null, Exposure: null })
             .Where(nodeCase => StructuralZeros.Find([plan], nodeCase.Role, nodeCase.Kind,
-                nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group) is not null), Is.Empty);
+                nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group) is not null),
+                    Is.Empty);
     }
 
     private static RunSpec PlanOf(string study) => SomeStudy.Runs($"strategies: {study}")[0].Spec;

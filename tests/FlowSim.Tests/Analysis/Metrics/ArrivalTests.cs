@@ -53,7 +53,8 @@ public sealed class ArrivalTests
         double median = 10 + (80 - before) / 2;
         using (Assert.EnterMultipleScope())
         {
-            Assert.That(measured.Find("wait-to-finality-p50"), Is.EqualTo(new CensoredValue(median, CensoringKind.AtLeast)));
+            Assert.That(measured.Find("wait-to-finality-p50"),
+                Is.EqualTo(new CensoredValue(median, CensoringKind.AtLeast)));
             Assert.That(measured.Find("wait-to-finality-p99"),
                 Is.EqualTo(new CensoredValue(90 - (80 + before) / 100, CensoringKind.AtLeast)));
             Assert.That(measured.Find("wait-over-10s"), Is.EqualTo(new CensoredValue(80 / (80 + before))));
@@ -70,7 +71,8 @@ public sealed class ArrivalTests
 
         ObservedRun stuck = new(warmup: 10);
         for (ulong view = 1; view <= 5; view++) Decide(stuck, view, view, view + 2);
-        Assert.That(stuck.End(85).Find("wait-to-finality-p50"), Is.EqualTo(new CensoredValue(45, CensoringKind.AtLeast)));
+        Assert.That(stuck.End(85).Find("wait-to-finality-p50"),
+            Is.EqualTo(new CensoredValue(45, CensoringKind.AtLeast)));
     }
 
     /// <summary>Blocks of abandoned views take nobody along, nor does a block that nobody was seen to build.</summary>

@@ -86,7 +86,8 @@ public sealed class NodeFateTests
         NodeFate fate = run.Health!.Nodes!.Single();
         FateEnding ending = diverges ? FateEnding.Diverged : FateEnding.CaughtUp;
         Assert.That((fate.Node, fate.Kind, fate.Ending), Is.EqualTo(("execution-003", FateKind.Restored, ending)));
-        Assert.That(run.Find("catch-up-time")!.Value.Censoring, Is.EqualTo(diverges ? CensoringKind.AtLeast : CensoringKind.None));
+        Assert.That(run.Find("catch-up-time")!.Value.Censoring,
+            Is.EqualTo(diverges ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     [Test]

@@ -42,7 +42,8 @@ public sealed class RecoveryTests
     [TestCase(0.3, 0.5, 100, 0, CensoringKind.None, Description = "never ahead")]
     [TestCase(-1, -4, 900, 1, CensoringKind.None, Description = "a lead long after the recovery is noise")]
     [TestCase(9, 0.5, 40, 0, CensoringKind.AtLeast, Description = "it may still come")]
-    public void OvershootIsTheLargestLeadAfterTheFault(double first, double last, int end, double lead, CensoringKind bound)
+    public void OvershootIsTheLargestLeadAfterTheFault(double first, double last,
+        int end, double lead, CensoringKind bound)
     {
         var run = new ObservedRun(cuts: Cut);
         Observe(run, from: 3, to: 9, error: -20);
@@ -70,7 +71,8 @@ public sealed class RecoveryTests
     [TestCase("overshoot", VerdictKind.Better)]
     [TestCase("view-time-p50", VerdictKind.Differs)]
     public void ASetThatStalledLongerCanStillRecoverBetter(string metric, VerdictKind verdict) =>
-        Assert.That(StallGuard.Reserved(VerdictKind.Better, MetricCatalogue.Named(metric), longer: 1), Is.EqualTo(verdict));
+        Assert.That(StallGuard.Reserved(VerdictKind.Better, MetricCatalogue.Named(metric), longer: 1),
+            Is.EqualTo(verdict));
 
     [Test]
     public void WithoutAFaultThatEndsThereIsNothingToRecoverFrom()

@@ -31,7 +31,8 @@ public sealed class StageLoadTests
         foreach (Measurement run in result.Samples[0].Runs)
         {
             Assert.That(run["execution-load"], isOverloaded ? Is.GreaterThan(5) : Is.EqualTo(1));
-            Assert.That(run.Find("tx-seal-p50")?.Censoring, Is.EqualTo(isOverloaded ? CensoringKind.AtLeast : CensoringKind.None));
+            Assert.That(run.Find("tx-seal-p50")?.Censoring,
+                Is.EqualTo(isOverloaded ? CensoringKind.AtLeast : CensoringKind.None));
         }
     }
 

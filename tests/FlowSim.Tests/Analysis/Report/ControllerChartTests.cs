@@ -57,7 +57,8 @@ public sealed class ControllerChartTests
             + "during: 10s..30s } ]\n    sets:"));
         tiny.Run("--seed", "1");
         tiny.Run("--seed", "2");
-        JsonElement seed = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller").All("seeds")[0];
+        JsonElement seed = tiny.Html().All("pictures").Single(json => json.Text("kind") is "controller")
+            .All("seeds")[0];
         Assert.That(seed.GetProperty("seed").GetInt32(), Is.EqualTo(2), "the seed that the call asked for");
 
         PlannedRun planned = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
@@ -142,7 +143,8 @@ public sealed class ControllerChartTests
                    (IReadOnlyList<FactorLevel>)[new("KI", $"{ki}", ki), new("KP", $"{kp}", kp)]),
         ];
         Measurement[] runs = [.. sets.Select(set => Noisy(set.Set, 1, 6_500))];
-        var comparison = StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
+        var comparison =
+            StudyComparison.Of(runs, new Criteria([ViewTimes.Mean.Name], new Dictionary<string, Margin>()));
         Controller chart = new(ControllerRuns.Of(runs.Select(run => (run, (RunSpec?)null)))!);
         PageScenario page = new PageScenario("sweep", "", comparison.Study.Sets, new PageCommand("s.yaml", ""),
             [.. PageScenario.PicturesOf(comparison, runs, null), chart, Sliders.Of(sets)!],

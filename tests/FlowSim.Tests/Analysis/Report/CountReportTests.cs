@@ -147,7 +147,8 @@ public sealed class CountReportTests
         HashSet<string> named = new([Count.Name]);
         Assert.That(EffectSizeChart.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
             Is.EqualTo("mean 0.75; 1/4 runs"));
-        MarginCell difference = EffectSizeChart.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
+        MarginCell difference =
+            EffectSizeChart.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
         Assert.That(difference.Text, Is.EqualTo("mean +1.50"));
         Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
     }

@@ -61,7 +61,8 @@ public sealed class ReportTests
             Assert.That(table.Notes, Has.One.StartsWith("identical in all runs")
                 .And.One.Contains("under 31% of the runs"));
             Assert.That(table.Rows, Has.One.EqualTo(new[] { "view-time-p50", "s", "-", "-" }));
-            Assert.That(table.Rows, Has.Count.EqualTo(MetricCatalogue.All.Count(metric => !metric.IsHiddenIfUnmeasured)));
+            Assert.That(table.Rows,
+                Has.Count.EqualTo(MetricCatalogue.All.Count(metric => !metric.IsHiddenIfUnmeasured)));
         }
     }
 

@@ -107,7 +107,8 @@ public sealed class ShellQuotingTests
     [TestCase(true, "cmd", "MSYSTEM=MINGW64", "FLOWSIM_SHELL=CMD")]
     public void The_environment_tells_the_shell(bool isWindows, string shell, params string[] environment)
     {
-        var variables = environment.Select(text => text.Split('=', 2)).ToDictionary(texts => texts[0], texts => texts[1]);
+        var variables = environment.Select(text => text.Split('=', 2))
+            .ToDictionary(texts => texts[0], texts => texts[1]);
         Assert.That(ShellQuoting.Of(isWindows, variables.GetValueOrDefault), Is.SameAs(Shells[shell]));
     }
 

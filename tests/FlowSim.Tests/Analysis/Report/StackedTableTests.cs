@@ -48,7 +48,8 @@ public sealed class StackedTableTests
             {
                 Values = [new MetricValue("manifest-restarts", i == 7 ? 4 : 0)],
             }))];
-        Assert.That(StackedTable.Build(StudyComparison.Of(runs, Criteria.Default), metric => metric.Name is "manifest-restarts")
+        Assert.That(
+            StackedTable.Build(StudyComparison.Of(runs, Criteria.Default), metric => metric.Name is "manifest-restarts")
             .Rows[1][1], Is.EqualTo("mean 0.20; 1/20 runs"));
     }
 
@@ -63,7 +64,8 @@ public sealed class StackedTableTests
                 Values = [.. MetricCatalogue.All.Where(metric => metric.IsHeadline).Select(metric =>
                     new MetricValue(metric.Name, (metric.Unit is "s" ? 12 : 0.5) + k + 0.1 * i * (k + 1)))],
             }))];
-        SummaryTable table = StackedTable.Build(StudyComparison.Of(runs, Criteria.Default), metric => metric.IsHeadline);
+        SummaryTable table = StackedTable.Build(StudyComparison.Of(runs, Criteria.Default),
+            metric => metric.IsHeadline);
         Assert.That(table.Width, Is.LessThanOrEqualTo(120));
     }
 

@@ -117,7 +117,8 @@ public sealed class SweepPlotTests
             Sets = sets,
             PrimaryMetrics = [Latency],
             Samples = [.. ScopedRuns.Group(runs, null)],
-            Estimates = [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.BaseCase, estimate))],
+            Estimates =
+                [.. sets.Select(set => new MetricEstimate(Latency, "s", set, VariantComparison.BaseCase, estimate))],
         };
         CurvesPlot plot = new(new FigureCharts(result with
         {

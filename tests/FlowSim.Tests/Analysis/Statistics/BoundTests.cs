@@ -69,16 +69,20 @@ public sealed class BoundTests
     public void AMedianIsExactUnlessItFallsAmongTheUnfinished()
     {
         CensoredValue[] most = [1, 2, 3, new(4, CensoringKind.AtLeast), new(5, CensoringKind.AtLeast)];
-        CensoredValue[] few = [1, 2, new(3, CensoringKind.AtLeast), new(4, CensoringKind.AtLeast), new(5, CensoringKind.AtLeast)];
-        Assert.That((Median.Compute(most, "s")!.Value, Median.Compute(most, "s")!.Censoring), Is.EqualTo((3, CensoringKind.None)));
-        Assert.That((Median.Compute(few, "s")!.Value, Median.Compute(few, "s")!.Censoring), Is.EqualTo((3, CensoringKind.AtLeast)));
+        CensoredValue[] few = [1, 2, new(3, CensoringKind.AtLeast), new(4, CensoringKind.AtLeast),
+            new(5, CensoringKind.AtLeast)];
+        Assert.That((Median.Compute(most, "s")!.Value, Median.Compute(most, "s")!.Censoring),
+            Is.EqualTo((3, CensoringKind.None)));
+        Assert.That((Median.Compute(few, "s")!.Value, Median.Compute(few, "s")!.Censoring),
+            Is.EqualTo((3, CensoringKind.AtLeast)));
     }
 
     [TestCase(-5, CensoringKind.AtLeast, 0, CensoringKind.AtLeast)]
     [TestCase(5, CensoringKind.AtLeast, 5, CensoringKind.AtLeast)]
     [TestCase(-5, CensoringKind.AtMost, 5, CensoringKind.AtLeast)]
     [TestCase(5, CensoringKind.AtMost, 0, CensoringKind.AtLeast)]
-    public void TheDistanceFromZeroOfABoundIsOne(double value, CensoringKind bound, double distance, CensoringKind known) =>
+    public void TheDistanceFromZeroOfABoundIsOne(double value, CensoringKind bound,
+        double distance, CensoringKind known) =>
         Assert.That(new CensoredValue(value, bound).Magnitude, Is.EqualTo(new CensoredValue(distance, known)));
 
     private static Measurement[] Runs(string set, double[] lost, CensoringKind bound) =>

@@ -39,7 +39,8 @@ public sealed class CensoredPairTests
     [TestCase(300)]
     [TestCase(1000)]
     public void A_long_stall_does_not_hide_in_the_median(double stall) => Assert.That(
-        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Verdict, Is.EqualTo(VerdictKind.Undecided));
+        Judge(100, seed => seed == 1 ? AtLeast(stall) : 8).Metrics[0].Others[0].Verdict,
+        Is.EqualTo(VerdictKind.Undecided));
 
     [TestCase("halted", "other", VerdictKind.Incomplete)]
     [TestCase(CensoredValues.HaltedAtEnd, "other", VerdictKind.Incomplete)]
@@ -77,7 +78,8 @@ public sealed class CensoredPairTests
             Measurement[] runs = [.. Runs("base", 60, _ => 12), .. Runs("other", 60, _ => Observed(random))];
             Differences[] looks = [.. Enumerable.Range(5, 56)
                 .Select(seeds => Pair([.. runs.Where(run => (int)run.Key.Seed <= seeds)]))];
-            if (looks.Any(look => Verdict(look) is VerdictKind.Better or VerdictKind.Equivalent)) falseVerdicts.Add(study);
+            if (looks.Any(look => Verdict(look) is VerdictKind.Better or VerdictKind.Equivalent))
+                falseVerdicts.Add(study);
             if (looks[^1].Typical is { Low: > -Margin } or { High: < -Margin }) missedMedians.Add(study);
         }
 

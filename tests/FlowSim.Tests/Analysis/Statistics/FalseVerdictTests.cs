@@ -18,7 +18,8 @@ public sealed class FalseVerdictTests
 
         public bool IsFalse(VerdictKind claim, int seeds) => claim switch
         {
-            VerdictKind.Better => EquivalenceTest.HoldsForMostRuns(claim, seeds, false) ? Lower <= 0.5 : Mean >= -Margin,
+            VerdictKind.Better => EquivalenceTest.HoldsForMostRuns(claim, seeds, false)
+                ? Lower <= 0.5 : Mean >= -Margin,
             VerdictKind.Worse => EquivalenceTest.HoldsForMostRuns(claim, seeds, false) ? Lower >= 0.5 : Mean <= Margin,
             VerdictKind.Equivalent => Math.Abs(Mean) >= Margin,
             _ => false,

@@ -51,7 +51,8 @@ public sealed class JudgementTests
     {
         Estimate median = Median.Compute([1, 2, 3, 4, new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(median.ToText(0), Is.EqualTo("3 [1 or more] (n=5)"));
-        Estimate late = Median.Compute([1, 2, new CensoredValue(3, CensoringKind.AtLeast), new CensoredValue(4, CensoringKind.AtLeast),
+        Estimate late = Median.Compute(
+            [1, 2, new CensoredValue(3, CensoringKind.AtLeast), new CensoredValue(4, CensoringKind.AtLeast),
             new CensoredValue(5, CensoringKind.AtLeast)], "s")!;
         Assert.That(late.ToText(0), Is.EqualTo("≥ 3 [1 or more] (n=5), censored in 3"));
     }
@@ -109,8 +110,10 @@ public sealed class JudgementTests
         double[] differences = new double[pairs];
         Array.Fill(differences, -1);
         PairedSample sample = PairedSample.Of(differences)!;
-        Assert.That(EquivalenceTest.Judge(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false), Is.EqualTo(claim));
-        Assert.That(SeedsNeeded.Estimate(sample, 0.5, claims / EquivalenceTest.Alpha), Is.EqualTo(claims == 1 ? 8 : 14));
+        Assert.That(EquivalenceTest.Judge(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false),
+            Is.EqualTo(claim));
+        Assert.That(SeedsNeeded.Estimate(sample, 0.5, claims / EquivalenceTest.Alpha),
+            Is.EqualTo(claims == 1 ? 8 : 14));
     }
 
     /// <summary>1.1 − 1 and 0.7 − 0.6 differ in the last bits only.</summary>
@@ -138,7 +141,8 @@ public sealed class JudgementTests
     [TestCase(0.0, 0.8)]
     public void TheSeedsNamedDecideInFourOfFiveStudies(double effect, double? margin)
     {
-        int seeds = SeedsNeeded.Estimate(new PairedSample(5, effect, 1) { Above = 4 }, margin, 1 / EquivalenceTest.Alpha)!.Value;
+        int seeds = SeedsNeeded.Estimate(new PairedSample(5, effect, 1) { Above = 4 },
+            margin, 1 / EquivalenceTest.Alpha)!.Value;
         int decided = 0;
         for (ulong study = 0; study < 500; study++)
         {

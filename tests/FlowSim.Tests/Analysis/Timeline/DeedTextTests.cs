@@ -31,7 +31,8 @@ public sealed class DeedTextTests
                     _ => Timeout,
                 })),
         ];
-        Assert.That(whats.Select(what => DigestEntryText.Describe(new DigestEntry(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
+        Assert.That(whats.Select(
+            what => DigestEntryText.Describe(new DigestEntry(SimTime.Zero, 0, 1, what), directory)), Is.Unique);
     }
 
     [Test]

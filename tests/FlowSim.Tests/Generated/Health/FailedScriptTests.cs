@@ -18,7 +18,8 @@ public sealed class FailedScriptTests
         RestartedNetwork run = Run($"switches: {{ script-execution: {mode} }}");
 
         Assert.That(run.Heard<Notice.ScriptAnswered>().Select(entry => entry.Notice.Height.Value)
-            .Concat(run.Heard<Notice.ScriptExecuted>().Select(entry => entry.Notice.At.Height.Value)), Does.Contain(0UL));
+            .Concat(run.Heard<Notice.ScriptExecuted>().Select(entry => entry.Notice.At.Height.Value)),
+            Does.Contain(0UL));
         Assert.That((run.Metrics["scripts-refused"], run.Metrics["scripts-wrong"]), Is.EqualTo((0d, 0d)));
     }
 

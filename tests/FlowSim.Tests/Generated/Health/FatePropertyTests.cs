@@ -33,7 +33,8 @@ public sealed class FatePropertyTests
         TransactionId[] missing = [.. chain.Calls.Where(call => call.Value.TotalSeconds < seconds - 60)
             .Select(call => call.Key).Except(chain.Heights.Keys)];
         long refused = missing.Count(chain.Errors.Contains), all = chain.Calls.Count;
-        long inSealed = chain.Heights.Count(height => height.Value <= chain.Sealed && chain.Calls.ContainsKey(height.Key));
+        long inSealed =
+            chain.Heights.Count(height => height.Value <= chain.Sealed && chain.Calls.ContainsKey(height.Key));
         Assert.That((fates.Sealed, fates.Refused, fates.Lost, fates.UnderWay),
             Is.EqualTo((inSealed, refused, missing.Length - refused, all - inSealed - missing.Length)),
             Text(Keys(seed, seconds)));
@@ -95,7 +96,8 @@ public sealed class FatePropertyTests
                 case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                     when spec.Nodes[entry.Node.Index].Role is Role.Consensus:
                     if (payload.LastSeal.Height > Sealed) Sealed = payload.LastSeal.Height;
-                    foreach (Transaction transaction in payload.Guarantees.SelectMany(each => each.Collection.Transactions))
+                    foreach (Transaction transaction in
+                        payload.Guarantees.SelectMany(each => each.Collection.Transactions))
                         Heights.TryAdd(transaction.Id, block.Height);
                     break;
             }

@@ -74,7 +74,8 @@ public sealed class LoadStepTests
     public void A_run_that_ends_first_gives_bounds()
     {
         Measurement run = Measured(Load(Burst), "duration: 110s");
-        Assert.That(LoadObserver.AlwaysReported.Select(metric => run.Find(metric)?.Censoring), Has.All.EqualTo(CensoringKind.AtLeast));
+        Assert.That(LoadObserver.AlwaysReported.Select(metric => run.Find(metric)?.Censoring),
+            Has.All.EqualTo(CensoringKind.AtLeast));
         Assert.That(run["load-recovery"], Is.EqualTo(30).Within(1));
     }
 

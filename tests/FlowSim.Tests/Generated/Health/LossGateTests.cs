@@ -91,7 +91,8 @@ public sealed class LossGateTests
     public void A_script_that_waits_for_its_access_node_is_harmed_only_after_two_minutes(string fault, int symptoms)
     {
         Measurement run = Measured(Quick, Load("rate: 1, scripts: 1"), "duration: 6m", $"faults: [ {{ {fault} }} ]");
-        Assert.That(Symptoms.Detect(run).Count(symptom => symptom.Kind is SymptomKind.FailedScripts), Is.EqualTo(symptoms));
+        Assert.That(Symptoms.Detect(run).Count(symptom => symptom.Kind is SymptomKind.FailedScripts),
+            Is.EqualTo(symptoms));
     }
 
     [Test]
@@ -165,7 +166,8 @@ public sealed class LossGateTests
         {
             ScenarioResult result = Simulate.Yaml(yaml).Scenarios.Single();
             ScopedRuns scope = result.SamplesOf("own").Single();
-            Assert.That(scope.Symptoms.Select(symptom => symptom.Kind), Has.Member(SymptomKind.UnsealedTransactions), yaml);
+            Assert.That(scope.Symptoms.Select(symptom => symptom.Kind),
+                Has.Member(SymptomKind.UnsealedTransactions), yaml);
             return scope.Runs[0].Health!.WorstLoss!.Value.Share;
         }
     }

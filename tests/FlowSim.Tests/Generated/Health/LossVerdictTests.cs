@@ -26,7 +26,8 @@ public sealed class LossVerdictTests
     {
         ScenarioResult result = Simulated("seeds: 1..8", "decides: [tx-seal-p50:before]",
             $"sets: [ {Slow}, {Lossy}, {{ name: clean }} ]");
-        Assert.That(result.Health.Where(health => health.LosesMore).Select(health => health.Set), Is.EqualTo(["lossy"]));
+        Assert.That(result.Health.Where(health => health.LosesMore).Select(health => health.Set),
+            Is.EqualTo(["lossy"]));
         Assert.That(result.Answer, Does.Contain("lossy also beats slow, but loses more transactions"));
     }
 

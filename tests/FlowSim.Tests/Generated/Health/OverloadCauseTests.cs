@@ -22,10 +22,12 @@ public sealed class OverloadCauseTests
     public void The_verifiers_capacity_is_their_workers_divided_by_the_time_for_a_chunk_and_its_copies()
     {
         Overload overload = Measured(Load("rate: 10", "chunk-workers: 2"), Fast).Health!.Overloads.Single();
-        Assert.That((overload.Stage, overload.Cause), Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
+        Assert.That((overload.Stage, overload.Cause),
+            Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
         Assert.That(overload.PerChunk.Total, Is.EqualTo(1).Within(0.01), "one request interval");
         Assert.That(overload.Capacity, Is.EqualTo(5 * 2 / (3 * 1.0)).Within(5).Percent);
-        Assert.That(Symptoms.Detect(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
+        Assert.That(
+            Symptoms.Detect(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
             Is.Empty);
     }
 

@@ -179,7 +179,8 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
             SealsOtherRules |= seal.Result.Chunks.Any(chunk =>
                 Behaviour.Specified.Execute(default, chunk.Start, chunk.Content) != chunk.End);
             if (chain.GetValueOrDefault(seal.Height)?.Payload is not Payload.Main content) continue;
-            foreach (Transaction transaction in content.Guarantees.SelectMany(guarantee => guarantee.Collection.Transactions))
+            foreach (Transaction transaction in
+                content.Guarantees.SelectMany(guarantee => guarantee.Collection.Transactions))
                 SealedOnChain.TryAdd(transaction.Id.Value, at);
         }
     }

@@ -111,7 +111,8 @@ internal sealed class TraceJudge
     private void JudgeSeals()
     {
         // If a release changes the rules, the trace alone does not say from which block they are correct.
-        bool hasNewRules = spec.Upgrade?.Images.Any(image => image.Behaviours.Any(imageBehaviour => imageBehaviour.Behaviour.ChangesChunks))
+        bool hasNewRules = spec.Upgrade?.Images.Any(
+            image => image.Behaviours.Any(imageBehaviour => imageBehaviour.Behaviour.ChangesChunks))
             is true;
         Rate(SymptomKind.IncorrectSeal, hasNewRules && trace.HasDisagreement, !hasNewRules && trace.SealsOtherRules);
         Rate(SymptomKind.UnverifiedSeals, spec.Pipeline?.Sealing.RequiredApprovals is 0, trace.SealsUnverified);

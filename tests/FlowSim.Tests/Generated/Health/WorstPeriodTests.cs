@@ -209,7 +209,8 @@ public sealed class WorstPeriodTests
         Assert.That(result.Samples.Select(sample => sample.Runs.Select(run => run["tx-seal-p99"]).ToArray()),
             Is.All.EqualTo(result.Samples[0].Runs.Select(run => run["tx-seal-p99"])));
         Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Met));
-        Assert.That(result.RankingMetrics.Select(name => result.Find(name, "added", VariantComparison.BaseCase)!.VersusBaseline!
+        Assert.That(
+            result.RankingMetrics.Select(name => result.Find(name, "added", VariantComparison.BaseCase)!.VersusBaseline!
             .Lower), Is.All.Zero);
     }
 

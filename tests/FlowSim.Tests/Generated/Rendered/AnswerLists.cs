@@ -74,7 +74,8 @@ internal sealed class AnswerLists(RenderedStudy study)
         string[] sets = [.. data.NamedBy(heading).Select(sample => sample.Set)];
         bool isMeasured = data.Contrasts.Where(contrast => contrast.Text("metric") is "block-rate")
             .Where(contrast => sets.Contains(contrast.Text("set")))
-            .Any(contrast => PrintedNumber.In(item)[0].Is(contrast.Number("difference.value") / contrast.Number("referenceValue")));
+            .Any(contrast =>
+                PrintedNumber.In(item)[0].Is(contrast.Number("difference.value") / contrast.Number("referenceValue")));
         return isMeasured ? [] : ["wrong share of blocks"];
     }
 
@@ -106,8 +107,8 @@ internal sealed class AnswerLists(RenderedStudy study)
         if (data.Result.Text("kind") is "tune" or "sensitivity" or "robustness") return [];
         string[] clauses = line.Split("In today's flow-go, ");
         if (data.Result.At(clauses is [_] ? "decision" : "bestInFlowGo") is not { } decision) return [];
-        string[] behind = [.. decision.Items("ranking").Where(json => json.Text("place") is not ("winner" or "unbeaten"))
-            .Select(json => json.Text("set")!)];
+        string[] behind = [.. decision.Items("ranking")
+            .Where(json => json.Text("place") is not ("winner" or "unbeaten")).Select(json => json.Text("set")!)];
         return from known in Decisions
                from told in Pattern(known.Words).Matches(clauses[^1])
                let named = told.Groups["sets"] is { Success: true } sets ? data.NamedBy(sets.Value) : []

@@ -77,12 +77,14 @@ internal sealed class AnswerSentences(RenderedStudy study)
 
         // Crashes on a diverged state are that divergence.
         bool crashesDiverged = study.Parts.Problems!.Rows.Any(row => row.Label.Says("on their diverged state"));
-        KnownHarm? gravest = Array.Find(KnownHarm.All, harm => ownSamples.Any(sample => sample.Findings.Contains(harm.Code))
+        KnownHarm? gravest = Array.Find(
+            KnownHarm.All, harm => ownSamples.Any(sample => sample.Findings.Contains(harm.Code))
             && !(harm.Code is "crash-loop" && crashesDiverged));
         if (gravest is null) return [];
         bool isTold = study.Sentences.Any(sentence => (sentence.Says(gravest.Words)
                 || (gravest.Code is "unsealed-transactions" && sentence.Says("w(as|ere) (refused|lost)")))
-            && (ownSamples.Length == data.Samples.Length || sentence.Says(@"every set|\d others") || ownSamples[0].Words.All(sentence.Names)));
+            && (ownSamples.Length == data.Samples.Length || sentence.Says(@"every set|\d others")
+                || ownSamples[0].Words.All(sentence.Names)));
         return isTold ? [] : [$"{set} is praised without its {gravest.Code}"];
     }
 
@@ -116,7 +118,8 @@ internal sealed class AnswerSentences(RenderedStudy study)
     /// <summary>Checks a value beside the name of its metric, and those that it is compared with.</summary>
     private IEnumerable<string> Estimates(string sentence)
     {
-        var patterns = Phrases.Select(phrase => ($@"(?<![\d.])(?<value>{Quantity}) {phrase.Words}", phrase.Metric)).Concat(
+        var patterns = Phrases.Select(phrase => ($@"(?<![\d.])(?<value>{Quantity}) {phrase.Words}", phrase.Metric))
+            .Concat(
             from metric in data.Metrics
             where sentence.Names(metric.DisplayName) && !sentence.Says("as expected|absolute|runs at|every|before|meet")
             let name = Regex.Escape(metric.DisplayName)

@@ -51,12 +51,12 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
         + string.Concat(keys.Select(key => $"    {key}\n"));
 
     private static Func<int, AnyStudy> Troubled(StudyKind kind) => round => new AnyStudy(
-        Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed)).Where(scenario => scenario.Kind == kind)
-            .ElementAt(round).Yaml);
+        Enumerable.Range(0, int.MaxValue).Select(seed => new TroubledScenario(seed))
+            .Where(scenario => scenario.Kind == kind).ElementAt(round).Yaml);
 
     private static Func<int, AnyStudy> Combined(ScenarioShape shape) => round => new AnyStudy(
-        Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed)).Where(scenario => scenario.Shape == shape)
-            .ElementAt(round).Yaml, ComparesFormats: true);
+        Enumerable.Range(0, int.MaxValue).Select(seed => new GeneratedScenario(seed))
+            .Where(scenario => scenario.Shape == shape).ElementAt(round).Yaml, ComparesFormats: true);
 
     private static Func<int, AnyStudy> Drawn(
         Func<Choices, string[]> keys, string command = "run", string profile = Mainnet) =>

@@ -66,7 +66,8 @@ internal sealed class BlockFigures(RenderedStudy study)
         IEnumerable<JsonElement?> beside = data.Result.Items("estimates").Where(IsOwn)
             .Select(json => json.At("versusBaseline") ?? json.At("versusBaseCase"));
         IEnumerable<JsonElement?> others = data.Contrasts.Where(IsOwn)
-            .Where(contrast => Same(contrast.Text("reference"), data.Result.Texts("sets").First())).Cast<JsonElement?>();
+            .Where(contrast => Same(contrast.Text("reference"), data.Result.Texts("sets").First()))
+            .Cast<JsonElement?>();
         return beside.Concat(others).FirstOrDefault(json => json is not null);
 
         bool IsOwn(JsonElement json) => Same(json.Word("metric"), metric) && data.ScopeOf(json) == sample.Scope;
@@ -85,8 +86,8 @@ internal sealed class BlockFigures(RenderedStudy study)
     {
         string metric = MetricOf(cell) + (cell.Heading.Says("^absolute") ? ":absolute" : "");
         DataScope baseline = data.ScopeOf(contrast) with { Set = contrast.Word("reference") };
-        return data.Samples.Where(sample => sample.Scope == baseline).SelectMany(sample => data.EstimatesOf(metric, sample))
-            .FirstOrDefault()?.FindNumber("value");
+        return data.Samples.Where(sample => sample.Scope == baseline)
+            .SelectMany(sample => data.EstimatesOf(metric, sample)).FirstOrDefault()?.FindNumber("value");
     }
 
     /// <summary>The words that are true of a comparison.</summary>

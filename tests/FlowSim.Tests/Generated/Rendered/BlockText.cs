@@ -44,7 +44,8 @@ internal static class BlockText
     {
         if (piece.Index <= LabelIndent) return piece.Value;
         Match? above = Array.Find(headings, match =>
-            match.Value is "verdict" ? match.Index == piece.Index : match.Index + match.Length == piece.Index + piece.Length);
+            match.Value is "verdict"
+                ? match.Index == piece.Index : match.Index + match.Length == piece.Index + piece.Length);
         return Cells([$"{above}"], [piece.Value]);
     }
 

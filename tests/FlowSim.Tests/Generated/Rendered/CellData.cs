@@ -96,7 +96,8 @@ internal sealed class CellData(StudyData data)
         if (cell.Caption.Says("^estimated halt risk")) return OfHaltRisk(cell);
         if (cell.Caption.Says("^runs with each outcome")) return OfRules(cell);
         if (cell.Caption.Says("^longest stall")) return OfLiveness(cell);
-        return OfMetric(cell, MetricOf(cell) ?? result.Items("keyMetrics").Select(json => $"{json}").FirstOrDefault(""));
+        return OfMetric(cell,
+            MetricOf(cell) ?? result.Items("keyMetrics").Select(json => $"{json}").FirstOrDefault(""));
     }
 
     public IEnumerable<Datum> OfMetric(ShownCell cell, string metric)
@@ -232,7 +233,8 @@ internal sealed class CellData(StudyData data)
         if (cell.Heading.Says("^as written")) return [Datum.Of(arm.At("asWritten.risk"))];
         if (PrintedNumber.In(cell.Heading) is not [var share])
             return [new Datum(arm.Number("criticalChunks"), arm.Number("mostCriticalChunks"))];
-        return arm.Items("byShare").Where(json => share.Is(json.Number("share"))).Select(json => Datum.Of(json.At("risk")));
+        return arm.Items("byShare").Where(json => share.Is(json.Number("share")))
+            .Select(json => Datum.Of(json.At("risk")));
     }
 
     private IEnumerable<Datum> OfKindOfStart(ShownCell cell)

@@ -45,7 +45,8 @@ public sealed class CorruptedAnswerTests
         {
             CellData cells = new(study.Data);
             Assert.That(
-                study.Figures.Where(cell => cells.OfResults(cell).Any(datum => datum.IsIn(Larger(cell).Text))), Is.Empty);
+                study.Figures.Where(cell => cells.OfResults(cell).Any(datum => datum.IsIn(Larger(cell).Text))),
+                Is.Empty);
             Assert.That(study.Figures.Select(Larger).Where(new ExportedEstimates(study).IsExported), Is.Empty);
         }
 

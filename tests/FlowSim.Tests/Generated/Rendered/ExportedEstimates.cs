@@ -31,7 +31,8 @@ internal sealed class ExportedEstimates(RenderedStudy study)
         if (row["metric"].Says("^criterion:")) return row.Has("set", cell.Heading);
         if (data.Result.At("sensitivity") is not null) return true;
         if (data.Result.At("robustness") is not null) return row.Has("set", cell.Row);
-        return cells.SamplesOf(cell).Any(sample => row.Has("set", sample.Set) && row.Has("condition", sample.Scope.Condition));
+        return cells.SamplesOf(cell)
+            .Any(sample => row.Has("set", sample.Set) && row.Has("condition", sample.Scope.Condition));
     }
 
     private static IEnumerable<double?> NumbersOf(CsvRow row, ShownCell cell)

@@ -12,7 +12,8 @@ internal sealed class ExportedFigure(string svg)
 
     public string Svg => svg;
 
-    public string Text => field ??= Regex.Replace(string.Join(' ', Texts.Select(element => element.Value)), @"\s+", " ").Trim();
+    public string Text =>
+        field ??= Regex.Replace(string.Join(' ', Texts.Select(element => element.Value)), @"\s+", " ").Trim();
 
     /// <summary>The centres of the estimates, and of the legend's symbols before them.</summary>
     public (double X, double Y, bool IsHollow)[] Marks =>

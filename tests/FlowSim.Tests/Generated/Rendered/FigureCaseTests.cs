@@ -102,7 +102,8 @@ public sealed class FigureCaseTests
         using Tiny twin = new(AnyStudy.FileOf(keys));
         if (tiny.LastResult is null) twin.AsTyped("run");
         ChartAgreement[] all = ChartAgreement.Of(tiny, tiny.LastResult ?? twin.LastResult!);
-        Assert.That(all.SelectMany(agreement => agreement.Faults(), (agreement, fault) => $"{agreement.Name} {fault}"), Is.Empty);
+        Assert.That(all.SelectMany(agreement => agreement.Faults(), (agreement, fault) => $"{agreement.Name} {fault}"),
+            Is.Empty);
         return all.ToDictionary(agreement => agreement.Name);
     }
 }

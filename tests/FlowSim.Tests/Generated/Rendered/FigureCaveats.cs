@@ -39,7 +39,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
     {
         // Other statistics may follow the estimate.
         string text = Pattern(@"[;,] (?![\d+-]+\S*\])| \(n=| \([≥≤ ]*[+-][^ ]*\)").Split(cell.Text)[0];
-        if (measured.FirstOrDefault(candidate => candidate.IsIn(text)) is not { } datum) return [$"not in the data: {cell}"];
+        if (measured.FirstOrDefault(candidate => candidate.IsIn(text)) is not { } datum)
+            return [$"not in the data: {cell}"];
         return
             from bound in Bounds
             where datum.Qualifiers is { } all && all.Names(bound.Qualifier) != text.Says(bound.Mark)
@@ -51,7 +52,8 @@ internal sealed class FigureCaveats(RenderedStudy study)
         string labels = $"{cell.Caption}; {cell.Row}; {cell.Heading}; {cell.Text}";
         string qualifiers = string.Join(' ', cells.OfResults(cell).Select(datum => datum.Qualifiers));
         if (qualifiers.Names("until-halt") && !labels.Says("until halt")) yield return $"no 'until halt': {cell}";
-        if (qualifiers.Names("compression-bias") && !study.Parts.Problems!.Sentences.Any(sentence => sentence.Says("compress")))
+        if (qualifiers.Names("compression-bias")
+            && !study.Parts.Problems!.Sentences.Any(sentence => sentence.Says("compress")))
             yield return $"no word on the compression: {cell}";
         DataSample sample = cells.SamplesOf(cell)[0];
 

@@ -22,7 +22,8 @@ public sealed class HaltCountTests
         int counted = Study.Value.Arm("rolling").RunsHalted.Events;
         var isLate = Study.Value.Result.PartsShown().ProblemsShown()
             .Where(problem => problem is { Code: "halt", IsPart: false })
-            .ToLookup(problem => problem.Label.Says("^After the counted period"), problem => (problem.Place, problem.Runs));
+            .ToLookup(problem => problem.Label.Says("^After the counted period"),
+                problem => (problem.Place, problem.Runs));
 
         Assert.That(counted, Is.InRange(1, 3));
         Assert.That(isLate[false], Is.EqualTo([("rolling", Choices.Text(counted))]));
@@ -40,5 +41,6 @@ public sealed class HaltCountTests
 
     [Test]
     public void The_findings_of_the_result_count_whole_runs() => Assert.That(
-        Study.Value.Result.Findings.Where(finding => finding.Code is "halt").Sum(finding => finding.Evidence.Runs), Is.EqualTo(8));
+        Study.Value.Result.Findings.Where(finding => finding.Code is "halt").Sum(finding => finding.Evidence.Runs),
+        Is.EqualTo(8));
 }

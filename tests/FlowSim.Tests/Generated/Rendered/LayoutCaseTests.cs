@@ -84,7 +84,8 @@ public sealed class LayoutCaseTests
         Answered answer = Rejoins.Value;
         string rolling = answer.Result.Sets[^1];
 
-        Assert.That(answer.Result.Contrasts.Where(contrast => contrast.Set.Names(rolling) || contrast.Reference.Names(rolling))
+        Assert.That(
+            answer.Result.Contrasts.Where(contrast => contrast.Set.Names(rolling) || contrast.Reference.Names(rolling))
             .Select(contrast => contrast.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
         Assert.That(answer.Result.Contrasts.Select(contrast => contrast.Metric), Has.Member("diverged-per-rejoin"));
         Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,

@@ -36,7 +36,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
     private IEnumerable<string> InSample(DataSample sample)
     {
         KeyColumn? column = table.Columns
-            .FirstOrDefault(keyColumn => data.NamedBy(keyColumn.Group, keyColumn.Heading, table.Caption).SequenceEqual([sample]));
+            .FirstOrDefault(
+                keyColumn => data.NamedBy(keyColumn.Group, keyColumn.Heading, table.Caption).SequenceEqual([sample]));
         (KeyRow Row, string Text)[] cells =
             column is null ? [] : [.. table.Rows.Zip(column.Cells, (row, cell) => (row, cell.Text))];
         return [.. Stalls(sample, cells), .. Losses(FatesOf(sample), cells), .. Waits(sample, cells)];
@@ -50,7 +51,8 @@ internal sealed class OutcomeCells(RenderedStudy study)
         {
             JsonElement[] stalls =
                 [.. sample.Stalls.Where(stall => stall.Text("stage") == stage && stall.Number("seconds") > 10)];
-            string[] shown = [.. cells.Where(entry => entry.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
+            string[] shown = [.. cells
+                .Where(entry => entry.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
                 .Select(entry => entry.Text).Where(text => PrintedNumber.In(text) is not [])];
             double? longest = stalls.Max(stall => stall.Number("seconds"));
             if (longest is null ? listsAll && shown is not []

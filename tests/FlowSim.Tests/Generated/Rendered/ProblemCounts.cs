@@ -102,7 +102,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         Regex counts = Pattern(@"(?<what>[^;]*?) in (?<runs>\d+) of \d+ runs?(?<where>[^(;]*)");
         string text = study.Details.Replace("\n  ", " ");
-        foreach (string line in text.Split('\n').Where(candidate => candidate.Says("^(Warning|Note): ") && !data.IsOfOrderings))
+        foreach (string line in text.Split('\n')
+            .Where(candidate => candidate.Says("^(Warning|Note): ") && !data.IsOfOrderings))
         {
             string code = CodeIn(line);
             if (KnownHarm.Of(code)?.Columns is not [_, ..]) continue;
@@ -138,7 +139,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
         foreach (string sentence in table.Sentences.Where(text =>
             KnownHarm.Of(CodeIn(text))?.Columns is [_, ..] && !CodeIn(text).Says("outage")))
             yield return $"no cells for: {sentence}";
-        foreach (string code in findings.Where(finding => finding.Text("status") is not "ok").Select(finding => finding.Text("code")!))
+        foreach (string code in findings.Where(finding => finding.Text("status") is not "ok")
+            .Select(finding => finding.Text("code")!))
         {
             if (!table.Notes.Any(note => note.Says("fails") && note.Names(code)))
                 yield return $"no note says that {code} fails the scenario";
@@ -175,7 +177,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
         (int late, bool isLate) = (LateRuns(data, sample, code), table.Rows[row].Label.Says(Late));
         (int least, int most) = isLate ? (late, late) : RunsOf(data, sample, code);
         if (runs < least || runs > most) yield return $"wrong count {column.Cells[row].Text} of {code}";
-        double? expected = data.IsOfOrderings ? sample.Runs.Length : findings.Max(finding => finding.Number("evidence.ofRuns"));
+        double? expected = data.IsOfOrderings
+            ? sample.Runs.Length : findings.Max(finding => finding.Number("evidence.ofRuns"));
         if (total != (expected ?? total)) yield return $"wrong total of {code}";
 
         // result.json has the kinds and causes only of whole runs.

@@ -39,7 +39,8 @@ internal sealed record ShownCell(string Caption, string Row, string Heading, str
     /// <summary>The text columns complete the labels of their rows.</summary>
     private static IEnumerable<ShownCell> InGrid(KeyTable table) =>
         from row in table.Rows.Index()
-        let labels = table.Columns.Where(keyColumn => keyColumn.IsLabel).Select(keyColumn => keyColumn.Cells[row.Index].Text)
+        let labels = table.Columns.Where(keyColumn => keyColumn.IsLabel)
+            .Select(keyColumn => keyColumn.Cells[row.Index].Text)
         let label = table.Rows.Take(row.Index + 1).LastOrDefault(keyRow => keyRow.Label is not "", row.Item).Label
         let name = Joined([row.Item.Group, label, .. labels])
         from column in table.Columns

@@ -32,7 +32,8 @@ public sealed class RenderedTextTests
     [Test]
     public void An_exported_figure_has_every_label_and_mark_of_its_chart()
     {
-        var all = Seeds.SelectMany(seed => SimulatedStudy.Of(AnyStudy.Of(seed)).Figures, (seed, agreement) => (seed, agreement));
+        var all = Seeds.SelectMany(seed => SimulatedStudy.Of(AnyStudy.Of(seed)).Figures,
+            (seed, agreement) => (seed, agreement));
         string[] faults =
             [.. all.SelectMany(at => at.agreement.Faults(), (at, fault) => $"{at.seed} {at.agreement.Name}: {fault}")];
         Assert.That(faults, Is.Empty, string.Join('\n', faults));
@@ -46,7 +47,8 @@ public sealed class RenderedTextTests
         Assert.That(all.Select(study => study.Result.Text("kind")),
             Is.SupersetOf(Enum.GetValues<FlowSim.Analysis.Result.StudyKind>().Select(kind => Strings.NameOf(kind))));
 
-        Assert.That(all.SelectMany(study => study.Figures).Select(agreement => agreement.Name), Is.SupersetOf(ChartAgreement.Names));
+        Assert.That(all.SelectMany(study => study.Figures).Select(agreement => agreement.Name),
+            Is.SupersetOf(ChartAgreement.Names));
 
         (string Name, Func<RenderedStudy, bool> IsIn)[] features =
         [
@@ -61,6 +63,7 @@ public sealed class RenderedTextTests
             ("problems by mechanism", study => study is { Data.IsOfOrderings: true, Parts.Problems.Rows.Count: > 0 }),
         ];
         Assert.That(
-            features.Where(feature => !all.Any(study => feature.IsIn(study.Rendered))).Select(feature => feature.Name), Is.Empty);
+            features.Where(feature => !all.Any(study => feature.IsIn(study.Rendered))).Select(feature => feature.Name),
+            Is.Empty);
     }
 }

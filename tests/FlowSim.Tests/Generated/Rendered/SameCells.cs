@@ -28,7 +28,8 @@ internal static class SameCells
     }
 
     /// <summary>A text without what differs by layout: white space, and the colons after labels.</summary>
-    public static string Bare(string text) => string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && letter != ':'));
+    public static string Bare(string text) =>
+        string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && letter != ':'));
 
     private static IEnumerable<string> InDetails(RenderedStudy study)
     {

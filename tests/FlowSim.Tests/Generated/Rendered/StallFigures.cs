@@ -48,7 +48,8 @@ internal sealed class StallFigures(RenderedStudy study)
         from run in sample.Runs
         let longest = run.FindNumber("finalization-stall")
         let isCompressed = run.FindNumber("time-compression") > 1
-        let elements = sample.Stalls.Where(stall => (stall.Word("seed"), stall.Text("stage")) == (run["seed"], "finalization"))
+        let elements =
+            sample.Stalls.Where(stall => (stall.Word("seed"), stall.Text("stage")) == (run["seed"], "finalization"))
         where longest > 0 && !elements.Any(json => IsNear(json.Number("seconds"), longest)
             || (isCompressed && json.Text("ending") is "open" && json.Number("seconds") > longest))
         select $"all-runs.csv has an unlisted stall: {sample.Scope}, seed {run["seed"]}";

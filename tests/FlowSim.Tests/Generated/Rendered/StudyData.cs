@@ -30,7 +30,8 @@ internal sealed record DataSample(
     };
 
     /// <summary>The number of runs in which any of some columns is positive.</summary>
-    public int RunsWith(params string[] columns) => Runs.Count(run => columns.Any(column => run.FindNumber(column) > 0));
+    public int RunsWith(params string[] columns) =>
+        Runs.Count(run => columns.Any(column => run.FindNumber(column) > 0));
 }
 
 /// <summary>The data files of one scenario, read without the code that composes answers.</summary>
@@ -116,7 +117,8 @@ internal sealed class StudyData
         string label = Result.Items("arms").Where(arm => Same(arm.Text("set"), scope.Set))
             .Select(arm => arm.Text("label")).FirstOrDefault(scope.Set)!;
         JsonElement[] stalls = [.. Result.Items("health")
-            .Where(json => ScopeOf(json) with { Stratum = scope.Stratum } == scope).SelectMany(json => json.Items("stalls"))
+            .Where(json => ScopeOf(json) with { Stratum = scope.Stratum } == scope)
+            .SelectMany(json => json.Items("stalls"))
             .Where(stall => runs.Any(run => run.Has("seed", stall.Word("seed")!)))];
         var byScope = Result.Items("findings").ToLookup(json => ScopeOf(json.GetProperty("scope")));
         bool isPooled = byScope[scope with { Set = null }].Any(json => json.Text("code") is "halt");

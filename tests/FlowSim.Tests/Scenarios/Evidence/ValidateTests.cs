@@ -138,7 +138,8 @@ internal sealed class ValidateTests
     public void A_sampled_reference_adds_its_error(double expected, double margin, FigureVerdict verdict)
     {
         double error = SmallSamples.StandardError([expected - 1, expected, expected + 1], Enumerable.Average);
-        Assert.That(ValidationResult.OfSample(new Target("f", "w", "s", expected, margin), [9, 10, 11], (error, 3)).Verdict,
+        Assert.That(
+            ValidationResult.OfSample(new Target("f", "w", "s", expected, margin), [9, 10, 11], (error, 3)).Verdict,
             Is.EqualTo(verdict));
     }
 
@@ -217,6 +218,7 @@ internal sealed class ValidateTests
         public string Setup => "None.";
 
         public Func<FamilyResult> Prepare(ValidationQueue bench) => () => new FamilyResult(
-            [ValidationResult.Exact(new Target("wrong", "a sum", "nobody", 5, 0.1), 4, "two and two are not five")], []);
+            [ValidationResult.Exact(new Target("wrong", "a sum", "nobody", 5, 0.1), 4, "two and two are not five")],
+            []);
     }
 }

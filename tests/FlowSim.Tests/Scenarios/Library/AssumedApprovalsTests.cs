@@ -37,7 +37,8 @@ public sealed class AssumedApprovalsTests
             roles: roles).Scenarios[0];
         TuneBudget now = new(scenario);
         TuneBudget released =
-            new(scenario with { Assumed = [.. scenario.Assumed.Where(assumption => assumption.Name.Text is not "approvals")] });
+            new(scenario with
+            { Assumed = [.. scenario.Assumed.Where(assumption => assumption.Name.Text is not "approvals")] });
         Assert.That((now.Min, now.Doubts), Is.EqualTo((released.Min, released.Doubts + runs)));
     }
 

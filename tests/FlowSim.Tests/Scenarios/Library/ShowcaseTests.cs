@@ -12,7 +12,8 @@ public sealed class ShowcaseTests
     {
         Scenario[] scenarios = [.. Written.Load(Text).Scenarios.Where(scenario => scenario.Variant is null)];
         string[] names = [.. scenarios.Select(scenario => scenario.Name)];
-        Assert.That(scenarios.Where(scenario => scenario.Tags is ["tour"]).Select(scenario => scenario.Name), Is.EqualTo(names[..3]));
+        Assert.That(scenarios.Where(scenario => scenario.Tags is ["tour"]).Select(scenario => scenario.Name),
+            Is.EqualTo(names[..3]));
         Assert.That(scenarios.Where(scenario => scenario.Tags is ["main"]).Select(scenario => scenario.Name),
             Is.EqualTo((string[])["cruise-control", "divergence", "whole-network"]));
         Assert.That(names, Is.SupersetOf((string[])

@@ -178,7 +178,8 @@ public sealed class AllErrorsTests
                 || path.Contains("Studies")))
         {
             YamlNode file = YamlText.Parse(new SourceFiles(path).Root);
-            Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(exception => exception.Message), Is.Empty);
+            Assert.That(ScenarioFormat.File.Mistakes(file, isComplete: true).Select(exception => exception.Message),
+                Is.Empty);
         }
     }
 

@@ -45,7 +45,8 @@ public sealed class CsvLinesTests
             {
                 (string cell, string read) = Cells[random.Next(Cells.Length)];
                 written += new string(' ', random.Next(2));
-                SourcePosition at = new("t.csv", line + written.Count('\n'), written.Length - written.LastIndexOf('\n'));
+                SourcePosition at = new("t.csv", line + written.Count('\n'),
+                    written.Length - written.LastIndexOf('\n'));
                 cells.Add(new YamlScalar(at, read, IsQuoted: cell.EndsWith('"')));
                 written += cell + (left > 1 ? $"{separator}" : random.Next(4) == 0 ? " # note\n" : "\n");
             }

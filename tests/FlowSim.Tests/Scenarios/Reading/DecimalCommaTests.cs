@@ -19,7 +19,8 @@ public sealed class DecimalCommaTests
         IReadOnlyList<PlannedRun> runs =
             SomeStudy.Runs("strategies: [hcu]", $"sweep: {{ chunks-affected: {shares} }}");
         Assert.That(runs, Has.Count.EqualTo(arms));
-        Assert.That(PlanNotes.Describe(runs).Where(IsOnComma), meant is null ? Is.Empty : Has.One.Contain($"write {meant};"));
+        Assert.That(PlanNotes.Describe(runs).Where(IsOnComma),
+            meant is null ? Is.Empty : Has.One.Contain($"write {meant};"));
     }
 
     [TestCase("sweep: { KP: [1,5] }", "1.5")]

@@ -100,7 +100,8 @@ public sealed class DuplicateScanTests
 
         public void On(in TraceEvent entry)
         {
-            if (entry.Notice is Notice.OfCluster { Inner: Notice.Finalized { Block.Payload: Payload.OfCluster cluster } })
+            if (entry.Notice
+                is Notice.OfCluster { Inner: Notice.Finalized { Block.Payload: Payload.OfCluster cluster } })
                 Payloads.Add(cluster);
         }
     }

@@ -58,7 +58,8 @@ public sealed class TroubledEpochTests
                 seeds: [1]
                 duration: 400s
             """).Single());
-        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause), Does.Contain(StallCause.MissingBeaconKeys));
+        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
+            Does.Contain(StallCause.MissingBeaconKeys));
     }
 
     [Test]

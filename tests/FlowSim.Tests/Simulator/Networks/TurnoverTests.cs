@@ -47,9 +47,11 @@ public sealed class TurnoverTests
         ulong first = run.Heard<Notice.Finalized>().First(entry => entry.Notice.Block.State!.EpochCounter == 1)
             .Notice.Block.Height.Value;
         TransactionId[] refused = [.. run.Heard<Notice.StatusChanged>()
-            .Where(entry => entry.Notice.Status is TransactionStatus.Refused).Select(entry => entry.Notice.TransactionId)];
+            .Where(entry => entry.Notice.Status is TransactionStatus.Refused)
+            .Select(entry => entry.Notice.TransactionId)];
         Assert.That(run.Heard<Notice.Submitted>().Select(entry => entry.Notice.Transaction)
-            .Where(transaction => refused.Contains(transaction.Id)).Select(transaction => transaction.ReferenceHeight.Value),
+            .Where(transaction => refused.Contains(transaction.Id))
+            .Select(transaction => transaction.ReferenceHeight.Value),
             Is.Not.Empty.And.All.InRange(first - 15, first - 1));
     }
 

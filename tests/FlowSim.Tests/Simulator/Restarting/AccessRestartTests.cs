@@ -66,7 +66,8 @@ public sealed class AccessRestartTests
         RestartedNetwork run = new(
             RestartedNetwork.Usual.Replace("rate: 4", "rate: 8, scripts: 90%", StringComparison.Ordinal),
             "seeds: [1], duration: 45s", $"faults: [{Crash("{ role: access }", 30, 32)}]");
-        Assert.That(run.Heard<Notice.ScriptAnswered>().Where(entry => entry.At > 30).Select(entry => entry.Notice.State),
+        Assert.That(
+            run.Heard<Notice.ScriptAnswered>().Where(entry => entry.At > 30).Select(entry => entry.Notice.State),
             Is.Not.Empty.And.All.Not.Null);
     }
 

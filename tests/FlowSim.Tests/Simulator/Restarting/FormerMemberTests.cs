@@ -25,7 +25,8 @@ public sealed class FormerMemberTests
         Assert.That(LastExecuted("execution-003"), catchesUp ? Is.GreaterThan(350) : Is.LessThan(200));
 
         ulong LastExecuted(string node) =>
-            run.Heard<Notice.Executed>().Where(entry => entry.Node == node).Max(entry => entry.Notice.Result.Height.Value);
+            run.Heard<Notice.Executed>().Where(entry => entry.Node == node)
+                .Max(entry => entry.Notice.Result.Height.Value);
     }
 
     private static string Collectors(int first, int count) =>

@@ -42,7 +42,8 @@ public sealed class ChainQualityTests
     public void Chance_and_offline_nodes_are_no_shortfall([Range(1, 5)] int seed)
     {
         RunSpec spec = Some.World(20, views: 160).Without(18, 19) with { Seed = (ulong)seed };
-        int[] blocks = [.. spec.Trace().FinalizedBy(0).CountBy(entry => entry.Block.Proposer).Select(pair => pair.Value)];
+        int[] blocks =
+            [.. spec.Trace().FinalizedBy(0).CountBy(entry => entry.Block.Proposer).Select(pair => pair.Value)];
         Assert.That(blocks.Min() / blocks.Average(), Is.LessThan(0.7));
         Assert.That(spec.Measure()[Share], Is.EqualTo(1));
     }

@@ -23,7 +23,8 @@ public sealed class RuleRolloutTests
     public void Reputation_needs_a_protocol_version_and_its_disputes_are_divergences()
     {
         ScenarioResult result = Simulate.Yaml(Study("leaders: reputation")).Scenarios.Single();
-        Assert.That(result.RuleRollouts!.Select(rollout => (rollout.IsNodeByNode, rollout.Runs, rollout.RunsWithDispute)),
+        Assert.That(
+            result.RuleRollouts!.Select(rollout => (rollout.IsNodeByNode, rollout.Runs, rollout.RunsWithDispute)),
             Is.EqualTo(((bool, int, int)[])[(true, 2, 2), (false, 2, 0)]));
         Assert.That(result.Answer, Does.StartWith("The new rules (not in flow-go) need a protocol version"));
         Assert.That(result.PrimaryMetrics, Is.EquivalentTo((string[])["leader-disputes", "halted"]));
@@ -31,7 +32,8 @@ public sealed class RuleRolloutTests
             Is.EqualTo((string[][])
                 [["rolling (not in flow-go)", "2/2", "2/2"], ["protocol-version (not in flow-go)", "0/2", "0/2"]]));
         Detector[][] found = [.. result.Divergence!.Arms.Select(arm =>
-            arm.Cases.Select(windowed => windowed.Case.Divergence?.DetectedBy).OfType<Detector>().Distinct().ToArray())];
+            arm.Cases.Select(windowed => windowed.Case.Divergence?.DetectedBy)
+                .OfType<Detector>().Distinct().ToArray())];
         Assert.That(found, Is.EqualTo((Detector[][])[[Detector.LeaderMismatch], []]));
         Assert.That(result.Problems.Select(problem => problem.Kind), Has.None.EqualTo(ProblemKind.InternalError));
     }

@@ -119,7 +119,8 @@ public sealed class RuleSafetyTests
     public void OneContentPerBlock_is_broken_by_nodes_that_ignore_the_leader_rule() => Assert.That(
         Watched.Break<OneContentPerBlock>(
             Some.World().Under(new ConsensusRules { Leaders = new("turns", "", () => new UserRuleTests.InTurn()) }),
-            TestHooks.Default with { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
+            TestHooks.Default with
+            { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
         Does.Contain("leads the view"));
 
     private static TestHooks Planted(SafetyConstants constants) =>

@@ -86,7 +86,8 @@ public sealed class RulesFormatTests
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: base }, "
             + "{ name: alone, rules: { finalize-on-qc: true } }, "
             + "{ name: both, rules: { finalize-on-qc: true, broadcast-qc: true } } ]")).Scenarios.Single();
-        Assert.That(result.Findings.Where(finding => finding.Code is "leader-only-finality").Select(finding => finding.Scope.Set),
+        Assert.That(result.Findings.Where(finding => finding.Code is "leader-only-finality")
+            .Select(finding => finding.Scope.Set),
             Is.EqualTo(["alone"]));
     }
 

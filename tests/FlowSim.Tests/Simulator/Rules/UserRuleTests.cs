@@ -43,7 +43,8 @@ public sealed class UserRuleTests
     public void TimeoutsFollowFailures_is_broken_by_nodes_that_ignore_the_timeout_rule() => Assert.That(
         Oracles.Watched.Break<TimeoutsFollowFailures>(
             Some.World().Under(new ConsensusRules { Timeouts = new("", "", () => new Twice()) }),
-            TestHooks.Default with { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
+            TestHooks.Default with
+            { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
         Does.Contain("is expected"));
 
     [Test]
@@ -117,7 +118,8 @@ public sealed class UserRuleTests
     public void A_rule_that_answers_as_before_is_not_blamed_for_another_result() => RuleRegistry.During(
         rules => rules.Timeouts<Twice>("mine"), () =>
         {
-            PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine"))).First(planned => planned.Set.Name is "new");
+            PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine")))
+                .First(planned => planned.Set.Name is "new");
             RunRecord record = RunWork.Simulate(run, [], TestHooks.Default, CancellationToken.None);
             Assert.That(() => UnrepeatableRules.Check(run, [record], CancellationToken.None), Throws.Nothing);
             RunRecord ofShard = record with { Measurement = record.Measurement with { RuleAnswers = null } };
@@ -162,7 +164,8 @@ public sealed class UserRuleTests
     private static Measurement[] Measured(string rules) =>
     [
         .. Plan.Of(Written.Load(Scenario(rules))).Where(run => run.Spec.Seed == 1).Select(run =>
-            RunWork.Simulate(run, OracleCatalogue.All(run.Spec), TestHooks.Default, CancellationToken.None).Measurement),
+            RunWork.Simulate(run, OracleCatalogue.All(run.Spec), TestHooks.Default,
+                CancellationToken.None).Measurement),
     ];
 
     internal sealed class InTurn : ILeaderRule

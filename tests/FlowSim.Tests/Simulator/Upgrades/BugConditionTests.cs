@@ -22,7 +22,8 @@ public sealed class BugConditionTests
             .SelectMany(run => Diverged(Measured(run)))];
 
         AssertBinomial(diverged.Length, seeds, 1 - Math.Pow(1 - chance, memory));
-        Assert.That(diverged.Select(nodeCase => (nodeCase.Node, nodeCase.Kind)), Is.All.EqualTo(("execution-001", CaseKind.Restart)));
+        Assert.That(diverged.Select(nodeCase => (nodeCase.Node, nodeCase.Kind)),
+            Is.All.EqualTo(("execution-001", CaseKind.Restart)));
         Assert.That(diverged.Select(nodeCase => nodeCase.Divergence!.Trigger!.Blocks), Is.All.InRange(1, memory));
     }
 
@@ -70,7 +71,9 @@ public sealed class BugConditionTests
                 restarted == 0 ? null : $"role: execution, count: {restarted}"))).Divergence!.Arms[0];
             if (arm.Halts is [var halt]) return halt.Kind is HaltKind.ExecutionFork ? Fork : Halt;
             if (arm.RunsWithWrongSeal.Events + arm.LateWrongSeals > 0) return Seal;
-            return arm.Cases.Count(windowed => windowed.Case.Divergence is not null) switch { 0 => Nothing, 1 => One, _ => "" };
+            return arm.Cases.Count(
+                windowed => windowed.Case.Divergence is not null) switch
+            { 0 => Nothing, 1 => One, _ => "" };
         }
     }
 

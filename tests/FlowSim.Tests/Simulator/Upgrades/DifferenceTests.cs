@@ -17,14 +17,16 @@ public sealed class DifferenceTests
     {
         (Measurement measured, List<TraceEvent> trace) = Run(Planned(Of(by, "events", Two, 100)));
         ExecutionResult[] results = [.. trace.Select(entry => entry.Notice).OfType<Notice.Executed>()
-            .Select(executed => executed.Result).Where(result => result.Height.Value == 21).DistinctBy(result => result.Id)];
+            .Select(executed => executed.Result).Where(result => result.Height.Value == 21)
+            .DistinctBy(result => result.Id)];
         Assert.Multiple(() =>
         {
             Assert.That((results.Length, results.DistinctBy(result => result.End).Count()), Is.EqualTo((2, 1)));
             Assert.That((measured["execution-forks"], measured["diverged-executors"]), Is.EqualTo((0, 0)));
             Assert.That(measured.UnsealedSince ?? measured.Divergence!.WrongSealAt, Is.Null);
             Assert.That(
-                Diverged(measured).Select(nodeCase => (nodeCase.Node, nodeCase.Divergence!.DetectedBy, nodeCase.Divergence.RepairedAt)),
+                Diverged(measured).Select(
+                    nodeCase => (nodeCase.Node, nodeCase.Divergence!.DetectedBy, nodeCase.Divergence.RepairedAt)),
                 Is.EquivalentTo(new (string, Detector?, SimTime?)[]
                 {
                     ("execution-001", Detector.ChunkFault, null), ("execution-002", Detector.ChunkFault, null),
@@ -55,7 +57,8 @@ public sealed class DifferenceTests
             Assert.That(measured.Divergence!.WrongSealAt, Is.Not.Null);
             Assert.That(measured["chunk-faults"], Is.Zero);
             Assert.That(measured["wrong-approvals"], Is.Positive);
-            Assert.That(Diverged(measured).Select(nodeCase => nodeCase.Role), Is.EqualTo(Enumerable.Repeat(Role.Execution, 4)),
+            Assert.That(Diverged(measured).Select(nodeCase => nodeCase.Role),
+                Is.EqualTo(Enumerable.Repeat(Role.Execution, 4)),
                 "the verifiers did what the correct rules make them do");
         });
     }
@@ -82,7 +85,8 @@ public sealed class DifferenceTests
     {
         (_, List<TraceEvent> trace) = Run(Planned(Of("bug", "events, effect: random-result", Executors)));
         ExecutionResult[] results = [.. trace.Select(entry => entry.Notice).OfType<Notice.Executed>()
-            .Select(executed => executed.Result).Where(result => result.Height.Value == 20).DistinctBy(result => result.Id)];
+            .Select(executed => executed.Result).Where(result => result.Height.Value == 20)
+            .DistinctBy(result => result.Id)];
         Assert.That((results.Length, results.DistinctBy(result => result.End).Count()), Is.EqualTo((4, 1)));
     }
 
@@ -93,7 +97,8 @@ public sealed class DifferenceTests
             $"{RunbookWorld.QuickLoad}\n    upgrade: {{ "
             + "operators: { downtime: 2s, swap-delay: 2s }, recovery: [ { when: no-seal, for: 30s, diagnosis: 1s, "
             + "steps: [ { act: install, image: right }, { act: roll-back } ] } ], "));
-        Assert.That(Diverged(measured).Select(nodeCase => nodeCase.Divergence!.RepairedAt), Is.Not.Empty.And.All.Not.Null);
+        Assert.That(Diverged(measured).Select(nodeCase => nodeCase.Divergence!.RepairedAt),
+            Is.Not.Empty.And.All.Not.Null);
         Assert.That(measured.UnsealedSince ?? measured.Divergence!.WrongSealAt, Is.Null);
     }
 

@@ -48,7 +48,8 @@ public sealed class DrainTests
         Drained run = Drain("", "faults: [ { pause: { nodes: [execution-001] }, during: 70s..160s } ]");
         Assert.That(run.Stops(Role.Execution).Select(at => at > 160), Is.EqualTo([false, false, true]));
         Assert.That(run.Trace.Select(entry => entry.Notice).OfType<Notice.Executed>()
-            .GroupBy(executed => executed.Result.BlockId, executed => executed.Result.Id).Max(ids => ids.Distinct().Count()),
+            .GroupBy(executed => executed.Result.BlockId, executed => executed.Result.Id)
+            .Max(ids => ids.Distinct().Count()),
             Is.EqualTo(1));
     }
 
@@ -103,7 +104,8 @@ public sealed class DrainTests
     {
         Measurement run = Drain($"absent-verifiers: 4, {late}").Measured;
         Assert.That(run["execution-pause"], Is.GreaterThan(70));
-        Assert.That(Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.ExecutionStall), Is.EqualTo(isOutage));
+        Assert.That(Symptoms.Detect(run).Any(symptom => symptom.Kind is SymptomKind.ExecutionStall),
+            Is.EqualTo(isOutage));
     }
 
     [Test, Long]
@@ -196,7 +198,8 @@ public sealed class DrainTests
 
         public bool IsUpgraded => LastSealed.Value > Height.Value + 50;
 
-        public double[] Times(DrainStep step) => Times(entry => entry.Notice is Notice.Draining drain && drain.Step == step);
+        public double[] Times(DrainStep step) =>
+            Times(entry => entry.Notice is Notice.Draining drain && drain.Step == step);
 
         public double[] Stops(Role role) =>
             Times(entry => entry.Notice is Notice.Ending && spec.Nodes[entry.Node.Index].Role == role);

@@ -71,7 +71,8 @@ public sealed class ForkScheduleTests(string strategy)
     {
         string text = Of("initial: [ { image: r1, of: { nodes: [execution-003] } } ]", "a@20", "a@35")
             .Replace("0.42.1", "0.42.0+b");
-        Assert.That(Measured(text).Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
+        Assert.That(Measured(text).Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null)
+            .Select(nodeCase => nodeCase.Node),
             Is.EqualTo(["execution-003"]));
     }
 
@@ -92,7 +93,8 @@ public sealed class ForkScheduleTests(string strategy)
         Measurement measured = Measured(Of("initial: [ { image: r1, of: { role: execution } }, { image: r1, of: { "
             + "role: verification } } ], mistakes: [ { act: swap, image: r0, of: { nodes: [execution-003] }, at: 28s "
             + "} ]", "", "a@15 small@25"));
-        Assert.That(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
+        Assert.That(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null)
+            .Select(nodeCase => nodeCase.Node),
             Is.EqualTo(new[] { "execution-003" }));
     }
 
@@ -142,7 +144,8 @@ public sealed class ForkScheduleTests(string strategy)
             .Replace("name: base", "name: base, cruise-ctl-enabled: false, "
                 + "cruise-ctl-fallback-proposal-duration: 300ms");
         string[] diverged = [.. Measured(text).Divergence!.Cases
-            .Where(nodeCase => nodeCase is { Divergence: not null, Role: Role.Execution }).Select(nodeCase => nodeCase.Node)];
+            .Where(nodeCase => nodeCase is { Divergence: not null, Role: Role.Execution })
+            .Select(nodeCase => nodeCase.Node)];
         string[] expected = IsByTime ? ["execution-001", "execution-002"] : ["execution-003"];
         Assert.That(diverged, Is.EquivalentTo(expected));
     }

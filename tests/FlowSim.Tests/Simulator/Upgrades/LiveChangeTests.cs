@@ -42,7 +42,8 @@ public sealed class LiveChangeTests
     {
         Trace trace = new(Set(At("8s", Off), At("12s", "cruise-ctl-enabled: true")));
         ControllerObservation[] seen = trace.Observations(node: 0);
-        ControllerObservation last = seen.Last(observation => observation.At.TotalSeconds < 12), next = seen[seen.IndexOf(last) + 1];
+        ControllerObservation last = seen.Last(observation => observation.At.TotalSeconds < 12),
+            next = seen[seen.IndexOf(last) + 1];
 
         Assert.That(last.At.TotalSeconds, Is.InRange(7, 8));
         Assert.That(next.View.Value - last.View.Value, Is.GreaterThan(8));
@@ -133,7 +134,8 @@ public sealed class LiveChangeTests
     internal static string Crash(string node, string during) => $"{{ crash: {{ nodes: [{node}] }}, during: {during} }}";
 
     private static StallCause StallOf(SwitchWorld world) =>
-        world.Run.Disruptions!.Single(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
+        world.Run.Disruptions!
+            .Single(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: null }).Obstacle.Cause;
 
     private static void AssertSameAs(string keys, string values)
     {

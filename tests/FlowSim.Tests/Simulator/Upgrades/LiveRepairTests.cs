@@ -18,7 +18,8 @@ public sealed class LiveRepairTests
             + $"operators: {{ downtime: 20s }}, {Quick}", Idle);
 
         Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
-        Assert.That(Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
+        Assert.That(Stalls(world, StalledStage.Sealing)
+            .Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
         Assert.That(NamesOf(world, new Notice.Mended(Remedy.RollBack)), Is.Not.Empty.And.All.EqualTo("execution-001"));
         Assert.That(NamesOf(world, new Notice.Mended(Remedy.ClearForkEvidence)), Is.Empty);
         Assert.That(LastImages(world), Has.Length.EqualTo(9).And.All.EqualTo(image));
@@ -61,9 +62,11 @@ public sealed class LiveRepairTests
     {
         RunbookWorld world = Scripted(executors: 3, "duration: 8m",
             "faults: [ { crash: { nodes: [execution-001] }, during: 260s.. } ]");
-        Disruption[] stalls = [.. Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From.TotalSeconds > 260)];
+        Disruption[] stalls =
+            [.. Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From.TotalSeconds > 260)];
 
-        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause), Is.Not.Empty.And.All.EqualTo(StallCause.Repair));
+        Assert.That(stalls.Select(disruption => disruption.Obstacle.Cause),
+            Is.Not.Empty.And.All.EqualTo(StallCause.Repair));
         Assert.That(world.Causes, Is.EqualTo([IncidentCause.FaultyRelease]));
         Assert.That(world.Measured["recovered-outages"], Is.Zero);
     }
@@ -99,7 +102,8 @@ public sealed class LiveRepairTests
 
         Assert.That(isOldAgain, Is.EqualTo(areReverted));
         Assert.That(LastImages(world), Has.All.EqualTo("new-fixed"));
-        Assert.That(Stalls(world, StalledStage.Sealing).Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
+        Assert.That(Stalls(world, StalledStage.Sealing)
+            .Where(disruption => disruption.During.From > DiagnosedAt(world)), Is.Empty);
     }
 
     /// <summary>All execution nodes but the last run a release that has a bug on the first of them.</summary>

@@ -93,8 +93,10 @@ public sealed class MaxVersionTests
         Block[] final = [.. run.All<Notice.Finalized>().Select(finalized => finalized.Block)];
         VersionRangeText text = new(run.Spec);
         foreach (Block block in final) text.Finalized(block);
-        Assert.That(text.Describe(final.First(block => block.Height.Value == 69)), Does.Contain("versions up to 0.41.x"));
-        Assert.That(text.Describe(final.First(block => block.Height.Value == 70)), Does.Contain("from 0.42.0 up to 0.42.x"));
+        Assert.That(text.Describe(final.First(block => block.Height.Value == 69)),
+            Does.Contain("versions up to 0.41.x"));
+        Assert.That(text.Describe(final.First(block => block.Height.Value == 70)),
+            Does.Contain("from 0.42.0 up to 0.42.x"));
     }
 
     [TestCase("execution", "executed height 1")]

@@ -98,7 +98,8 @@ public sealed class MovedDrainTests
         StopControl control = Seeing(fresh.Set(new Height(100), exits: false)!, 100, sealedIn: 10);
         control = Seeing(restarts ? fresh : control, boundary, sealedIn: 20);
         StopControl? commanded =
-            commands.Aggregate((StopControl?)control, (stopControl, stop) => stopControl?.Set(new Height((ulong)stop), exits: false));
+            commands.Aggregate((StopControl?)control,
+                (stopControl, stop) => stopControl?.Set(new Height((ulong)stop), exits: false));
         StopBoundary stop = (commanded ?? control).Boundary;
         Assert.That(FormattableString.Invariant($"{(commanded is null ? "refused" : "ok")}: ")
             + FormattableString.Invariant($"{(stop.Exits ? "exits" : "stays up")} at {stop.BeforeHeight?.Value}"),

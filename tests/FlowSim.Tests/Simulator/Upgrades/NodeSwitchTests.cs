@@ -56,7 +56,8 @@ public sealed class NodeSwitchTests
         (int, int)[] old = [(2, 3), (3, 3), (1, 2), (1, 2), (1, 2)],
             updated = [(4, 3), (4, 3), (4, 2), (4, 2), (4, 2)];
         Assert.That(spec.SwitchesOf(Role.Verification).Select(pipeline => pipeline.Verification)
-            .Select(verification => (verification.ChunkWorkers, verification.RequestTargets)), Is.EqualTo(old.Concat(updated)));
+            .Select(verification => (verification.ChunkWorkers, verification.RequestTargets)),
+            Is.EqualTo(old.Concat(updated)));
     }
 
     [TestCase("flags: --seal-limit=900 --hotstuff-min-timeout=2s --loglevel=info")]
@@ -91,7 +92,8 @@ public sealed class NodeSwitchTests
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
         Assert.That(HealthIndicators.Compute(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
-        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(entry => entry.Kind is TimelineEventKind.UnapprovedSeal),
+        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(
+            entry => entry.Kind is TimelineEventKind.UnapprovedSeal),
             Is.EqualTo(1));
     }
 
@@ -116,7 +118,8 @@ public sealed class NodeSwitchTests
         SwitchWorld world = new($"{faults}; duration: {{ time: 180s }}; {Piped($"switches: {{ {old} }}")}; "
             + Rollout(role, $"switches: {{ {updated} }}"));
 
-        Assert.That(world.Run.Disruptions!.Select(disruption => disruption.Obstacle.Cause.ToString()), Does.Contain(cause));
+        Assert.That(world.Run.Disruptions!.Select(disruption => disruption.Obstacle.Cause.ToString()),
+            Does.Contain(cause));
     }
 
     [Test, Long]

@@ -57,7 +57,8 @@ public sealed class ReportedForkTests
     {
         IReadOnlyList<PlannedRun> runs = Plan.Of(Written.Load(Head + upgrade));
         DivergenceLog log = SmallUpgrade.Run(runs[0]).Measured.Divergence!;
-        Assert.That(log.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node), Is.EqualTo(nodes));
+        Assert.That(log.Cases.Where(nodeCase => nodeCase.Divergence is not null).Select(nodeCase => nodeCase.Node),
+            Is.EqualTo(nodes));
         Assert.That(log.WrongSealAt, Is.Null);
         Assert.That(PlannedWindow.Compute(runs).Until.TotalSeconds, Is.InRange(40, 300));
     }

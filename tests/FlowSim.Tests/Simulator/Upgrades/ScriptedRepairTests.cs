@@ -139,13 +139,15 @@ public sealed class ScriptedRepairTests
     private static List<TraceEvent> Run(params string[] keys) => StrategyWorld.Run(RunbookWorld.Script(keys).Spec);
 
     private static int[] RolledBack(List<TraceEvent> run) =>
-        [.. run.Where(entry => entry.Notice is Notice.Mended { What: Remedy.RollBack }).Select(entry => entry.Node.Index)];
+        [.. run.Where(entry => entry.Notice is Notice.Mended { What: Remedy.RollBack })
+            .Select(entry => entry.Node.Index)];
 
     /// <summary>Whether blocks are finalized until the end, and sealing has caught up with them.</summary>
     private static bool IsSealing(List<TraceEvent> run)
     {
         (ulong final, ulong lastSealed) = run.Reached();
-        SimTime finalAt = run.First(entry => entry.Notice is Notice.Finalized last && last.Block.Height.Value == final).At;
+        SimTime finalAt =
+            run.First(entry => entry.Notice is Notice.Finalized last && last.Block.Height.Value == final).At;
         return lastSealed + 40 > final && run[^1].At - finalAt < SimDuration.FromSeconds(10);
     }
 }

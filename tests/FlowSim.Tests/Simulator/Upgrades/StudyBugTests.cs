@@ -32,7 +32,8 @@ public sealed class StudyBugTests
         {
             foreach (DivergenceCase nodeCase in Diverged(run))
             {
-                Assert.That(nodeCase, Is.SameAs(run.Divergence!.Cases.Last(other => other.BeganAt <= nodeCase.Divergence!.At
+                Assert.That(
+                    nodeCase, Is.SameAs(run.Divergence!.Cases.Last(other => other.BeganAt <= nodeCase.Divergence!.At
                     && other.Kind.Traits().IsStart && other.Node == nodeCase.Node)));
             }
         }
@@ -172,7 +173,8 @@ public sealed class StudyBugTests
     public void Operators_do_not_revert_to_an_image_that_has_failed() => Assert.That(
         Measured(Runs(Study("chunks-affected: 100%, when: warm, from-height: 30, in: both", "[1]",
             "rollout: { over: 1m }, recovery: { diagnosis: 1m, fix-after: 3m }", "rolling"))[0]).Divergence!.Cases
-            .Where(nodeCase => nodeCase.Role is Role.Execution && nodeCase.BeganAt.TotalSeconds > 300).Select(nodeCase => nodeCase.Image),
+            .Where(nodeCase => nodeCase.Role is Role.Execution && nodeCase.BeganAt.TotalSeconds > 300)
+            .Select(nodeCase => nodeCase.Image),
         Is.Not.Empty.And.All.EqualTo("old-fixed"));
 
     /// <summary>All nodes are wrong at block 30. Their restarts then make some of them cold, which forks later blocks.

@@ -24,9 +24,11 @@ public sealed class SystemChunkTests
 
         Assert.That(since.At<Notice.ChunkFault>(early).Select(fault => KindOf(fault.ResultId, fault.Chunk.Index)),
             Is.All.EqualTo((true, true)));
-        Assert.That(since.At<Notice.Approved>(early).Select(approved => KindOf(approved.Approval.ResultId, approved.Approval.Chunk))
+        Assert.That(since.At<Notice.Approved>(early)
+            .Select(approved => KindOf(approved.Approval.ResultId, approved.Approval.Chunk))
             .Distinct(), Is.EquivalentTo([(true, false), (false, false), (false, true)]));
-        Assert.That(measured.Starts.Where(start => start.IsManifest).Select(start => (start.Node, start.ManifestChance)),
+        Assert.That(
+            measured.Starts.Where(start => start.IsManifest).Select(start => (start.Node, start.ManifestChance)),
             Is.EqualTo([("verification-001", 1d)]));
     }
 

@@ -52,7 +52,8 @@ public sealed class TimestampForkTests
         {
             Assert.That(executed.Select(entry => entry.IsOld),
                 Is.EqualTo(executed.Select(entry => entry.Timestamp < Activation)));
-            Assert.That(executed.Where(entry => entry.IsOld && entry.At > SimTime.FromSeconds(35)).Select(entry => entry.Index)
+            Assert.That(executed.Where(entry => entry.IsOld && entry.At > SimTime.FromSeconds(35))
+                .Select(entry => entry.Index)
                 .Distinct(), Is.SupersetOf([run.IndexOf("execution-001"), run.IndexOf("execution-002")]));
             Assert.That((measured["diverged-nodes"], measured["missing-approvals"]), Is.EqualTo((0, 0)));
             Assert.That(measured.Upgrade!.Changes.Single().Height, Is.EqualTo(FirstHeight(trace)));
@@ -107,7 +108,8 @@ public sealed class TimestampForkTests
         ActivationText text = new(run.Spec);
         Block block = Block.Root(default);
         Assert.That(text.Describe(block with { Timestamp = Activation }), Does.Contain("by the rules of image new"));
-        Assert.That(text.Describe(block with { Timestamp = Activation - Block.MinInterval }), Does.Contain("the old rules"));
+        Assert.That(text.Describe(block with { Timestamp = Activation - Block.MinInterval }),
+            Does.Contain("the old rules"));
     }
 
     [TestCase("from-time: 30s", "from-time: 5m", "the run is planned to end at 40s")]

@@ -26,7 +26,8 @@ internal static class ByzantineFormat
 
     public static readonly IReadOnlyList<Kind<WrittenByzantine>> Kinds =
     [
-        These("vote-withholder", "These nodes never vote.", _ => (nodes, _) => new ByzantineBehaviour.VoteWithholder(nodes)),
+        These("vote-withholder", "These nodes never vote.",
+            _ => (nodes, _) => new ByzantineBehaviour.VoteWithholder(nodes)),
         These("selective-sender", "These nodes send proposals and timeout objects only to the nodes under 'to'.",
             at =>
             {
@@ -51,7 +52,8 @@ internal static class ByzantineFormat
     public static readonly YamlShape<WrittenByzantine> Shape = ShapeOf(Kinds);
 
     public static YamlShape<WrittenByzantine> ShapeOf(IReadOnlyList<Kind<WrittenByzantine>> kinds) =>
-        new MappedShape<WrittenByzantine, WrittenByzantine>(Kind<WrittenByzantine>.SectionOf("a Byzantine behaviour", kinds),
+        new MappedShape<WrittenByzantine, WrittenByzantine>(
+            Kind<WrittenByzantine>.SectionOf("a Byzantine behaviour", kinds),
             (byzantine, node) => byzantine with { Written = FlowText.Format(node) });
 
     /// <summary>Defines a Byzantine behaviour.</summary>
@@ -60,10 +62,12 @@ internal static class ByzantineFormat
     /// <param name="make">Reads the behaviour's keys, then creates it once the nodes are resolved.</param>
     /// <param name="fields">The behaviour's additional keys.</param>
     public static Kind<WrittenByzantine> These(string key, string description,
-        Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make, params IReadOnlyList<Field> fields)
+        Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make,
+        params IReadOnlyList<Field> fields)
     {
         Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
-        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)), fields);
+        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)),
+            fields);
     }
 
     private static Kind<WrittenByzantine> Twins(Field<WrittenSelector> nodes) => new(nodes,

@@ -45,7 +45,8 @@ internal static class CommitteeFormat
         if (committees.Count == 0) return;
         if (scenario.Challenge is [var challenge, ..])
             throw challenge.At.Error($"'challenge' needs a verdict to test, but {Unpaired}; remove it");
-        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(expectation => expectation.Written).Concat(scenario.Limits);
+        IEnumerable<WrittenLimit?> bounds = scenario.Expectations.Select(expectation => expectation.Written)
+            .Concat(scenario.Limits);
         if (bounds.Select(bound => bound?.Than).OfType<YamlScalar>().FirstOrDefault() is { } than)
             throw than.At.Error($"'than' limits a paired difference, but {Unpaired}; limit the metric itself");
     }
@@ -88,5 +89,6 @@ internal static class CommitteeFormat
     private static string SettingsOf(WrittenSet first, CountKey axis) => Others(first, axis).Entries.Count == 0 ? ""
         : first.Levels.Count == 0 ? first.Name
         : string.Join('+', first.Levels.Where(level => InputList.FindByName(level.Key.Text)!.Count != axis)
-            .Select(level => $"{level.Key.Text}={FlowText.Format(level.Value)}").Prepend(first.Series).OfType<string>());
+            .Select(level => $"{level.Key.Text}={FlowText.Format(level.Value)}")
+            .Prepend(first.Series).OfType<string>());
 }

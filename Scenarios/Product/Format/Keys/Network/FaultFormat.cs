@@ -21,7 +21,8 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
     public string Name => FormattableString.Invariant($"{Kind} in line {At.Line}");
 
     /// <summary>A fault on the links between two node sets; null selects all nodes.</summary>
-    public sealed record Link(SourcePosition At, string Kind, Window During, SourcePosition DuringAt, WrittenSelector? From,
+    public sealed record Link(SourcePosition At, string Kind, Window During, SourcePosition DuringAt,
+        WrittenSelector? From,
         WrittenSelector? To, Func<Window, NodeSet, NodeSet, LinkFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 
     /// <summary>A network partition; a null side has all remaining nodes.</summary>
@@ -30,8 +31,8 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
 
     /// <summary>A node fault.</summary>
     /// <param name="WhoKey">The key that holds the node selector.</param>
-    public sealed record AtNodes(SourcePosition At, string Kind, Window During, SourcePosition DuringAt, string WhoKey, WrittenSelector Who,
-        Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
+    public sealed record AtNodes(SourcePosition At, string Kind, Window During, SourcePosition DuringAt, string WhoKey,
+        WrittenSelector Who, Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 }
 
 /// <summary>An entry of <c>faults</c>.</summary>
@@ -153,8 +154,8 @@ internal static class FaultFormat
     /// <summary>Defines a kind of node fault whose nodes are selected by <c>of</c>.</summary>
     /// <inheritdoc cref="OnTheWay{T}"/>
     public static Kind<WrittenFault> AtSome<T>(Field<T> key, Func<T, Func<Window, NodeSet, NodeFault>> make) =>
-        new(key, at => new WrittenFault.AtNodes(at.At, key.Key, at.Get(During), at.Node(During)!.At, OfKey.Key, at.Get(OfKey),
-            make(at.Get(key))), OfKey)
+        new(key, at => new WrittenFault.AtNodes(at.At, key.Key, at.Get(During), at.Node(During)!.At, OfKey.Key,
+            at.Get(OfKey), make(at.Get(key))), OfKey)
         { Needs = (OfKey, "the affected nodes") };
 
     /// <summary>Defines a kind of node fault whose own key holds the selector.</summary>
@@ -210,15 +211,17 @@ internal static class OutageFormat
             $"{GoDuration.Format(at.Get(Lasting))} every {GoDuration.Format(at.Get(Every))} per node"));
 
     /// <summary>Parses <c>outages</c>: explicit values, or <c>ordinary</c> for the profile's.</summary>
-    public static readonly YamlShape<Func<Profile, WrittenOutage>> Shape = new EitherShape<Func<Profile, WrittenOutage>>(
-        "'ordinary', or a mapping with 'of', 'every' and 'for'",
-        new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
-            (_, node) => profile => profile.Outages is { } known
-                ? known with { At = node.At }
-                : throw node.At.Error($"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
-                    + "as '{ of: { role: consensus }, every: 20h, for: 1m }'")),
-        null,
-        new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage));
+    public static readonly YamlShape<Func<Profile, WrittenOutage>> Shape =
+        new EitherShape<Func<Profile, WrittenOutage>>(
+            "'ordinary', or a mapping with 'of', 'every' and 'for'",
+            new MappedShape<string, Func<Profile, WrittenOutage>>(Scalars.OneOf("'ordinary'", ["ordinary"]),
+                (_, node) => profile => profile.Outages is { } known
+                    ? known with { At = node.At }
+                    : throw node.At.Error(
+                        $"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
+                        + "as '{ of: { role: consensus }, every: 20h, for: 1m }'")),
+            null,
+            new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage));
 }
 
 /// <summary>Periods of simulated time: <c>100s..200s</c>, or open-ended <c>100s..</c>.</summary>
@@ -283,7 +286,8 @@ internal static class WindowFormat
 /// <param name="Make">Creates the behaviour from the resolved nodes and a resolver for further selectors; null for
 /// twins, which add processes instead of changing behaviour.</param>
 internal sealed record WrittenByzantine(
-    SourcePosition At, string Kind, WrittenSelector Who, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>? Make)
+    SourcePosition At, string Kind, WrittenSelector Who,
+    Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>? Make)
 {
     /// <summary>The entry's source text on one line.</summary>
     public string Written { get; init; } = "";

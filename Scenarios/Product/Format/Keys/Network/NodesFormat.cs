@@ -77,8 +77,8 @@ internal static class NodesFormat
 /// <param name="Count">How many matching nodes to draw per seed; null for all.</param>
 /// <param name="SharePerMillion">The share to draw per seed, rounded down; null for all.</param>
 internal sealed record WrittenSelector(
-    SourcePosition At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator, long? Count,
-    long? SharePerMillion)
+    SourcePosition At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator,
+    long? Count, long? SharePerMillion)
 {
     /// <summary>Only nodes of this cluster, numbered across epochs. The role is then that of collection nodes.
     /// </summary>

@@ -58,7 +58,8 @@ internal static class SelectorFormat
         };
 
     /// <summary>One side of a partition: a node selector, or null for all remaining nodes.</summary>
-    public static readonly YamlShape<WrittenSelector?> Side = new EitherShape<WrittenSelector?>("a node selector, or 'rest'",
+    public static readonly YamlShape<WrittenSelector?> Side = new EitherShape<WrittenSelector?>(
+        "a node selector, or 'rest'",
         new MappedShape<string, WrittenSelector?>(Scalars.OneOf("'rest'", ["rest"]), (_, _) => null), null,
         new MappedShape<WrittenSelector, WrittenSelector?>(Section, (selector, _) => selector));
 

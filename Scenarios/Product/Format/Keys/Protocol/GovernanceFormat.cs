@@ -197,4 +197,5 @@ internal static class GovernanceFormat
 /// <param name="Spec">The protocol specification without governance.</param>
 /// <param name="Members">Nodes that join or leave.</param>
 internal sealed record WrittenProtocol(
-    ProtocolSpec Spec, IReadOnlyList<WrittenMembership> Members, IReadOnlyList<WrittenGovernance> Governance, SourcePosition At);
+    ProtocolSpec Spec, IReadOnlyList<WrittenMembership> Members,
+    IReadOnlyList<WrittenGovernance> Governance, SourcePosition At);

@@ -32,7 +32,8 @@ internal static class OwnSwitchesFormat
     private static readonly IReadOnlyList<Setting<PipelineSpec>> Settings =
         [Emergency, .. PipelineSwitches.All.Where(setting => !RunWide.ContainsKey(setting.Field.Key))];
 
-    private static readonly Dictionary<string, Role> Readers = Settings.ToDictionary(setting => setting.Field.Key, ReaderOf);
+    private static readonly Dictionary<string, Role> Readers =
+        Settings.ToDictionary(setting => setting.Field.Key, ReaderOf);
 
     public static readonly Section<YamlMapping> Section = new("a node's switches", Settings.Fields(), Checked)
     {
@@ -74,7 +75,8 @@ internal static class OwnSwitchesFormat
     /// <exception cref="ScenarioException">They contradict each other or the pipeline.</exception>
     public static PipelineSpec Over(PipelineSpec spec, YamlMapping switches, Role role)
     {
-        SectionReader values = new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
+        SectionReader values =
+            new(switches with { Entries = [.. switches.Entries.Where(entry => ReaderOf(entry) == role)] });
         return RoleSettings.Read(values, Settings.Read(values, spec));
     }
 

@@ -109,7 +109,8 @@ internal static class ParameterFormat
     public static readonly Section<Parameters> Section = new("parameters",
         [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync], Build);
 
-    private static Parameters Over(Parameters parameters, SectionReader at, Field<Func<Parameters, Parameters>> rules) =>
+    private static Parameters Over(Parameters parameters, SectionReader at,
+        Field<Func<Parameters, Parameters>> rules) =>
         at.Or(rules, same => same)(at.Or(Constants, same => same)(FlagSettings.Read(at, parameters)));
 
     private static Parameters Build(SectionReader at)

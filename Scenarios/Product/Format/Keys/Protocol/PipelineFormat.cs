@@ -22,7 +22,8 @@ internal sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenB
 /// <param name="Nodes">The deviating nodes.</param>
 /// <param name="SensitivityPerBillion">Probability that a chunk's result differs.</param>
 /// <param name="Written">The selector's source YAML.</param>
-internal sealed record WrittenBehaviour(string Name, WrittenSelector Nodes, long SensitivityPerBillion, YamlNode Written)
+internal sealed record WrittenBehaviour(string Name, WrittenSelector Nodes,
+    long SensitivityPerBillion, YamlNode Written)
 {
     /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }

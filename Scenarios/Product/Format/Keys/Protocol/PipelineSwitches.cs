@@ -110,7 +110,8 @@ internal static class PipelineSwitches
     internal static string EmergencyText(WrittenPipeline pipeline, WrittenUpgrade? upgrade)
     {
         bool isOn = pipeline.Spec.Sealing.EmergencySealing;
-        bool Differs(YamlMapping? mapping) => mapping?.Find(Emergency.Key) is { } value && Scalars.Truth.Read(value) != isOn;
+        bool Differs(YamlMapping? mapping) =>
+            mapping?.Find(Emergency.Key) is { } value && Scalars.Truth.Read(value) != isOn;
         if (upgrade?.ImageTexts.Any(image => Differs(image.Switches)) is true) return "on with some images";
         if (pipeline.EmergencySealers is not null || pipeline.NodeSwitches.Any(entry => Differs(entry.Switches)))
             return "on at some consensus nodes";

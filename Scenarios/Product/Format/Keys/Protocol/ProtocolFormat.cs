@@ -72,8 +72,8 @@ internal static class ProtocolFormat
             spec => spec.Dkg.RequireBeaconKey,
             (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
         Failover,
-        Settings.Get("dkg-retries", Applies.WithDkg, Scalars.Whole(0, 100), "How often a private DKG message is resent.",
-            spec => spec.Dkg.Shares.Retries ?? 0,
+        Settings.Get("dkg-retries", Applies.WithDkg, Scalars.Whole(0, 100),
+            "How often a private DKG message is resent.", spec => spec.Dkg.Shares.Retries ?? 0,
             (spec, count) => Resending(spec, spec.Dkg.Shares with { Retries = (int)count })),
         Settings.Get("dkg-retry-wait", Applies.WithDkg,
             Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
@@ -122,6 +122,7 @@ internal static class ProtocolFormat
         return new WrittenProtocol(spec, at.Or(Members, []), at.Or(Governance, []), at.At);
 
         // Report the error at the later key, which is probably a set's or condition's override.
-        Field LaterOf(Field field, Field other) => at.Node(other)?.At.Line > (at.Node(field)?.At.Line ?? 0) ? other : field;
+        Field LaterOf(Field field, Field other) =>
+            at.Node(other)?.At.Line > (at.Node(field)?.At.Line ?? 0) ? other : field;
     }
 }

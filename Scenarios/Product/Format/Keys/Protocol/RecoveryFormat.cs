@@ -29,7 +29,8 @@ internal static class RecoveryFormat
         Range = new("diagnosis", "the diagnosis time", 3, Order: 11),
     };
 
-    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act", Applies.Always, Choices.Define(
+    private static readonly Field<(string Act, Remedy? What, Role? Role)> Act = new("act",
+        Applies.Always, Choices.Define(
         "an operator action",
         [
             (Install, (Install, (Remedy?)null, (Role?)null)),

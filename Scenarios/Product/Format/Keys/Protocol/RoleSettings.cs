@@ -15,7 +15,8 @@ internal static class RoleSettings
     private const string Limiter = "collection-builder-rate-limiter-";
 
     private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
-    private static readonly YamlShape<SimDuration> Interval = Scalars.Duration(Millisecond, SimDuration.FromSeconds(3600));
+    private static readonly YamlShape<SimDuration> Interval =
+        Scalars.Duration(Millisecond, SimDuration.FromSeconds(3600));
     private static readonly YamlShape<long> Count = Scalars.Whole(1, 1_000_000_000);
     private static readonly YamlShape<long> Amount = Scalars.Whole(1, 1_000_000_000_000);
     private static readonly YamlShape<long> Buffer = Scalars.Whole(0, (long)ClusterSpec.FlowGo.TransactionExpiry - 1);
@@ -159,7 +160,8 @@ internal static class RoleSettings
             $"{key} ({Named(key).TextIn(spec)}) must not exceed {limit} ({Named(limit).TextIn(spec)})",
             Named(key).Field, Named(limit).Field);
 
-        static Setting<PipelineSpec> Named(string key) => Switches.Concat(Throttle).First(setting => setting.Field.Key == key);
+        static Setting<PipelineSpec> Named(string key) =>
+            Switches.Concat(Throttle).First(setting => setting.Field.Key == key);
     }
 
     private static IEnumerable<string> Changed<T>(IEnumerable<Setting<T>> settings, T spec, T usual, string prefix) =>

@@ -88,7 +88,8 @@ internal static class RulesFormat
         {
             Parameters after = Direct.Read(at, before);
             return !at.Has(From) ? after
-                : With(after, Resolve(after) with { Activation = new RuleActivation((ulong)at.Get(From), Resolve(before)) });
+                : With(after,
+                    Resolve(after) with { Activation = new RuleActivation((ulong)at.Get(From), Resolve(before)) });
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
@@ -170,13 +171,15 @@ internal static class RulesFormat
         // Editors offer the built-in names, and accept any other.
         JsonObject Schema() => builtIn.Length == 0 ? new() { ["type"] = "string" } : new()
         {
-            ["anyOf"] = new JsonArray(Scalars.OneOf(kind, [.. always.Select(entry => entry.Name)]).Schema(isPartial: false),
+            ["anyOf"] = new JsonArray(
+                Scalars.OneOf(kind, [.. always.Select(entry => entry.Name)]).Schema(isPartial: false),
                 new JsonObject { ["type"] = "string" }),
         };
 
         T Parse(string text)
         {
-            (string Name, T Rule)[] known = [.. always, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, selector(rule)))];
+            (string Name, T Rule)[] known =
+                [.. always, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, selector(rule)))];
             string[] names = [.. known.Select(entry => entry.Name)];
             return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
                 : StoredReading.IsActive ? selector(Absent(text))

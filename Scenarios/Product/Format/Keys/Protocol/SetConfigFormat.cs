@@ -99,7 +99,8 @@ internal static class SetConfigFormat
         new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",
             new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
-            Entries, new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (change, _) => [change])),
+            Entries,
+            new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(Entry, (change, _) => [change])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
     { OnlyInSets = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
 
@@ -142,13 +143,15 @@ internal static class SetConfigFormat
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(Keys,
             text => Suggestions.IsSame(text, name) || text.EndsWith($"-{name}", StringComparison.Ordinal));
-        if (InputList.All.All(input => !Suggestions.IsSame(input.Field.Key, name))) meant ??= Suggestions.Closest(name, Keys);
+        if (InputList.All.All(input => !Suggestions.IsSame(input.Field.Key, name)))
+            meant ??= Suggestions.Closest(name, Keys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
             + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";
     }
 
-    private static (Field, Func<SectionReader, LiveValue>) OfTime(LiveSetting setting, RunCondition applies, string text) =>
+    private static (Field, Func<SectionReader, LiveValue>) OfTime(LiveSetting setting,
+        RunCondition applies, string text) =>
         Setting(setting, applies, ViewTime, time => time.Nanoseconds, text);
 
     private static (Field, Func<SectionReader, LiveValue>) OfPipeline(

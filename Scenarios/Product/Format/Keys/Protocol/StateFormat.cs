@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="StakingViews">Views left of its staking phase; null to derive them from a regular epoch.</param>
 /// <param name="IsFallback">Whether epoch fallback mode is active.</param>
 /// <param name="EndsInSeconds">Time until the epoch's target end; null if on schedule.</param>
-internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallback, long? EndsInSeconds, SourcePosition At)
+internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFallback,
+    long? EndsInSeconds, SourcePosition At)
 {
     /// <summary>The snapshot that provides the values; null when they are written out.</summary>
     public YamlScalar? File { get; init; }

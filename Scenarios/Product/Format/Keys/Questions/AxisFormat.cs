@@ -99,7 +99,8 @@ internal static class AxisFormat
         return share == 0 ? null : FaultFormat.Shape.Read(Added(fault.Node, key, scalar));
     }
 
-    private static WrittenByzantine? WithShare((WrittenByzantine Text, YamlMapping Node) liar, long share, YamlScalar scalar)
+    private static WrittenByzantine? WithShare((WrittenByzantine Text, YamlMapping Node) liar,
+        long share, YamlScalar scalar)
     {
         RejectFixed(liar.Text.Who);
         return share == 0 ? null : ByzantineFormat.Shape.Read(Added(liar.Node, liar.Text.Kind, scalar));

@@ -22,7 +22,8 @@ internal static class DifferenceFormat
     /// <summary>Reads a bug's <c>difference</c>.</summary>
     /// <param name="at">The bug's keys.</param>
     /// <param name="crashes">Whether the bug's effect is a crash.</param>
-    internal static Difference OfBug(SectionReader at, bool crashes) => crashes && at.Or(Key, default) != Difference.State
+    internal static Difference OfBug(SectionReader at, bool crashes) => crashes
+        && at.Or(Key, default) != Difference.State
         ? throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
             + "'effect'", Key)
         : at.Or(Key, default);

@@ -14,7 +14,8 @@ internal static class HaltRiskFormat
         "by-direct-runs")
     { SharedBecause = "it decides how all sets are compared" };
 
-    public static bool OfStudy(SectionReader study) => study.Or(Key, false) && study.Or(RareCauseFormat.Key, null!) is not null
+    public static bool OfStudy(SectionReader study) => study.Or(Key, false)
+        && study.Or(RareCauseFormat.Key, null!) is not null
         ? throw study.Error("'halt-risk' needs a random sample of seeds, and 'rare-cause' screens them; remove one of "
             + "the two", Key)
         : study.Or(Key, false);

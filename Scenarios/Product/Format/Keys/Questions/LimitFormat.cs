@@ -50,7 +50,8 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
 
     /// <summary>Treats <c>in: all</c> as "every condition", unless a condition is named <c>all</c>.</summary>
     internal WrittenLimit Among(IReadOnlyList<ModelVariant> conditions) =>
-        In is [{ Text: "all" }] && !conditions.Any(variant => variant.Name.Text is "all") ? this with { In = [] } : this;
+        In is [{ Text: "all" }] && !conditions.Any(variant => variant.Name.Text is "all")
+            ? this with { In = [] } : this;
 
     /// <summary>Rejects references to unknown sets and conditions.</summary>
     public void Check(WrittenScenario scenario) =>
@@ -62,7 +63,8 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
         Validate("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
         if (Than is not null && Than.Text == Set?.Text)
             throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
-        Validate("condition", In, [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
+        Validate("condition", In,
+            [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
     private static void Validate(string what, IReadOnlyList<YamlScalar> named, string[] all)
@@ -94,7 +96,8 @@ internal static class LimitFormat
 
     private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(), "Upper bound, inclusive.");
 
-    private static readonly Field<YamlScalar> Than = new("than", Applies.Always, Word("a set", Scalars.CanonicalSetName),
+    private static readonly Field<YamlScalar> Than = new("than", Applies.Always,
+        Word("a set", Scalars.CanonicalSetName),
         "A reference set: the bound applies to the paired change from it, seed by seed. A percentage is then relative "
         + "to that set's value. For a metric that is a share or per 1000, write 5% relative, or 5pp for percentage "
         + "points; a plain 5% is ambiguous there. A line of a sweep is the reference at each level.");
@@ -138,7 +141,8 @@ internal static class LimitFormat
         foreach (Field end in Ends.Where(at.Has)) end.Shape.Check(at.Node(end)!);
         BoundEnd[] ends = [.. Ends.Where(at.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)at.Node(end)!))];
         bool isRelative = BoundEnd.AreRelative(ends, metric, at.Has(Than));
-        SectionReader amounts = new(ends.Aggregate(source, (keys, end) => keys.With(end.Key, end.IsOpen ? null : end.Amount)));
+        SectionReader amounts =
+            new(ends.Aggregate(source, (keys, end) => keys.With(end.Key, end.IsOpen ? null : end.Amount)));
         Limit range = RangeOf(amounts, isRelative ? metric with { Unit = "share" } : metric, what);
         return new WrittenLimit(range with { Metric = metric }, at.At, at.Or(Than, null!), at.Or(In, []))
         {

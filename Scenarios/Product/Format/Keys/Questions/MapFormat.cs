@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Y">The vertical factor.</param>
 /// <param name="Outcome">The outcome whose probability each cell estimates.</param>
 /// <param name="OutcomeAt">The outcome's source position.</param>
-internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis Y, Limit Outcome, SourcePosition OutcomeAt)
+internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis Y,
+    Limit Outcome, SourcePosition OutcomeAt)
 {
     internal bool HasInputs => (X.Input ?? Y.Input) is not null;
 
@@ -112,7 +113,8 @@ internal sealed record ScenarioMap(WrittenMap Text)
 /// <param name="Set">The parameter set, on a <c>sets</c> axis.</param>
 /// <param name="Fault">The fault it adds, if any.</param>
 /// <param name="Liar">The Byzantine nodes it adds, if any.</param>
-internal sealed record WrittenLevel(string Label, string Name, YamlScalar? Set, WrittenFault? Fault, WrittenByzantine? Liar)
+internal sealed record WrittenLevel(string Label, string Name, YamlScalar? Set,
+    WrittenFault? Fault, WrittenByzantine? Liar)
 {
     /// <summary>The value of the axis's input; null on other axes.</summary>
     internal YamlScalar? Value { get; init; }

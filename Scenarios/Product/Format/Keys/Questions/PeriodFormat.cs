@@ -23,7 +23,8 @@ internal static class PeriodFormat
     {
         if (text.Split(RunPeriods.Separator, 2, StringSplitOptions.TrimEntries) is not [var name, var written])
         {
-            bool hasPeriod = Array.Exists(Periods, candidate => text.EndsWith(candidate, StringComparison.OrdinalIgnoreCase));
+            bool hasPeriod =
+                Array.Exists(Periods, candidate => text.EndsWith(candidate, StringComparison.OrdinalIgnoreCase));
             return (hasPeriod ? Suggestions.Same(text, Names) : null) ?? parsePlain(text);
         }
 

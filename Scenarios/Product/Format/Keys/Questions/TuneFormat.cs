@@ -108,7 +108,8 @@ internal static class TuneFormat
         InputPath input = InputList.FindByName(key.Text)!;
         if (input.Count is not null)
             throw key.At.Error("'tune' needs paired runs, and so one network; compare node counts in a 'sweep'");
-        if (input.BelongsToStudy) throw key.At.Error("'tune' searches no 'upgrade-study'; compare its values in a 'sweep'");
+        if (input.BelongsToStudy)
+            throw key.At.Error("'tune' searches no 'upgrade-study'; compare its values in a 'sweep'");
         Setting<Parameters> setting = input.Setting ?? new OtherInput(input.Field);
         string name = input.Setting?.Field.Key ?? key.Text;
         if (setting.Field.Shape is RelativeDuration && RelativeDuration.Relation(written) is { By: { } by } relation)
@@ -157,7 +158,8 @@ internal static class TuneFormat
         setting.Field.Shape.Check(value);
         if (setting is OtherInput) return InputNumber.Of(value)?.Text ?? SweepFormat.Value.Read(value);
         return setting.TextIn(setting.Read(
-            new SectionReader(new YamlMapping(value.At, [new(new YamlScalar(value.At, setting.Field.Key, false), value)])),
+            new SectionReader(
+                new YamlMapping(value.At, [new(new YamlScalar(value.At, setting.Field.Key, false), value)])),
             Parameters.Shipped));
     }
 

@@ -19,8 +19,10 @@ internal static class RolesFormat
     public static readonly StudyRoles Everybody = new(All);
 
     /// <summary>A list of distinct roles, read in the usual order.</summary>
-    public static readonly YamlShape<IReadOnlyList<Role>> List = new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
-        new ListShape<Role>("a list of at least one role", Choices.Define("a role", NodesFormat.Roles), 1, 100), Distinct);
+    public static readonly YamlShape<IReadOnlyList<Role>> List =
+        new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
+            new ListShape<Role>("a list of at least one role", Choices.Define("a role", NodesFormat.Roles), 1, 100),
+            Distinct);
 
     public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,
         new MappedShape<StudyRoles, StudyRoles>(

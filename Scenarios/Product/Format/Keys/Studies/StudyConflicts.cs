@@ -124,7 +124,8 @@ internal static class StudyConflicts
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
         ValidateBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
-            Validate(scenario, Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
+            Validate(scenario,
+                Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) ValidateInSet(set);
         foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
@@ -163,9 +164,11 @@ internal static class StudyConflicts
     public static void ValidateOverrides(IEnumerable<WrittenSet> sets)
     {
         if (sets.FirstOrDefault(set => set.Study is not null) is not { Study.At: var at } first) return;
-        YamlScalar? factor = first.Levels.FirstOrDefault(level => InputList.FindByName(level.Key.Text)!.BelongsToStudy)?.Key;
+        YamlScalar? factor =
+            first.Levels.FirstOrDefault(level => InputList.FindByName(level.Key.Text)!.BelongsToStudy)?.Key;
         InputPath? meant = factor is not null ? InputList.FindByName(factor.Text)
-            : InputList.All.FirstOrDefault(input => input.BelongsToStudy && input.WrittenIn(first.Sections) is YamlScalar);
+            : InputList.All.FirstOrDefault(
+                input => input.BelongsToStudy && input.WrittenIn(first.Sections) is YamlScalar);
         string? samePath = meant?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
         InputPath? scripted = InputList.All
             .FirstOrDefault(input => input.IsScripted && (input.Field == meant?.Field || input.Path == samePath));
@@ -249,7 +252,8 @@ internal static class StudyConflicts
 
     private static Field? FindStudyField(string key) => InputList.FindByName($"{StudyFormat.Key.Key}.{key}")?.Field;
 
-    private static void ValidateBehaviours(YamlMapping keys) => Validate(keys.Find("pipeline"), key => key is "behaviours",
+    private static void ValidateBehaviours(YamlMapping keys) => Validate(keys.Find("pipeline"),
+        key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
             + "share of chunks under 'change'");
 

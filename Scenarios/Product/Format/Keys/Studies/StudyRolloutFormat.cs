@@ -49,7 +49,8 @@ internal static class StudyRolloutFormat
         Synonyms = ["lead", "stage", "staging"],
     };
 
-    private static readonly Field<RolloutPhase> Phase = new("phase", Applies.Always, Choices.Define("a phase of the epoch",
+    private static readonly Field<RolloutPhase> Phase = new("phase",
+        Applies.Always, Choices.Define("a phase of the epoch",
         [
             (Field.None, RolloutPhase.None), ("staking", RolloutPhase.Staking), ("dkg", RolloutPhase.Dkg),
             ("committed", RolloutPhase.Committed),

@@ -21,7 +21,8 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
         string ages = Alternatives.Format(all.GroupBy(conditions => conditions.Spec?.When ?? ProcessAge.Any, AgeText));
         string nodes = Alternatives.Format(all.Select(conditions => conditions.Nodes ?? "all nodes"));
         string chances = Alternatives.Format(
-            all.Select(conditions => conditions.Spec?.SharePerMillion ?? StudyFormat.Everything), Scalars.Percent.TextOf);
+            all.Select(conditions => conditions.Spec?.SharePerMillion ?? StudyFormat.Everything),
+            Scalars.Percent.TextOf);
         return (all.Any(conditions => conditions.Spec?.When is ProcessAge.Cold or ProcessAge.Warm) ? $" {ages}" : "")
             + (all.Any(conditions => conditions.Selector is not null) ? $" on {nodes}" : "")
             + (all.Any(conditions => conditions.Spec?.SharePerMillion is not null)
@@ -33,7 +34,8 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
     {
         if (age is ProcessAge.Any) return "at any time";
         string count = Alternatives.Format(
-            same.Select(conditions => (long)conditions.Spec!.Memory), memory => FormattableString.Invariant($"{memory}"));
+            same.Select(conditions => (long)conditions.Spec!.Memory),
+            memory => FormattableString.Invariant($"{memory}"));
         string blocks = count is "1" ? "1 block" : $"{count} blocks";
         return age is ProcessAge.Cold ? $"for {blocks} after a start" : $"once a process has run for {blocks}";
     }

@@ -20,7 +20,8 @@ internal sealed class ImageCosts
         "a factor such as 1.5x, a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}";
 
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Replacement =
-        new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations, (quantiles, _) => _ => quantiles);
+        new MappedShape<Quantiles, Func<Quantiles, Quantiles>>(Distributions.OfDurations,
+            (quantiles, _) => _ => quantiles);
 
     private static readonly YamlShape<Func<Quantiles, Quantiles>> Cost = new EitherShape<Func<Quantiles, Quantiles>>(
         Expected, new MappedShape<string, Func<Quantiles, Quantiles>>(

@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="AsleepAt">Source position of a nonzero <c>asleep</c>, or null.</param>
 /// <param name="MigrationAt">Source position of the first migration, or null.</param>
 internal sealed record WrittenOperator(
-    OperatorSpec Spec, IReadOnlyList<(Role Role, SourcePosition At)> Roles, SourcePosition? AsleepAt, SourcePosition? MigrationAt)
+    OperatorSpec Spec, IReadOnlyList<(Role Role, SourcePosition At)> Roles,
+    SourcePosition? AsleepAt, SourcePosition? MigrationAt)
 {
     /// <summary>Random restores; null without any.</summary>
     internal WrittenRestores? Restores { get; init; }

@@ -91,7 +91,8 @@ internal static class OwnProcedureFormat
     public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings) => procedure with
     {
         Settings = RuleRegistry.IsAbsent(procedure.Code) ? settings
-            : [.. settings.Where(setting => ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name))],
+            : [.. settings.Where(
+                setting => ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name))],
     };
 
     /// <summary>A setting as a key that a sweep can vary.</summary>

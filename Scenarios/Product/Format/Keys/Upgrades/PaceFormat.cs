@@ -48,7 +48,8 @@ internal static class PaceFormat
         List<AdoptionClass> adoptions = [];
         long sum = 0;
         foreach ((Field<long> field, Quantiles delay) in
-            ((Field<long>, Quantiles)[])[(Prompt, AdoptionClass.Prompt), (Normal, AdoptionClass.Normal), (Laggard, AdoptionClass.Laggard)])
+            ((Field<long>, Quantiles)[])[(Prompt, AdoptionClass.Prompt), (Normal, AdoptionClass.Normal),
+                (Laggard, AdoptionClass.Laggard)])
         {
             long share = at.Or(field, 0);
             if ((sum += share) > Million)

@@ -9,7 +9,8 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Nodes">The selector; null for all restorable nodes.</param>
 /// <param name="DuringAt">The period's source position; null for the whole run.</param>
 /// <param name="Rate">The remaining settings, with an empty node set.</param>
-internal sealed record WrittenRestores(SourcePosition At, WrittenSelector? Nodes, SourcePosition? DuringAt, RestoreRate Rate);
+internal sealed record WrittenRestores(SourcePosition At, WrittenSelector? Nodes,
+    SourcePosition? DuringAt, RestoreRate Rate);
 
 /// <summary>Parses <c>operators.restores</c>: random restores from backups.</summary>
 internal static class RestoreFormat
@@ -46,7 +47,8 @@ internal static class RestoreFormat
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When restores occur. Default the whole run.");
 
-    public static readonly Section<WrittenRestores> Section = new("random restores", [Every, Age, OfKey, During], Build);
+    public static readonly Section<WrittenRestores> Section =
+        new("random restores", [Every, Age, OfKey, During], Build);
 
     private static WrittenRestores Build(SectionReader at)
     {

@@ -84,7 +84,8 @@ internal static class RolloutFormat
     {
         Field<IReadOnlyList<Wave>> waveField = new("waves", Applies.Always, WaveFormat.ShapeOf(waves),
             "The waves, in order; nodes in no wave are not upgraded. Default one wave with all nodes.");
-        return new Section<WrittenRollout>("a rollout", [Image, OfKey, From, .. paces.Select(kind => kind.Key), ByOperator,
+        return new Section<WrittenRollout>(
+            "a rollout", [Image, OfKey, From, .. paces.Select(kind => kind.Key), ByOperator,
             waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart, NotBefore, WaitFor,
             OwnProcedureFormat.InRollout, AfterPrevious, AddSwapDelay],
             at => WithProcedure(at, Build(at, paces, waveField), waveField));

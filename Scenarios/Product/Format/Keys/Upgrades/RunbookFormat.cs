@@ -64,7 +64,8 @@ internal static class RunbookFormat
             new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 scripted, (list, _) => (list, null)), ShapeOf(Times));
 
-        static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> ShapeOf(YamlShape<WrittenRunbook?> shape) =>
+        static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> ShapeOf(
+            YamlShape<WrittenRunbook?> shape) =>
             new MappedShape<WrittenRunbook?, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 shape, (runbook, _) => (null, runbook));
     }
@@ -76,7 +77,8 @@ internal static class RunbookFormat
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
     public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
     {
-        int[] planned = [.. text.Releases.Select(writtenRelease => writtenRelease.Image).Concat(text.Rollouts.Select(rollout => rollout.Image))
+        int[] planned = [.. text.Releases.Select(writtenRelease => writtenRelease.Image)
+            .Concat(text.Rollouts.Select(rollout => rollout.Image))
             .Select(name => ImageName.IndexOf(name, text.Images)).Append(text.Strategy.Spork?.Image ?? 0)
             .Where(image => image > 0).Distinct()];
         if (planned.Length == 0 && text.Strategy is RollingUpgrade) planned = Abandoned(text);

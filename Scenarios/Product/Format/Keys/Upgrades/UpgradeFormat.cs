@@ -208,8 +208,8 @@ internal sealed record WrittenRelease(YamlScalar Image, SourcePosition AtAt, Sim
 /// <param name="WavesAt">The source position of each wave.</param>
 /// <param name="Plan">The remaining settings, with an empty node set.</param>
 internal sealed record WrittenRollout(
-    YamlScalar Image, WrittenSelector? Nodes, YamlScalar? Wrong, SourcePosition FromAt, SourcePosition? ByAt, SourcePosition LimitAt,
-    IReadOnlyList<SourcePosition> WavesAt, Rollout Plan)
+    YamlScalar Image, WrittenSelector? Nodes, YamlScalar? Wrong, SourcePosition FromAt, SourcePosition? ByAt,
+    SourcePosition LimitAt, IReadOnlyList<SourcePosition> WavesAt, Rollout Plan)
 {
     /// <summary>Where a user's procedure is selected; null for none.</summary>
     internal SourcePosition? ProcedureAt { get; init; }

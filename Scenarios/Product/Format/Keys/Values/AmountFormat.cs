@@ -116,7 +116,8 @@ internal static class AmountFormat
         // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
         var text when MetricCatalogue.All.FirstOrDefault(metric =>
             metric.DisplayName.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
-                text.Split('-', ' ', '_').Select(candidate => candidate is "p50" ? "median" : candidate).Order(StringComparer.Ordinal)))
+                text.Split('-', ' ', '_').Select(candidate => candidate is "p50" ? "median" : candidate)
+                    .Order(StringComparer.Ordinal)))
                     is { } same => Advice(same),
         var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
             && $" {metric.DisplayName}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)

@@ -79,8 +79,8 @@ internal static class DecimalCommas
         }
 
         return pairs.Count == 0 || IsSeries(list) ? []
-            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(scalar => scalar.Text))}", pairs,
-                list with { Items = pointed })];
+            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(scalar => scalar.Text))}",
+                pairs, list with { Items = pointed })];
     }
 
     /// <summary>Whether the list has no spaces and is strictly monotonic, like <c>[2,3,4]</c>.</summary>

@@ -68,7 +68,8 @@ public sealed class PeriodVerdictTests
         Assert.That(PValues(divided), Is.EqualTo(PValues(pooled)));
 
         static (string, double?)[] PValues(ScenarioResult result) => [.. result.Estimates
-            .Where(estimate => !RunPeriods.Has(estimate.Metric)).Select(estimate => (estimate.Metric, estimate.VersusBaseline?.AdjustedP))];
+            .Where(estimate => !RunPeriods.Has(estimate.Metric))
+            .Select(estimate => (estimate.Metric, estimate.VersusBaseline?.AdjustedP))];
     }
 
     [Test]

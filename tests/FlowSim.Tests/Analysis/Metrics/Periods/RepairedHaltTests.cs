@@ -19,7 +19,8 @@ public sealed class RepairedHaltTests
             + "recovery: [ { when: no-seal, for: 1m, diagnosis: 10s, steps: [ { act: install, image: a }, "
             + "{ act: roll-back }, { act: verify-again }, { act: clear-fork-evidence, after: 7m } ] } ] }");
 
-        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause), Has.Member(StallCause.ExecutionFork));
+        Assert.That(run.Disruptions!.Select(disruption => disruption.Obstacle.Cause),
+            Has.Member(StallCause.ExecutionFork));
         Assert.That(run.Periods!.Settling, Is.Not.EqualTo(Settling.Settled));
     }
 }

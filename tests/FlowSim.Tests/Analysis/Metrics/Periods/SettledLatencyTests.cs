@@ -18,15 +18,19 @@ public sealed class SettledLatencyTests
         ScenarioResult longer = Result($"{disturbed}; duration: {Choices.Text(4 * minutes)}m");
         ScenarioResult calm = Result($"{final}; duration: 6m; warmup-views: 100");
 
-        Contrast[] verdicts = [.. brief.Estimates.Where(estimate => RunPeriods.Has(estimate.Metric) && IsJudged(brief, estimate))
-            .Select(estimate => estimate.VersusBaseline).OfType<Contrast>().Where(contrast => contrast.IsGain || contrast.IsCost)];
+        Contrast[] verdicts = [.. brief.Estimates
+            .Where(estimate => RunPeriods.Has(estimate.Metric) && IsJudged(brief, estimate))
+            .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
+            .Where(contrast => contrast.IsGain || contrast.IsCost)];
         MetricEstimate[] settled = [.. Settled(brief), .. Settled(longer)];
         string[] exceptions =
         [
-            .. verdicts.Where(contrast => longer.Change(contrast.Metric, contrast.Set).Verdict == contrast.Reversed.Verdict)
+            .. verdicts
+                .Where(contrast => longer.Change(contrast.Metric, contrast.Set).Verdict == contrast.Reversed.Verdict)
                 .Select(contrast => $"{contrast.Metric} is reversed"),
             .. settled.Where(estimate => !Agrees(estimate, calm)).Select(metricEstimate => FormattableString.Invariant(
-                $"{metricEstimate.Metric} of {metricEstimate.Set} is {metricEstimate.Estimate!.Value}, not {UsualOf(metricEstimate, calm).Value}")),
+                $"{metricEstimate.Metric} of {metricEstimate.Set} is {metricEstimate.Estimate!.Value}, not ")
+                    + FormattableString.Invariant($"{UsualOf(metricEstimate, calm).Value}")),
         ];
         TestContext.Out.WriteLine(
             FormattableString.Invariant($"{verdicts.Length} verdicts and {settled.Length} settled values"));

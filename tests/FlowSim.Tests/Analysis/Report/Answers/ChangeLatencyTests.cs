@@ -51,7 +51,8 @@ public sealed class ChangeLatencyTests
 
     [Test]
     public void A_schedule_that_is_not_judged_confirms_no_limit_on_symptoms() => Assert.That(
-        Result($"{Image(Lower, "170s")}; limits: [ {{ metric: symptoms, max: 0 }} ]").Limits.Select(limit => limit.State),
+        Result($"{Image(Lower, "170s")}; limits: [ {{ metric: symptoms, max: 0 }} ]").Limits.Select(
+            limit => limit.State),
         Is.EqualTo([LimitState.Unconfirmed]));
 
     [Test]
@@ -94,7 +95,8 @@ public sealed class ChangeLatencyTests
 
         PhaseEstimates finality = PhasesOf(result, ChangeMeasure.BlockFinality);
 
-        Assert.That((finality.Before!.Censoring, finality.During!.Censoring), Is.EqualTo((CensoringKind.None, CensoringKind.AtLeast)));
+        Assert.That((finality.Before!.Censoring, finality.During!.Censoring),
+            Is.EqualTo((CensoringKind.None, CensoringKind.AtLeast)));
         Assert.That(finality.After, Is.Null);
     }
 

@@ -18,7 +18,8 @@ public sealed class DecisionLineTests
     {
         IEnumerable<Measurement[]> better = "abcdef".Take(winners)
             .Select((name, i) => Runs($"{name}", seeds, _ => [(P50, 2 + 0.001 * i)]));
-        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], [Runs("today", seeds, _ => [(P50, 3)]), .. better]));
+        ScenarioResult result =
+            SetEvaluation.Evaluate(Judged([P50], [Runs("today", seeds, _ => [(P50, 3)]), .. better]));
 
         Assert.That(FirstLine(result with { SeedsWithOutage = 1 }), Is.EqualTo(expected));
     }

@@ -49,7 +49,8 @@ public sealed class DecisionTests
     public void Equal_winners_are_all_named_whatever_their_order([Range(0, 1)] int first)
     {
         Measurement[][] sets = [Set("a", (P50, 2)), Set("b", (P50, 2.01))];
-        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 3)), sets[first], sets[1 - first]));
+        ScenarioResult result =
+            SetEvaluation.Evaluate(Judged([P50], Set("today", (P50, 3)), sets[first], sets[1 - first]));
         Assert.That(result.Decision!.Winners, Is.EqualTo(new[] { "a", "b" }));
         Assert.That(result.Decision.PlaceOf("today").Place, Is.EqualTo(SetPlace.Beaten));
         Assert.That(result.Decision.AreEquivalent, Is.False, "ten seeds cannot show it");

@@ -121,7 +121,8 @@ public sealed class DirectionTests
         Runs("today", seeds, _ => [(P50, 2)]),
         Runs("a", seeds, seed => [(P50, 2 + change + spread * (seed / (seeds - 1.0) - 0.5))]));
 
-    private static AnswerParts Parts(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
+    private static AnswerParts Parts(StudyComparison comparison) =>
+        ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
 
     private static string[] Words(ScenarioResult result, StudyComparison comparison) =>
     [

@@ -66,8 +66,10 @@ public sealed partial class EveryFindingTests
         {
             Upgrade = Run([]).Upgrade! with { Changes = [new RuleChange("new", 9, null, null, null)] },
         }),
-        ["called-off"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 0, 1) }),
-        ["spork"] = () => Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 1, 0) }),
+        ["called-off"] = () =>
+            Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 0, 1) }),
+        ["spork"] = () =>
+            Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 1, 0) }),
         ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
         ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
@@ -166,7 +168,8 @@ public sealed partial class EveryFindingTests
     public void A_stall_that_lasts_to_the_end_without_a_halt_is_an_outage()
     {
         ScenarioResult result =
-            Older(run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, CensoringKind.AtLeast)] });
+            Older(
+                run => run with { Values = [.. run.Values, new("longest-finality-gap", 200, CensoringKind.AtLeast)] });
         Assert.That(ResultText.FindingsOf(result).Single().Message,
             Is.EqualTo("Finalization stalled for at least 3.3 min in 10 of 10 runs, until the run ended."));
     }

@@ -18,7 +18,8 @@ public sealed class ExpectedDowntimeTests
     [Test]
     public void The_interval_allows_for_an_unseen_outage_of_the_mean_length()
     {
-        StudyComparison comparison = Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
+        StudyComparison comparison =
+            Judge(Arm("a", seed => seed switch { 1 => 1_000, 2 => 5_000, _ => 0 }), Arm("b", _ => 0));
         Assert.That(comparison.Metrics[0].Others[0].Figure.Estimate!.High,
             Is.EqualTo(Pause + 3_000 * (1 - Math.Pow(0.025, 1 / 40d))).Within(1e-3));
     }

@@ -99,7 +99,8 @@ public sealed class FirstSentenceTests
         Measurement[][] twins = [Set("a", (P50, 2), (Timeouts, 300)), Set("b", (P50, 2.001), (Timeouts, 300))];
         ScenarioResult result = SetEvaluation.Evaluate(
             Judged([P50], Set("long", (P50, 3), (Timeouts, 200)), twins[first], twins[1 - first]));
-        Assert.That(result.Drawbacks.Select(drawback => (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Reference)),
+        Assert.That(result.Drawbacks.Select(
+            drawback => (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Reference)),
             Is.EquivalentTo(new[] { ("a", Timeouts, "long"), ("b", Timeouts, "long") }));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.Member("b also beats long.")
             .And.One.Match("^Against (a and b|b and a):"));
@@ -201,7 +202,8 @@ public sealed class FirstSentenceTests
     private static ComposedAnswer Said(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison));
 
     private static ComposedAnswer OfArms(StudyComparison comparison) => ResultText.Of(SetEvaluation.WithArms(
-        SetEvaluation.Evaluate(comparison), comparison, [.. comparison.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
+        SetEvaluation.Evaluate(comparison), comparison,
+        [.. comparison.Study.Sets.Select(set => new StudyArm(set, set, "hcu"))]) with
     {
         Divergence = MadeUpRuns.Result([.. comparison.Study.Sets.Select(set => MadeUpRuns.Run([], set: set))]),
     });

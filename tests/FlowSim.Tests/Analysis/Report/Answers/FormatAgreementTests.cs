@@ -51,7 +51,8 @@ public sealed class FormatAgreementTests
             Wording.Flat(string.Join(' ', Reported.StringsIn(html)))];
         string answer = result.Text("answer")!;
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        foreach (JsonElement json in result.All("claims").Where(element => element.Text("section") is "verdict" or "reasons"))
+        foreach (JsonElement json in result.All("claims")
+            .Where(element => element.Text("section") is "verdict" or "reasons"))
             Assert.That(texts.Append(Wording.Flat(answer)), Has.All.Contain(Wording.Flat(json.Text("sentence")!)));
         foreach (string label in result.All("problems").Select(problem => Labels[problem.Text("kind")!]))
         {

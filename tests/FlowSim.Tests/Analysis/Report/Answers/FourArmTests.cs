@@ -23,7 +23,8 @@ public sealed class FourArmTests
             Divergence = rates with
             {
                 Arms = [.. rates.Arms.Zip(halts, (arm, number) =>
-                    arm with { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < number)) })],
+                    arm with
+                        { RunsHalted = Frequency.OfRuns(Enumerable.Range(0, Seeds).Select(run => run < number)) })],
             },
         };
         Assert.That(ResultText.Of(result).Answer, Does.Contain(expected));

@@ -129,7 +129,8 @@ public sealed class HarmTableTests
         StudyComparison comparison = runs.Of(Length, Decides, Sets).Judged;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
         return Answer(TuneEvaluation.With(
-            SetEvaluation.Evaluate(comparison), comparison, TuneEvaluation.Evaluate(comparison, [set], searchedFlags: true)));
+            SetEvaluation.Evaluate(comparison), comparison,
+            TuneEvaluation.Evaluate(comparison, [set], searchedFlags: true)));
     }
 
     private static string Badge(Planted runs) =>

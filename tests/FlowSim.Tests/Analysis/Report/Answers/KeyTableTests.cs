@@ -100,7 +100,8 @@ public sealed class KeyTableTests
                                  verifier-restarts: { before: 0s, after: 20s } }
             """);
         PageAnswer answer = Shown(tiny, "--scenario", "tiny@chunks-affected=100%");
-        Assert.That(answer.ProblemsShown().Where(problem => problem is { Code: "halt", Place: "hcu" }).Select(problem => problem.Label),
+        Assert.That(answer.ProblemsShown().Where(problem => problem is { Code: "halt", Place: "hcu" })
+            .Select(problem => problem.Label),
             Has.Some.StartWith("cause: "));
         Assert.That(tiny.LastResult!.AssumptionRows.Select(row => row.Text), Has.One.Contain("within 20 s"));
     }

@@ -33,9 +33,11 @@ public sealed class LeadingSetTests
             },
         };
         Measurement[] today = Set("today", (P50, 3), (View, 0.8), (Rate, 1.25));
-        var comparison = StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
+        var comparison =
+            StudyComparison.Of([.. today, .. Set("new", (P50, 2), (View, view), (Rate, 1 / view))], criteria);
         IEnumerable<string> found =
-            SetEvaluation.Evaluate(comparison).Drawbacks.Select(drawback => $"{drawback.Contrast.Metric} {drawback.Kind}");
+            SetEvaluation.Evaluate(comparison).Drawbacks.Select(
+                drawback => $"{drawback.Contrast.Metric} {drawback.Kind}");
         Assert.That(string.Join(", ", found), Is.EqualTo(expected));
     }
 

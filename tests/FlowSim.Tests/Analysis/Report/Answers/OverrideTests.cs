@@ -119,7 +119,8 @@ public sealed class OverrideTests
             $"conditions: [ {{ name: c, {(isReversed ? Reversed : "")}{condition} }} ]",
             seed / 4 == 1 ? "limits: [ { metric: wait-to-finality-p50, max: 0.1, than: own } ]" : ""));
         Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline).Concat(result.Contrasts)
-            .Select(contrast => contrast?.Verdict), Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
+            .Select(contrast => contrast?.Verdict),
+            Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.Decision.At(SetPlace.BreaksLimit), Is.Empty);
         Assert.That(result.Findings.Any(finding => finding.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));

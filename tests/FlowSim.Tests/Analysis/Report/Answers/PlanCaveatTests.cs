@@ -24,7 +24,8 @@ public sealed class PlanCaveatTests
     [TestCase("strategies: hcu", "divergence-window: 0s..100s", "short-window")]
     [TestCase("strategies: hcu", "expect: [ { metric: halted, max: 20 } ]", "cannot-fail")]
     public void Each_has_its_cause(string study, string key, string? cause) => Assert.That(
-        PlanCaveats.FindAll([SomeStudy.Runs(study, key)]).Select(caveat => caveat.Cause).SingleOrDefault(), Is.EqualTo(cause));
+        PlanCaveats.FindAll([SomeStudy.Runs(study, key)]).Select(caveat => caveat.Cause).SingleOrDefault(),
+        Is.EqualTo(cause));
 
     [Test]
     public void One_of_a_condition_names_it()

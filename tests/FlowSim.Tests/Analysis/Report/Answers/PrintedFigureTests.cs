@@ -27,13 +27,15 @@ public sealed class PrintedFigureTests
     public void The_length_of_several_stalls_holds_for_each(double[] ended, double[] censored, string words)
     {
         CensoredValue[] all =
-            [.. ended.Select(value => new CensoredValue(value)), .. censored.Select(value => new CensoredValue(value, CensoringKind.AtLeast))];
+            [.. ended.Select(value => new CensoredValue(value)),
+                .. censored.Select(value => new CensoredValue(value, CensoringKind.AtLeast))];
         Assert.That($"{FormattedValue.Longest(all)}", Is.EqualTo(words));
     }
 
     [Test]
     public void Pooled_sets_keep_their_shortest_stall() => Assert.That(
-        FormattedValue.Largest([FormattedValue.Longest([70, 600]), FormattedValue.Duration(new CensoredValue(300, CensoringKind.AtLeast))]).Words.Text,
+        FormattedValue.Largest([FormattedValue.Longest([70, 600]),
+            FormattedValue.Duration(new CensoredValue(300, CensoringKind.AtLeast))]).Words.Text,
         Is.EqualTo("70 s to 10 min or more"));
 
     [TestCase(-0.0001, "0 pp")]

@@ -37,11 +37,12 @@ public sealed class ProgramInterfaceTests
     public void A_halt_and_a_missed_expectation_are_fields_and_lead_every_format()
     {
         ScenarioResult result = Simulate.Yaml(Halting).Scenarios.Single();
-        Assert.That(result.Problems.Select(problem => (problem.Kind, problem.Runs, problem.OfRuns, problem.Status)), Is.EqualTo(new[]
-        {
-            (ProblemKind.Halt, 5, 5, ResultStatus.CheckFailed),
-            (ProblemKind.ExpectationMissed, 5, 5, ResultStatus.CheckFailed),
-        }));
+        Assert.That(result.Problems.Select(problem => (problem.Kind, problem.Runs, problem.OfRuns, problem.Status)),
+            Is.EqualTo(new[]
+            {
+                (ProblemKind.Halt, 5, 5, ResultStatus.CheckFailed),
+                (ProblemKind.ExpectationMissed, 5, 5, ResultStatus.CheckFailed),
+            }));
         Assert.That(result.Find("finality-p50", "shipped")!.Estimate,
             Has.Property(nameof(IntervalEstimate.Censoring)).EqualTo(CensoringKind.AtLeast));
 

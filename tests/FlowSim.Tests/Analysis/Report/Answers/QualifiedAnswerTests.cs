@@ -154,7 +154,8 @@ public sealed partial class QualifiedAnswerTests
         .Where(json => json.GetProperty("metric").ValueEquals(metric)).Select(json => json.Texts("qualifiers"))];
 
     private static JsonElement Evidence(Tiny tiny, string code) =>
-        tiny.Result().All("findings").Single(json => json.GetProperty("code").ValueEquals(code)).GetProperty("evidence");
+        tiny.Result().All("findings").Single(json => json.GetProperty("code").ValueEquals(code))
+            .GetProperty("evidence");
 
     private static string Csv(Tiny tiny, string name) => File.ReadAllText(Path.Combine(tiny.Derived, name));
 

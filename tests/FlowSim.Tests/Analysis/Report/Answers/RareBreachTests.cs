@@ -27,7 +27,8 @@ public sealed class RareBreachTests
     [Test]
     public void Without_a_winner_every_set_has_its_breach_told()
     {
-        StudyComparison comparison = Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
+        StudyComparison comparison =
+            Limited(P99, 25, null, [.. Spiking("a", CensoringKind.None), .. Spiking("b", CensoringKind.None)], P99);
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));

@@ -119,7 +119,8 @@ public sealed class ReadoutTests
     [Test]
     public void A_set_that_flow_go_lacks_is_marked_once([Values(3, 20)] int seeds)
     {
-        ScenarioResult result = SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
+        ScenarioResult result =
+            SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
 
         string answer = ResultText.Of(result with { SetsWithRules = ["a"] }).Conclusion;
 
@@ -128,5 +129,6 @@ public sealed class ReadoutTests
 
     private static Measurement[] Exact(string set, params (string, double)[] values) => Runs(set, 20, _ => values);
 
-    private static AnswerParts PartsOf(StudyComparison comparison) => ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
+    private static AnswerParts PartsOf(StudyComparison comparison) =>
+        ResultText.Of(SetEvaluation.Evaluate(comparison)).Parts;
 }

@@ -93,7 +93,8 @@ public sealed class RepetitionTests
     [Test]
     public void The_closing_decision_keeps_an_alternative_to_the_leader_but_no_other_detail()
     {
-        AnswerContent content = new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
+        AnswerContent content =
+            new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
         Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.List()] }).Decision,
             Is.EqualTo(["a is best.", "b is the next choice."]));

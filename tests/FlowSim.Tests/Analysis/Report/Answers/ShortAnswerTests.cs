@@ -44,7 +44,8 @@ public sealed class ShortAnswerTests
             Runs("new", 10, seed => [(P50, after[seed])]));
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
         SummaryTable[] tables =
-            [ResultText.Of(result).Tables[0], StackedTable.Build(comparison, _ => true), CompareTable.Build(comparison, _ => true)];
+            [ResultText.Of(result).Tables[0], StackedTable.Build(comparison, _ => true),
+                CompareTable.Build(comparison, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
             .Append([MarginRow.Of(comparison.Metrics.First(compared => compared.Metric.Name is P50)).Cells[0].Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));

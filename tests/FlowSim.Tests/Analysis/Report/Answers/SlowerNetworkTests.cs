@@ -139,7 +139,8 @@ public sealed class SlowerNetworkTests
         const string PerBlock = "finality-p50";
         Measurement[] today = Set("today", (PerBlock, 3), (StallGuard.Metric.Name, 0))[..5];
         Measurement[] other = Set("other", (PerBlock, 2), (StallGuard.Metric.Name, longWaits))[..5];
-        Contrast change = SetEvaluation.Evaluate(Judged([PerBlock], today, other)).Find(PerBlock, "other")!.VersusBaseline!;
+        Contrast change = SetEvaluation.Evaluate(Judged([PerBlock], today, other))
+            .Find(PerBlock, "other")!.VersusBaseline!;
         Assert.That(ContrastText.Word(change), Is.EqualTo(verdict));
     }
 

@@ -17,7 +17,8 @@ public sealed class StallCaseTests
         Assert.That(halted - restarted, Is.InRange(0, 600));
 
         JsonElement result = tiny.Result("clocks");
-        JsonElement stall = result.All("health")[0].All("stalls").Single(json => json.GetProperty("isHalt").GetBoolean());
+        JsonElement stall = result.All("health")[0].All("stalls")
+            .Single(json => json.GetProperty("isHalt").GetBoolean());
         JsonElement finding = result.All("findings").First(json => json.Text("code") is "halt").GetProperty("evidence");
         Assert.That((stall.Text("stage"), stall.Text("cause"), stall.Text("ending")),
             Is.EqualTo(("sealing", "refused-chunk", "open")));
@@ -89,7 +90,8 @@ public sealed class StallCaseTests
     public void Restarts_in_the_dkg_leave_nodes_without_a_key()
     {
         ScenarioResult result = Case("keyless-after-dkg");
-        Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set, Does.Contain("dkg"));
+        Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set,
+            Does.Contain("dkg"));
         Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
         Assert.That(ResultText.Of(result).Appendix.Findings, Has.One.Contain("2 of 10 nodes"));
     }

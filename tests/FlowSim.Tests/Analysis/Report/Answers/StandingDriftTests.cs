@@ -137,7 +137,8 @@ public sealed class StandingDriftTests
 
     private static string Live(params (int At, string Value)[] changes) => "set-config: [ " + string.Join(", ",
         changes.OrderBy(change => change.At)
-            .Select(change => FormattableString.Invariant($"{{ at: {change.At}s, values: {{ {change.Value} }} }}"))) + " ]";
+            .Select(change => FormattableString.Invariant($"{{ at: {change.At}s, values: {{ {change.Value} }} }}")))
+            + " ]";
 
     private static string Nodes(int count) => FormattableString.Invariant(
         $"nodes: {{ consensus: {count}, collection: 0, execution: 0, verification: 0, access: 0 }}");

@@ -66,11 +66,13 @@ public sealed class SweepWarningTests
                 duration: { views: 100 }
                 sets: [{ name: a }, { name: b }]
             """).Scenarios.Single();
-        FindingText text = new(result, [Stall("a", new CensoredValue(300, CensoringKind.AtLeast)), Stall("b", 86_400)], true);
+        FindingText text =
+            new(result, [Stall("a", new CensoredValue(300, CensoringKind.AtLeast)), Stall("b", 86_400)], true);
         Assert.That(HaltFindings.SayOutages(text).Text,
             Does.Contain("of a (at least 5 min)").And.Contain("of b (24 h)"));
 
         static Occurrence Stall(string set, CensoredValue seconds) =>
-            new(new FindingScope(set, null), new(1, 1) { Cause = "finalization" }) { Size = FormattedValue.Duration(seconds) };
+            new(new FindingScope(set, null), new(1, 1) { Cause = "finalization" })
+            { Size = FormattedValue.Duration(seconds) };
     }
 }

@@ -61,7 +61,8 @@ public sealed class TopicPairTests
             {
                 Runs = [.. sample.Runs.Select(run => run with
                 {
-                    Values = [.. run.Values, .. WindowMetrics.OfLiveness.Select(metric => new MetricValue(metric.Name, 1))],
+                    Values =
+                        [.. run.Values, .. WindowMetrics.OfLiveness.Select(metric => new MetricValue(metric.Name, 1))],
                 })],
             })],
         }, "Late nodes per run"),
@@ -112,7 +113,8 @@ public sealed class TopicPairTests
     public void Both_topics_are_in_every_format(int arms, string first, string second)
     {
         Topic[] pair = [Enum.Parse<Topic>(first), Enum.Parse<Topic>(second)];
-        ScenarioResult result = pair.Aggregate(Studies[arms - 1].Value, (candidate, topic) => Topics[topic].Add(candidate));
+        ScenarioResult result =
+            pair.Aggregate(Studies[arms - 1].Value, (candidate, topic) => Topics[topic].Add(candidate));
         ComposedAnswer answer = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
@@ -191,7 +193,8 @@ public sealed class TopicPairTests
             ("Markdown", ComposedAnswerWriter.Markdown(ResultText.Of(result)).Replace("\\", "")),
             ("HTML", string.Join(' ', ((string[])["parts", "details"]).Select(page.GetProperty)
                 .SelectMany(Reported.StringsIn))),
-            ("JSON", string.Join(' ', json.All("scenarios")[0].All("claims").Select(element => element.Text("sentence")))),
+            ("JSON",
+                string.Join(' ', json.All("scenarios")[0].All("claims").Select(element => element.Text("sentence")))),
         }.ToDictionary(entry => entry.Name, entry => Wording.Flat(entry.Text));
     }
 }

@@ -75,7 +75,8 @@ public sealed class UnchangedRunTests
         ScenarioResult result = Simulated(Decides, "challenge: [execute-block=167ms, placement=north-america]",
             $"sets: [ {{ name: a }}, {{ name: fast, {Fast} }} ]");
         Assert.That(result.Unchanged.Variants, Is.EqualTo(["execute-block=167ms"]));
-        Assert.That(result.Findings.Where(finding => finding.Code is "no-effect").Select(finding => finding.Scope.Condition),
+        Assert.That(
+            result.Findings.Where(finding => finding.Code is "no-effect").Select(finding => finding.Scope.Condition),
             Has.Member("execute-block=167ms"));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Member("No verdict was reversed with placement=north-america."));
@@ -102,7 +103,8 @@ public sealed class UnchangedRunTests
             "sets: [ { name: a }, { name: b }, { name: c, hotstuff-min-timeout: 3s } ]",
             "map: { x: { name: offline, share: [0%, 25%], fault: { crash: { role: consensus }, during: 0s.. } }, "
             + "y: { name: timeout, sets: [a, b, c] }, outcome: { metric: wait-to-finality-p50, max: 9s } }");
-        Assert.That(result.Unchanged.Inputs.Select(input => (input.Name, input.Reference)), Is.EqualTo([("timeout b", "a")]));
+        Assert.That(result.Unchanged.Inputs.Select(input => (input.Name, input.Reference)),
+            Is.EqualTo([("timeout b", "a")]));
     }
 
     [Test]

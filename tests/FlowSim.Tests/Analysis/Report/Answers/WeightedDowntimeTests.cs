@@ -18,7 +18,8 @@ public sealed class WeightedDowntimeTests
     public void The_best_procedure_of_today_is_followed_by_the_best_change_to_flow_go()
     {
         (string Set, double Outage)[] arms = [("slow", 1_800), ("fast", 600), ("changed", 300), ("ideal", 0)];
-        StudyComparison comparison = Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
+        StudyComparison comparison =
+            Judge([.. arms.SelectMany(arm => Arm(arm.Set, 0.05, _ => arm.Outage, _ => arm.Outage))]);
         DowntimeText text = new(SetEvaluation.WithArms(SetEvaluation.Evaluate(comparison), comparison,
             [.. arms.Select((arm, i) => new StudyArm(arm.Set, arm.Set, "hcu") { IsInFlowGo = i < 2 })]));
         Assert.That(text.BestChange()!.Text, Does.Contain("is ideal, with 0.5 min")
@@ -84,7 +85,8 @@ public sealed class WeightedDowntimeTests
         int covered = Enumerable.Range(0, studies).Count(_ =>
         {
             (double Calm, double Bad)[] drawn = random.GetItems(pool, seeds);
-            Measurement[] runs = [.. drawn.Select((entry, i) => Sum(0.05, Run("a", i, entry.Calm), Run("a", i, entry.Bad)))];
+            Measurement[] runs =
+                [.. drawn.Select((entry, i) => Sum(0.05, Run("a", i, entry.Calm), Run("a", i, entry.Bad)))];
             Estimate mean = SetEstimate.Of(SetSample.Group(runs)[0], WindowMetrics.Downtime).Estimate!;
             return mean.Low <= truth && truth <= mean.High;
         });
@@ -117,7 +119,8 @@ public sealed class WeightedDowntimeTests
     {
         StudyComparison comparison = Judge([.. arms.SelectMany(arm => Arm(arm.Set, chance, arm.Calm, arm.Bad))]);
         return SetEvaluation.WithArms(
-            SetEvaluation.Evaluate(comparison), comparison, [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
+            SetEvaluation.Evaluate(comparison), comparison,
+            [.. arms.Select(arm => new StudyArm(arm.Set, arm.Set, "hcu"))]);
     }
 
     private static StudyComparison Judge(Measurement[] runs) =>

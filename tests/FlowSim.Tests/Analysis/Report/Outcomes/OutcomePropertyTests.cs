@@ -83,12 +83,14 @@ public sealed class OutcomePropertyTests
         {
             TimelineEvent[] entries = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
             bool IsBehindAt(SimTime at) => entries.LastOrDefault(entry => entry.At <= at
-                && entry.Kind is TimelineEventKind.FellBehind or TimelineEventKind.CaughtUp).Kind is TimelineEventKind.FellBehind;
+                && entry.Kind is TimelineEventKind.FellBehind or TimelineEventKind.CaughtUp).Kind
+                    is TimelineEventKind.FellBehind;
             bool isRight = fate.Ending switch
             {
                 FateEnding.CaughtUp => fate.BackAt <= fate.EndedAt && !IsBehindAt(fate.EndedAt.Value),
                 FateEnding.Idle => !IsBehindAt(course.EndedAt),
-                FateEnding.Behind => !entries.Any(entry => entry.Kind is TimelineEventKind.CaughtUp && entry.At > fate.BackAt),
+                FateEnding.Behind =>
+                    !entries.Any(entry => entry.Kind is TimelineEventKind.CaughtUp && entry.At > fate.BackAt),
                 _ => true,
             };
             if (!isRight) yield return $"{run.Key}: {fate}";

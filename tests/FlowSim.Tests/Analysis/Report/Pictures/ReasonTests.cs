@@ -107,7 +107,8 @@ public sealed class ReasonTests
         {
             (string Node, int Image)[] executions = Executions(tiny, row);
             Assert.That(executions.Last(execution => execution.Node == row["node"]).Image, Is.EqualTo(1));
-            Assert.That(executions.Where(execution => execution.Node != row["node"]).Select(execution => execution.Image),
+            Assert.That(
+                executions.Where(execution => execution.Node != row["node"]).Select(execution => execution.Image),
                 Is.Not.Empty.And.All.Zero);
         }
     }

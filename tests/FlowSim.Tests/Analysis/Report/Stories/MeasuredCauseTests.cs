@@ -58,7 +58,8 @@ public sealed class MeasuredCauseTests
             sets: [ { name: zero, KP: 0, KI: 0, KD: 0 } ]
             """);
         tiny.Run();
-        string error = FormattedValue.Duration(tiny.LastResult!.Samples[0].Runs.Max(run => run["epoch-end-error"]!.Value))
+        string error = FormattedValue.Duration(
+            tiny.LastResult!.Samples[0].Runs.Max(run => run["epoch-end-error"]!.Value))
             .Words.Text;
 
         Assert.That(tiny.LastResult.Answer, Does.Match($"ended (up to )?{error} late"));

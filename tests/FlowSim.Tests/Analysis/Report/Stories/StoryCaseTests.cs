@@ -167,7 +167,8 @@ public sealed class StoryCaseTests
         Assert.That((rejoin.BeganAt - outage.At).TotalSeconds, Is.EqualTo(60).Within(1));
         Assert.That(told.Story.MainEvents.Select(storyEvent => storyEvent.At), Has.None.EqualTo(SimTime.Zero));
         object? pause = told.Chapter("Sealing stops, as planned").Episode;
-        Assert.That(told.Story.MainEvents.Count(storyEvent => storyEvent.Episode == pause), Is.EqualTo(2), "its start and end");
+        Assert.That(told.Story.MainEvents.Count(storyEvent => storyEvent.Episode == pause),
+            Is.EqualTo(2), "its start and end");
     }
 
     [TestCase(0, true), TestCase(45, false)]
@@ -246,8 +247,9 @@ public sealed class StoryCaseTests
         Told told = new("4 2 2 3 2",
             "upgrade-study: { strategies: [hcu], rollout: { waves: [25%, 40%, rest], over: 3m } }");
         StoryEvent[] waves = [told.Chapter("Wave 1:"), told.Chapter("Wave 2:"), told.Chapter("Wave 3:")];
-        SimTime Restart(string node) => told.Course.Events.First(entry => entry is { Kind: TimelineEventKind.Runs, Value: 1 }
-            && told.Spec.Nodes[entry.Node].Name == node).At;
+        SimTime Restart(string node) =>
+            told.Course.Events.First(entry => entry is { Kind: TimelineEventKind.Runs, Value: 1 }
+                && told.Spec.Nodes[entry.Node].Name == node).At;
 
         Assert.That(waves.SelectMany(wave => wave.Nodes.Select(Restart).Order()), Is.Ordered.And.Exactly(8).Items);
         Assert.That(waves[2].Nodes, Does.Contain("access-002").And.Contain("consensus-002"));
@@ -289,7 +291,8 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 4 1", "upgrade-study: { " + Drain
             + ", rollout: { over: 48h }, real-time: around-height, drain: { window: 1m } }");
-        (StoryEvent stop, StoryEvent resume) = (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));
+        (StoryEvent stop, StoryEvent resume) =
+            (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));
 
         Assert.That(told.Story.Headline, Does.Contain("Sealing paused for 74 s"));
         Assert.That(told.Real(resume.Text) - told.Real(stop.Text), Is.EqualTo(74).Within(0.5));

@@ -54,7 +54,8 @@ public sealed class PastedFlagsTests
     {
         ScenarioResult result = Simulate.Yaml(TextOf(
             $"{Plain}, parameters: {{ flags: --required-construction-seal-approvals={approvals} }}")).Scenarios[0];
-        Assert.That(result.Findings.Where(finding => finding.Code is "unapproved-seals").Select(finding => finding.Evidence.Count),
+        Assert.That(result.Findings.Where(finding => finding.Code is "unapproved-seals")
+            .Select(finding => finding.Evidence.Count),
             isReported ? Has.One.InRange(50, 80) : Is.Empty);
         Assert.That(result.Samples[0].Runs[0]["emergency-seals"], Is.Zero);
     }

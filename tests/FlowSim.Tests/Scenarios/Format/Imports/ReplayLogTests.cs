@@ -245,9 +245,11 @@ public sealed class ReplayLogTests
     {
         using Written files = new();
         File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
-        RunbookRequest request = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), StrategyRunbook.All[0],
+        RunbookRequest request = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
+            StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
-        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request)));
+        files.With("s.yaml",
+            RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request)));
         Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;
         Assert.That((rules.SensitivityPerBillion, rules.ChangesSystemChunk), Is.EqualTo((250_000_000, true)));
         Assert.That(request.ShareOfAllChunks, Is.EqualTo(0.625), "one cluster, so half the chunks are system chunks");

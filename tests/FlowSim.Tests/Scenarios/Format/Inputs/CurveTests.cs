@@ -67,7 +67,8 @@ public sealed class CurveTests
         Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
         Assert.That(ResultText.Of(result).Appendix.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
         Curves chart = new FigureCharts(result, null).Sweep[0];
-        Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())), Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
+        Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())),
+            Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
         Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
             .Points.Select(point => string.Concat(point.Place)),
                 Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
@@ -95,7 +96,8 @@ public sealed class CurveTests
             "sweep: { chunks-affected: [50%], slow-link.extra: [0s, 50ms] }");
         Assert.That(result.Decision, Is.Null);
         Assert.That(result.Curve!.Levels.Select(level => level.Sets.Count), Is.EqualTo([2, 2]));
-        Assert.That(result.Contrasts.Select(contrast => result.LevelsOf(contrast.Set).Except(result.LevelsOf(contrast.Reference))),
+        Assert.That(result.Contrasts.Select(
+            contrast => result.LevelsOf(contrast.Set).Except(result.LevelsOf(contrast.Reference))),
             Is.Not.Empty.And.All.Empty);
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Some.Contains("halted at every level of added link latency with rolling"));

@@ -13,7 +13,8 @@ public sealed class InputTests
         const string Study = "upgrade-study: { strategies: [hcu], restarts: {}, restores: {}, joiners: {}, "
             + "rollout: { wait-for: started }, early: { execution: 1 }, recovery: runbook }";
         string[] usual = Ids(Study);
-        foreach (InputPath input in InputList.All.Where(inputPath => inputPath is { BelongsToStudy: true, Refusal: null }
+        foreach (InputPath input in InputList.All.Where(
+            inputPath => inputPath is { BelongsToStudy: true, Refusal: null }
             && !inputPath.Path.Contains(".rules.") && inputPath.Field.Default is not null))
         {
             // A written start-up of 0s is part of the run ID.

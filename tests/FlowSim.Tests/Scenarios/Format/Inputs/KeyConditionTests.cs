@@ -54,7 +54,8 @@ public sealed class KeyConditionTests
         Assert.That(Outcomes(with), Is.Not.EqualTo(Outcomes(without)), with);
     }
 
-    internal static IReadOnlyList<IneffectiveKey> IdleIn(string text) => In(text, file => file.Scenarios[0].IdleKeys!.Value);
+    internal static IReadOnlyList<IneffectiveKey> IdleIn(string text) =>
+        In(text, file => file.Scenarios[0].IdleKeys!.Value);
 
     private static T In<T>(string text, Func<ScenarioFile, T> work)
     {

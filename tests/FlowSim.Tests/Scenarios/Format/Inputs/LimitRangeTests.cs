@@ -124,7 +124,8 @@ public sealed partial class LimitRangeTests
                 : BoundVerdict.Met;
             foreach (Match range in Range().Matches(Regex.Replace(clause, @" \(.*?\)", "")))
             {
-                int[] ends = [.. range.Groups["level"].Captures.Select(capture => Array.IndexOf(levels, capture.Value))];
+                int[] ends =
+                    [.. range.Groups["level"].Captures.Select(capture => Array.IndexOf(levels, capture.Value))];
                 for (int i = ends.Min(); i <= ends.Max(); i++)
                 {
                     Assert.That(told[i], Is.Null, "A level has one verdict.");

@@ -27,7 +27,8 @@ public sealed class AdversityTests
         Assert.That(spec.NodeFaults[1].Nodes.Members.Length, Is.EqualTo(1), "20 % of 7, rounded down");
         Assert.That(spec.Liars.Select(l => l.GetType().Name), Is.EqualTo(
             new[] { "VoteWithholder", "SelectiveSender", "LateLeader", "TimeoutSpammer" }));
-        Assert.That(((ByzantineBehaviour.LateLeader)spec.Liars[2]).Margin, Is.EqualTo(SimDuration.FromMilliseconds(50)));
+        Assert.That(((ByzantineBehaviour.LateLeader)spec.Liars[2]).Margin,
+            Is.EqualTo(SimDuration.FromMilliseconds(50)));
         Assert.That(spec.Nodes[7].Name, Is.EqualTo($"{spec.Nodes[7].TwinOf}-twin"));
     }
 

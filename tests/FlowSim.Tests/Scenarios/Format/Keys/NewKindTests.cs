@@ -66,7 +66,8 @@ public sealed class NewKindTests
         RunSpec spec = Plan.Of(Written.Load(Written.Stormy))[0].Spec;
         Type[] met = [.. spec.LinkFaults.Select(fault => fault.GetType()), .. spec.Liars.Select(liar => liar.GetType()),
             .. spec.NodeFaults.Select(fault => fault.GetType())];
-        Assert.That(met.Distinct(), Is.EquivalentTo(((Type[])[typeof(LinkFault), typeof(NodeFault), typeof(ByzantineBehaviour)])
+        Assert.That(
+            met.Distinct(), Is.EquivalentTo(((Type[])[typeof(LinkFault), typeof(NodeFault), typeof(ByzantineBehaviour)])
             .SelectMany(Variants.CasesOf)));
     }
 

@@ -125,7 +125,10 @@ public sealed class UpgradeFormatTests
             first.WrongImage, first.Lead, first.Restarts), Is.EqualTo(
             (true, 200_000L, 20_000L, 10_000L, 0, SimDuration.FromSeconds(60), true)));
         Assert.That(((Pace.Habits)spec.Rollouts[1].Pace).Shares,
-            Is.EqualTo(new[] { new AdoptionClass(600_000, AdoptionClass.Prompt), new AdoptionClass(300_000, AdoptionClass.Laggard) }));
+            Is.EqualTo(
+                new[]
+                    { new AdoptionClass(600_000, AdoptionClass.Prompt),
+                        new AdoptionClass(300_000, AdoptionClass.Laggard) }));
         Assert.That((spec.Rollouts[1].IsByOperator, spec.Rollouts[2].IsByOperator, spec.Rollouts[2].Restarts),
             Is.EqualTo((false, false, false)));
         Assert.That(spec.Rollouts[2].Waves, Is.EqualTo(new[] { new Wave.OfRole(Role.Execution, SimDuration.Zero) }));

@@ -6,7 +6,8 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The schema for editors and the reader know the same format.</summary>
 public sealed class SchemaTests
 {
-    private static readonly Lazy<string> UsualText = new(() => JsonSchema.Canonical(ScenarioFormat.File).ToJsonString());
+    private static readonly Lazy<string> UsualText =
+        new(() => JsonSchema.Canonical(ScenarioFormat.File).ToJsonString());
 
     private static readonly JsonObject Schema = Usual;
 

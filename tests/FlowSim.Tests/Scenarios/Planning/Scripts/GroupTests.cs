@@ -30,7 +30,8 @@ public sealed class GroupTests
         string Names(NodeSet nodes) => $"[{string.Join(", ", Members(nodes).Select(i => grouped.Nodes[i].Name))}]";
 
         RunSpec Script(string[] texts, string[] other, string except) => Runs($"seeds: [{seed}]",
-            Upgrade($"rollouts: [{{ image: v2, from: 5s, of: {texts[0]} }}, {{ image: v1, from: 30s, of: {texts[1]} }}, "
+            Upgrade(
+                $"rollouts: [{{ image: v2, from: 5s, of: {texts[0]} }}, {{ image: v1, from: 30s, of: {texts[1]} }}, "
                 + $"{{ image: v2, from: 12s, of: {{ role: {role}, except: {except} }} }}], "
                 + $"mistakes: [{{ act: stage, image: v2.1, at: 20s, of: {texts[2]} }}]"),
             $"faults: [{{ crash: {texts[3]}, during: 18s..22s }}, {{ partition: [{other[0]}, rest], during: 3s..6s }}]",
@@ -42,8 +43,10 @@ public sealed class GroupTests
     public void A_rollback_reaches_the_canaries_which_differ_by_seed()
     {
         IReadOnlyList<Rollout>[] all = [.. Runs(Seeds, Upgrade(Rollback)).Select(run => run.Spec.Upgrade!.Rollouts)];
-        Assert.That(all.Select(rollouts => Members(rollouts[1].Nodes)), Is.EqualTo(all.Select(rollouts => Members(rollouts[0].Nodes))));
-        Assert.That(all.DistinctBy(rollouts => string.Join(' ', Members(rollouts[0].Nodes))).Count(), Is.GreaterThan(3));
+        Assert.That(all.Select(rollouts => Members(rollouts[1].Nodes)),
+            Is.EqualTo(all.Select(rollouts => Members(rollouts[0].Nodes))));
+        Assert.That(all.DistinctBy(rollouts => string.Join(' ', Members(rollouts[0].Nodes))).Count(),
+            Is.GreaterThan(3));
     }
 
     [Test, Long]

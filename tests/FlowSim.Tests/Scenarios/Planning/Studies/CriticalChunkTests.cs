@@ -91,7 +91,8 @@ public sealed class CriticalChunkTests
         string[] keys = ["seeds: 1..2", "conditions: [ { name: early, chance: 10%, upgrade-study: "
             + "{ early: { execution: 2, before: 30s }, change: { chunks-affected: 5% } } } ]"];
         ScenarioResult counted = Result($"{Counted}, {Repair}", keys), direct = Result($"{Direct}, {Repair}", keys);
-        Assert.That(counted.Findings.Single(finding => finding.Code is "direct-runs").Scope.Condition, Is.EqualTo("early"));
+        Assert.That(counted.Findings.Single(finding => finding.Code is "direct-runs").Scope.Condition,
+            Is.EqualTo("early"));
         Assert.That(counted.Downtime!.Arms[0].MeanSeconds, Is.EqualTo(
             [counted.HaltRisk!.Arms[0].AsWritten!.DowntimeSeconds!.Value, direct.Downtime!.Arms[0].MeanSeconds[1]]));
     }

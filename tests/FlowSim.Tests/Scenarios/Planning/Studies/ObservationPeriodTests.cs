@@ -86,7 +86,8 @@ public sealed class ObservationPeriodTests
             + StoppingVerifiers, Network, LightLoad))
             .Scenarios[0].Divergence!;
         RoleDivergence execution = result.Arms[0].Find(Role.Execution)!;
-        Assert.That(result.Arms[0].Cases.Where(windowed => windowed.DivergedInWindow).Select(windowed => windowed.Case.Divergence!.At),
+        Assert.That(result.Arms[0].Cases.Where(windowed => windowed.DivergedInWindow)
+            .Select(windowed => windowed.Case.Divergence!.At),
             Has.All.GreaterThan(result.Window.Until));
         Assert.That((execution.Nodes.Events, execution.Find(CaseKind.Upgrade)!.Diverged.Events), Is.EqualTo((2, 2)));
     }

@@ -84,7 +84,8 @@ public sealed class OneByOneTests
             .Select(step => step.Down.TotalSeconds)];
 
         Assert.That(Gaps(times), Has.Exactly(3).Items.And.All.InRange(420, 540));
-        Assert.That(spec.Upgrade!.Rollouts.Select(rollout => rollout is { IsGated: true, SharesGate: true }), Has.All.True);
+        Assert.That(spec.Upgrade!.Rollouts.Select(rollout => rollout is { IsGated: true, SharesGate: true }),
+            Has.All.True);
     }
 
     /// <summary>Compression shortens the soak time, but not the loading of the state.</summary>

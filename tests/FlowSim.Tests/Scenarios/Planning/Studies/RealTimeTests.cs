@@ -49,7 +49,8 @@ public sealed class RealTimeTests
             .Average(chunk => End(executor, null, chunk) == End(verifier, upgrade.RealTime, chunk) ? 0 : 1);
 
         Commitment? End(int image, RealTimeHeights? heights, int chunk) =>
-            new VirtualMachine(upgrade.Images[image].ForEveryBlock, new KeyedRandom(1).For("chunks")) { RealTime = heights }
+            new VirtualMachine(upgrade.Images[image].ForEveryBlock, new KeyedRandom(1).For("chunks"))
+            { RealTime = heights }
                 .Execute(height, null, SimTime.Zero, default, (ulong)chunk);
     }
 

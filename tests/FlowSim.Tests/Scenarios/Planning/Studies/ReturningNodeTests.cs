@@ -20,7 +20,8 @@ internal sealed class ReturningNodeTests
         ulong lastOld = ActivationOf(Runs(study, Nodes, Sweep)[0]) - 1;
         WindowedCase[] returns = Returns(Result(study, Sweep));
         Assert.That(returns.Select(windowed => lastOld - windowed.Case.StateHeight), Is.EqualTo([10, 750]));
-        Assert.That(returns.Select(windowed => (windowed.Case.Image, windowed.Outcome, windowed.Case.Divergence!.Height)),
+        Assert.That(
+            returns.Select(windowed => (windowed.Case.Image, windowed.Outcome, windowed.Case.Divergence!.Height)),
             Is.EqualTo(returns.Select(windowed => ("new", CaseOutcome.Diverged, windowed.Case.StateHeight + 1))));
     }
 
@@ -44,11 +45,13 @@ internal sealed class ReturningNodeTests
     {
         ScenarioResult result = Result(
             $"strategies: hcu, {AllChange}, restarts: {{ every: 10s, for: 10m, returns-with: {image}, {One} }}");
-        WindowedCase back = Returns(result).First(windowed => windowed.Case.BeganAt > result.Divergence!.PlannedActivation);
+        WindowedCase back = Returns(result)
+            .First(windowed => windowed.Case.BeganAt > result.Divergence!.PlannedActivation);
         Assert.That(back.Case.BeganAt - result.Divergence!.PlannedActivation!.Value,
             Is.GreaterThan(SimDuration.FromSeconds(120)));
         Assert.That(back.Outcome, Is.EqualTo(image is "new-image" ? CaseOutcome.Diverged : CaseOutcome.NotDiverged));
-        Assert.That(Cases(result).Where(windowed => windowed.Case.BeganAt > back.Case.BeganAt).Select(windowed => windowed.Outcome),
+        Assert.That(Cases(result).Where(windowed => windowed.Case.BeganAt > back.Case.BeganAt)
+            .Select(windowed => windowed.Outcome),
             Has.None.AnyOf(CaseOutcome.OutsideWindow, CaseOutcome.Censored));
     }
 
@@ -87,7 +90,8 @@ internal sealed class ReturningNodeTests
             FormattableString.Invariant($"upgrade-height: {height + 10}"));
         Measurement run = Simulate.Yaml(tenBlocksLate).Scenarios.Single().Samples[0].Runs[0];
         DivergenceCase[] cases = [.. run.Divergence!.Cases.Where(nodeCase => nodeCase.Role is Role.Execution)];
-        SimTime FirstOf(CaseKind kind) => cases.Where(nodeCase => nodeCase.Kind == kind).Min(nodeCase => nodeCase.BeganAt);
+        SimTime FirstOf(CaseKind kind) =>
+            cases.Where(nodeCase => nodeCase.Kind == kind).Min(nodeCase => nodeCase.BeganAt);
         Assert.That(FirstOf(CaseKind.Restart), Is.InRange(FirstOf(CaseKind.OldVersion), FirstOf(CaseKind.Upgrade)));
         Assert.That(run.Health!.Waits.Select(wait => wait.Kind),
             Has.Some.EqualTo(WaitKind.SwapDelay).And.None.EqualTo(WaitKind.Outage));
@@ -100,7 +104,8 @@ internal sealed class ReturningNodeTests
     {
         RunSpec run = Runs(
             $"strategies: {strategy}, restarts: {{ every: upgrade, for: 1m, returns-with: {image}, {One} }}")[0].Spec;
-        Assert.That(StructuralZeros.Find([run], Role.Execution, CaseKind.Restart, null) is not null, Is.EqualTo(isZero));
+        Assert.That(StructuralZeros.Find([run], Role.Execution, CaseKind.Restart, null) is not null,
+            Is.EqualTo(isZero));
     }
 
     [Test, Long]

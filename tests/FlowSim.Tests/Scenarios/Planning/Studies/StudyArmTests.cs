@@ -56,7 +56,8 @@ public sealed class StudyArmTests
     public void Sets_without_overrides_have_the_runs_of_the_grid()
     {
         const string Study = "joiners: {}, restores: {}, rollout: { across: epoch-switchover, staged: 5m }";
-        Assert.That(Runs(Study, Sets()).Select(run => run.InputHash), Is.EqualTo(Runs(Study).Select(run => run.InputHash)));
+        Assert.That(Runs(Study, Sets()).Select(run => run.InputHash),
+            Is.EqualTo(Runs(Study).Select(run => run.InputHash)));
     }
 
     [TestCaseSource(nameof(Pairs))]
@@ -80,7 +81,8 @@ public sealed class StudyArmTests
         }
 
         Assert.That(Plan.Of(ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios)))
-            .Select(run => (run.Set.Name, run.InputHash)), Is.EqualTo(runs.Select(run => (run.Set.Name, run.InputHash))));
+            .Select(run => (run.Set.Name, run.InputHash)),
+            Is.EqualTo(runs.Select(run => (run.Set.Name, run.InputHash))));
     }
 
     [Test, Long]
@@ -112,7 +114,8 @@ public sealed class StudyArmTests
             select screen!.IsDueUnder(spec.Seed);
 
         static int[] Affected(RunSpec spec) => [.. Enumerable.Range(1, 10_000).Where(height => spec.Upgrade!.Images[1]
-            .ForEveryBlock.Differs(new KeyedRandom(spec.Seed).For("chunks"), Chunk.ContentAt(new Height((ulong)height), 0)))];
+            .ForEveryBlock.Differs(new KeyedRandom(spec.Seed).For("chunks"),
+                Chunk.ContentAt(new Height((ulong)height), 0)))];
     }
 
     [Test]

@@ -81,7 +81,8 @@ public sealed class StudyAssumptionTests
             RunObserver observer = new(run.Key, spec, 0);
             ChunkCounts chunks = new();
             return (observer.Measure(Simulation.Run(spec, [observer, chunks])).Divergence!.Cases
-                .Single(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.Join }).Divergence!.Height, chunks);
+                .Single(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.Join }).Divergence!.Height,
+                chunks);
         }
     }
 
@@ -106,7 +107,8 @@ public sealed class StudyAssumptionTests
             + "change: { chunks-affected: 100% }, rollout: { over: 90s, never: 70% }")[0];
         Measurement measured = Measured(run);
         DivergenceCase[] old =
-            [.. measured.Divergence!.Cases.Where(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion })];
+            [.. measured.Divergence!.Cases.Where(
+                nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion })];
         Assert.That(old.Select(nodeCase => nodeCase.Divergence?.Height),
             Is.Not.Empty.And.All.EqualTo(measured.Upgrade!.Changes[0].Height));
         Assert.That(run.Scenario.StudyAssumptions, Has.Some.Contain("stops after the first block"));

@@ -48,7 +48,8 @@ public sealed class StudyConditionTests
             "assumed: [ { name: down, because: x, instead: [ { name: long, upgrade-study: { outdated: "
                 + "{ verification: 1 } } } ] } ]",
             "challenge: [down=long, emergency-sealing=on]", "limits: [ { metric: halted, max: 0.5, in: [off] } ]"));
-        Assert.That(Written.Load(AssertSameRuns(file)).Scenarios.Select(scenario => $"{scenario.Name} {scenario.Limits.Count}"),
+        Assert.That(
+            Written.Load(AssertSameRuns(file)).Scenarios.Select(scenario => $"{scenario.Name} {scenario.Limits.Count}"),
             Is.EqualTo(["study 0", "study-down-long 0", "study-off 1", "study-down-long-2 0",
                 "study-emergency-sealing-on 0"]));
         foreach (PlannedRun run in Plan.Of(file))
@@ -78,8 +79,9 @@ public sealed class StudyConditionTests
     public void Every_shipped_study_expands_to_the_same_runs(string path)
     {
         ScenarioFile file = ShippedFile.Load(path);
-        Scenario[] studies = [.. file.Scenarios.Where(scenario => LoneScenario.Read(file.Files.Root, scenario.NameInFile)
-            .Find("upgrade-study") is YamlMapping study && study.Find("rare-cause") is null)];
+        Scenario[] studies =
+            [.. file.Scenarios.Where(scenario => LoneScenario.Read(file.Files.Root, scenario.NameInFile)
+                .Find("upgrade-study") is YamlMapping study && study.Find("rare-cause") is null)];
         if (studies.Length > 0) AssertSameRuns(file with { Scenarios = studies });
         else Assert.That(Repository.Text(path), Does.Contain("rare-cause"));
     }

@@ -18,7 +18,8 @@ public sealed class StudyDefaultTests
     [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]
     public void The_answer_assumes_those_that_bear_on_it(string study, string? swap, string? down, string? ledger) =>
         Assert.That(Habits(study), Is.EqualTo(
-            string.Join(' ', OperatorAssumptions.Habits("upgrade-study", swap, down, ledger).Select(assumption => assumption.Text))));
+            string.Join(' ', OperatorAssumptions.Habits("upgrade-study", swap, down, ledger)
+                .Select(assumption => assumption.Text))));
 
     [Test]
     public void It_gives_the_values_of_all_sets() => Assert.That(
@@ -50,7 +51,8 @@ public sealed class StudyDefaultTests
         Assert.That(added.Where(path => !path.EndsWith("crash-every", StringComparison.Ordinal))
             .Except(asked),
             Is.Not.Empty.And.SubsetOf(StudyDefaults.All.Select(studyDefault => studyDefault.Path)));
-        foreach (StudyDefault studyDefault in StudyDefaults.All.Where(candidate => !candidate.InStudy.Any(char.IsWhiteSpace)))
+        foreach (StudyDefault studyDefault in
+            StudyDefaults.All.Where(candidate => !candidate.InStudy.Any(char.IsWhiteSpace)))
         {
             IEnumerable<YamlNode> values = KeyPath.Values(expanded, "grid.strategies").Prepend(expanded)
                 .SelectMany(layer => KeyPath.Values(layer, studyDefault.Path));
@@ -78,12 +80,14 @@ public sealed class StudyDefaultTests
     {
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
-        Assert.That(result.AssumptionRows.Single(assumption => assumption.Label is "release").Text, Does.Contain("no execution result"));
+        Assert.That(result.AssumptionRows.Single(assumption => assumption.Label is "release").Text,
+            Does.Contain("no execution result"));
         Assert.That(result.Answer, Does.Contain("no node diverged"));
     }
 
     private static string Habits(string study, params string[] keys) => string.Join(' ',
-        Runs(study, keys)[0].Scenario.StudyAssumptionRows.Where(assumption => assumption.Label is "operators").Select(assumption => assumption.Text)
+        Runs(study, keys)[0].Scenario.StudyAssumptionRows.Where(assumption => assumption.Label is "operators")
+            .Select(assumption => assumption.Text)
             .Where(text => text.Contains("swap the") || text.Contains("A restart") || text.Contains("ledger")));
 
     private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions

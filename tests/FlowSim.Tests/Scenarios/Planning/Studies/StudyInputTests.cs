@@ -60,11 +60,13 @@ public sealed class StudyInputTests
         Assert.That((code, Directory.Exists(tiny.Results)), Is.EqualTo((ExitCode.Ok, false)), error);
         using var json = JsonDocument.Parse(output);
         JsonElement result = json.RootElement.All("scenarios")[0];
-        Assert.That(result.All("scheduleEstimates").Single().All("inputs").Select(element => element.Text("name")).Take(1),
+        Assert.That(
+            result.All("scheduleEstimates").Single().All("inputs").Select(element => element.Text("name")).Take(1),
             Is.EqualTo((string[])["backup-age"]));
         JsonElement inputs = result.GetProperty("sensitivity").GetProperty("inputs");
         Assert.That(inputs.Texts("simulated"), Is.Empty);
-        Assert.That(inputs.All("reversals").Select(element => (element.Text("variant"), element.Text("verdict"))), Is.EqualTo(
+        Assert.That(
+            inputs.All("reversals").Select(element => (element.Text("variant"), element.Text("verdict"))), Is.EqualTo(
             ((string[])["chunks-affected=0.0001%", "restore-rate=every-300d", "backup-age=2.4h"])
                 .Select(variant => (variant, "equivalent"))));
     }
@@ -119,7 +121,8 @@ public sealed class StudyInputTests
     public void A_value_that_cannot_be_planned_is_named()
     {
         VariedInputs inputs = InputsOf("strategies: rolling, recovery: runbook, rollout: { waves: 1, over: 1m }");
-        Assert.That(inputs.Skipped.Select(skippedVariant => skippedVariant.Variant), Is.EqualTo((string[])["downtime=30s"]));
+        Assert.That(inputs.Skipped.Select(skippedVariant => skippedVariant.Variant),
+            Is.EqualTo((string[])["downtime=30s"]));
         Assert.That(inputs.Skipped[0].Reason, Does.StartWith("1m is too short"));
         Assert.That(inputs.Simulated, Is.SupersetOf((string[])["diagnosis=10m", "diagnosis=90m"]));
     }
@@ -141,7 +144,8 @@ public sealed class StudyInputTests
         Assert.That(code, Is.Not.EqualTo(ExitCode.BadInput), error);
         Assert.That(output, Does.Match(@"(?s)estimates from the schedule.*study: 4 runs to simulate.*runs simulated"));
         JsonElement result = tiny.Result("study");
-        Assert.That(result.GetProperty("sensitivity").All("answers")[0].All("variants").Select(json => json.Text("name")),
+        Assert.That(
+            result.GetProperty("sensitivity").All("answers")[0].All("variants").Select(json => json.Text("name")),
             Is.EqualTo((string[])["restore-rate=rare"]));
         JsonElement[] ranked = result.All("scheduleEstimates")[0].All("inputs");
         Assert.That(ranked.Select(json => json.Text("name")), Is.Unique.And.Contain("backup-age"));

@@ -158,8 +158,10 @@ public sealed class StudyProcedureTests
             + "rollout: { over: 1m }, restarts: { every: 5m }", LightLoad)[0];
         Measurement measured = Simulate(run);
         Assert.That(measured.UnsealedSince is not null, Is.EqualTo(halts));
-        Assert.That(measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null && StructuralZeros.Find(
-                [run.Spec], nodeCase.Role, nodeCase.Kind, nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group)
+        Assert.That(
+            measured.Divergence!.Cases.Where(nodeCase => nodeCase.Divergence is not null && StructuralZeros.Find(
+                [run.Spec], nodeCase.Role, nodeCase.Kind,
+                nodeCase.Kind is CaseKind.Upgrade or CaseKind.OldVersion ? null : nodeCase.Group)
             is not null), Is.Empty);
     }
 

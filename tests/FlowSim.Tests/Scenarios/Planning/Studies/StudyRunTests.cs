@@ -24,8 +24,10 @@ public sealed class StudyRunTests
     {
         DivergenceCase[] cases = [.. Simulate(Runs("strategies: protocol-version, change: { chunks-affected: 100% }, "
             + "rollout: { over: 90s, never: 70% }")[0]).Measured.Divergence!.Cases];
-        Assert.That(cases.Where(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion }), Is.Not.Empty);
-        Assert.That(cases.Where(nodeCase => nodeCase.Exposure is not null || nodeCase.Divergence is not null), Is.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase is { Role: Role.Execution, Kind: CaseKind.OldVersion }),
+            Is.Not.Empty);
+        Assert.That(cases.Where(nodeCase => nodeCase.Exposure is not null || nodeCase.Divergence is not null),
+            Is.Empty);
     }
 
     [TestCase("strategies: rolling, change: { chunks-affected: 100% }")]
@@ -71,7 +73,8 @@ public sealed class StudyRunTests
         Assert.That(output.ToString(), Does.Not.Contain("upgrade-study"));
         IReadOnlyList<PlannedRun> expanded = Plan.Of(ScenarioFile.Of("e.yaml", output.ToString()));
         IReadOnlyList<PlannedRun> written = Plan.Of(files.Load());
-        Assert.That(expanded.Select(run => (run.Key, run.InputHash, run.Scenario.DivergenceWindow, run.Scenario.MayHalt)),
+        Assert.That(
+            expanded.Select(run => (run.Key, run.InputHash, run.Scenario.DivergenceWindow, run.Scenario.MayHalt)),
             Is.EqualTo(written.Select(run => (run.Key, run.InputHash, run.Scenario.DivergenceWindow, true))));
         Assert.That(Simulation.Run(expanded[0].Spec, []).Digest,
             Is.EqualTo(Simulation.Run(written[0].Spec, []).Digest));

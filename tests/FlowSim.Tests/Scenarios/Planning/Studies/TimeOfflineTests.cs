@@ -107,7 +107,8 @@ public sealed class TimeOfflineTests
         Assert.That(Warnings(runs), Is.Empty);
         var premises = runs[0].Scenario.StudyAssumptionRows.ToLookup(assumption => assumption.Label);
         Assert.That(premises["nodes"].Single().Text, Does.Match("1 min .* 24 h takes 1 execution node offline once"));
-        Assert.That(premises["hcu"].Select(assumption => assumption.Text), Has.One.EndsWith($"returns with the {image} image."));
+        Assert.That(premises["hcu"].Select(assumption => assumption.Text),
+            Has.One.EndsWith($"returns with the {image} image."));
     }
 
     [Test]

@@ -83,7 +83,8 @@ public sealed class UnfinishedObservationTests
     {
         ScenarioResult result = Result(study, fault);
         Assert.That(Finding(result)!.Message, Does.Not.Contain("diverge"));
-        Assert.That(result.Estimates.Where(estimate => estimate.Metric is Share).Select(metricEstimate => metricEstimate.Estimate!.Censoring),
+        Assert.That(result.Estimates.Where(estimate => estimate.Metric is Share)
+            .Select(metricEstimate => metricEstimate.Estimate!.Censoring),
             Is.EqualTo([CensoringKind.None]));
     }
 
@@ -118,7 +119,8 @@ public sealed class UnfinishedObservationTests
             Regex.Match(Finding(Result(Staged, Fault))!.Message, "'(divergence-window: .*?)'").Groups[1].Value;
         ScenarioResult result = Result(Staged, Fault, window);
         Assert.That(Finding(result), Is.Null);
-        Assert.That(result.Divergence!.Arms[0].Find(Role.Execution)!.Find(CaseKind.Restart)!.Diverged.Total, Is.EqualTo(1));
+        Assert.That(result.Divergence!.Arms[0].Find(Role.Execution)!.Find(CaseKind.Restart)!.Diverged.Total,
+            Is.EqualTo(1));
     }
 
     [TestCase($"faults: [ {{ crash: {One}, during: 20s..2m }} ]", 240)]

@@ -162,9 +162,10 @@ public sealed class UnsafeOrderingsTests
     {
         SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
         SimTime announcement = ExpectedStarts.AnnouncementOf(run);
-        SimTime state = nodeCase.Group!.Value.IsStateOld == true ? SimTime.Min(nodeCase.BeganAt, announcement) : activation;
+        SimTime state = nodeCase.Group!.Value.IsStateOld == true
+            ? SimTime.Min(nodeCase.BeganAt, announcement) : activation;
         return OrderingOutcomes.Run(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
-            ExpectedStarts.EventOf(nodeCase.Kind), nodeCase.BeganAt, nodeCase.Group.Value.IsImageNew, state, announcement,
-            activation));
+            ExpectedStarts.EventOf(nodeCase.Kind), nodeCase.BeganAt, nodeCase.Group.Value.IsImageNew, state,
+            announcement, activation));
     }
 }

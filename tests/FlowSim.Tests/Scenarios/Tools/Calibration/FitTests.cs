@@ -66,7 +66,8 @@ public sealed class FitTests
 
         // With a longest view of 910 ms no network has views of a second.
         result = FitRun.Of(files, headers, ProfileOf(files), flags: "profile", gains: "profile");
-        Assert.That((result.Check!.MissesRate, result.Fit!.Findings.Single().Verdict), Is.EqualTo((true, AssumptionVerdict.Open)));
+        Assert.That((result.Check!.MissesRate, result.Fit!.Findings.Single().Verdict),
+            Is.EqualTo((true, AssumptionVerdict.Open)));
         AssertMarked(files);
     }
 

@@ -84,7 +84,8 @@ public sealed class HiddenNetworkTests
             bool isWrong = findings.Any(finding => finding.Out.Any(choice => IsTrue(finding, choice)))
                 || result.Data.Chain.Notes.Any(note => note.StartsWith("the clock of", StringComparison.Ordinal));
             int ruledOut = findings.Sum(finding => finding.Out.Count(choice => !IsTrue(finding, choice)));
-            int verdicts = findings.Count(finding => finding.Verdict != AssumptionVerdict.Open && finding.Left.Any(choice =>
+            int verdicts = findings.Count(finding => finding.Verdict != AssumptionVerdict.Open
+                && finding.Left.Any(choice =>
                 IsTrue(finding, choice)));
             (wrong, right, decided) =
                 (wrong + (isWrong ? 1 : 0), right + (ruledOut > 0 ? 1 : 0), decided + (verdicts > 0 ? 1 : 0));

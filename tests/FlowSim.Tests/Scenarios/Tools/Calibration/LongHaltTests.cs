@@ -25,7 +25,8 @@ public sealed class LongHaltTests
     }
 
     private static double[] Stalls(ObservedChain chain) =>
-        [.. new OfflineInference(chain.Blocks).Absences.Where(absence => absence.IsHalt).Select(absence => absence.Seconds)];
+        [.. new OfflineInference(chain.Blocks).Absences.Where(absence => absence.IsHalt)
+            .Select(absence => absence.Seconds)];
 
     /// <summary>A chain that halts before the heights 200 and 400.</summary>
     private static Header[] Headers(int halt, int decimals)

@@ -134,7 +134,8 @@ public sealed class RecoverRunbookTests
     public void After_a_missed_deadline_the_times_still_count_from_the_reading()
     {
         using Written files = new();
-        RecoveryRequest request = OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
+        RecoveryRequest request =
+            OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
         Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
         Assert.That(request.IsMissed);
         Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt,

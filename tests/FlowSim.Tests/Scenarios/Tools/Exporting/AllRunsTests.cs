@@ -149,7 +149,8 @@ public sealed class AllRunsTests
             Is.EqualTo(tiny.Result().GetProperty("runs").GetInt32()));
         Assert.That(tried.Select(run => run.Number("hotstuff-min-timeout")), Is.Not.Empty.And.All.InRange(1.0, 3.0));
         Assert.That(runs.Select(run => (run["set"], run["seed"])), Is.Unique);
-        Assert.That(tried.Select(run => (run["set"], run["hotstuff-min-timeout"])).Distinct().Select(entry => entry.Item1),
+        Assert.That(
+            tried.Select(run => (run["set"], run["hotstuff-min-timeout"])).Distinct().Select(entry => entry.Item1),
             Is.Unique, "a name stands for one candidate");
     }
 

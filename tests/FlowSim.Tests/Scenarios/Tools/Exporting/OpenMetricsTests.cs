@@ -96,7 +96,8 @@ public sealed class OpenMetricsTests
     public void An_offline_node_has_only_up_and_counts_from_zero_afterwards()
     {
         const string Node = "role=consensus num=004";
-        Assert.That(Select("up", Node).Take(7).Select(sample => sample.Value), Is.EqualTo((double[])[1, 1, 0, 0, 1, 1, 1]));
+        Assert.That(Select("up", Node).Take(7).Select(sample => sample.Value),
+            Is.EqualTo((double[])[1, 1, 0, 0, 1, 1, 1]));
         Assert.That(Select("consensus_hotstuff_cur_view", Node), Has.Length.EqualTo(Select("up", Node).Length - 2));
         Assert.That(Last("consensus_compliance_finalized_blocks_total", Node).Single(),
             Is.LessThan(Last("consensus_compliance_finalized_height", Node).Single() - 10));
@@ -136,7 +137,8 @@ public sealed class OpenMetricsTests
     {
         string[] labels = [.. $"network=small/base/1 {selector}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .Select(label => Regex.Replace(label, "=(.*)", "=\"$1\""))];
-        return [.. samples.Where(sample => sample.Name == metric && labels.All(label => sample.Labels.Contains(label)))];
+        return [.. samples.Where(
+            sample => sample.Name == metric && labels.All(label => sample.Labels.Contains(label)))];
     }
 
     /// <summary>The last value of each series.</summary>

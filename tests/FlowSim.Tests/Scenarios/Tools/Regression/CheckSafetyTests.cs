@@ -147,8 +147,8 @@ public sealed class CheckSafetyTests
             CheckText.Answer(check with { Moved = moved }).Split("; ").Skip(1).Select(clause => clause.Split(':')[0]);
     }
 
-    private static Check Of(int seeds, Func<int, (string, CensoredValue)[]> before, Func<int, (string, CensoredValue)[]> now,
-        params string[] decides)
+    private static Check Of(int seeds, Func<int, (string, CensoredValue)[]> before,
+        Func<int, (string, CensoredValue)[]> now, params string[] decides)
     {
         ComparedRun[] runs = [.. Enumerable.Range(1, seeds).Select(seed =>
             new ComparedRun(Line(seed, "a", before), Line(seed, "b", now), [], HasOtherInputs: false))];

@@ -114,7 +114,8 @@ public sealed class KeptHistoryTests
     };
 
     private void Reorder() =>
-        files.With("s.yaml", BlockText.Format((YamlMapping)Reversed(YamlText.Parse(new InputFile("s.yaml", [], Text)))));
+        files.With("s.yaml",
+            BlockText.Format((YamlMapping)Reversed(YamlText.Parse(new InputFile("s.yaml", [], Text)))));
 
     private void Move()
     {

@@ -343,7 +343,8 @@ public sealed class BriefPlanTests
     }
 
     /// <summary>The runs of all scenarios, so that the variants are checked to be valid too.</summary>
-    private static IReadOnlyList<PlannedRun> Resolve(Written files, RunbookRequest request) => Plan.Of(files.With("s.yaml",
+    private static IReadOnlyList<PlannedRun> Resolve(Written files,
+        RunbookRequest request) => Plan.Of(files.With("s.yaml",
         RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request))).Load());
 
     private sealed record Node(string Name, Role Role, string Operator, string Version, string Flavour);

@@ -27,7 +27,8 @@ public sealed class BriefProcedureTests
     {
         Measurement run = Run("drain", "shared-bug");
         Assert.That(Harm.FindAll(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
-        Assert.That(RunbookResult.WrongOf(run).Select(start => start.By), Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
+        Assert.That(RunbookResult.WrongOf(run).Select(start => start.By),
+            Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
     }
 
     [Test, Long]
@@ -58,7 +59,8 @@ public sealed class BriefProcedureTests
         FailureCause trouble = FailureCause.FindAll(request, halted).Single(cause => cause.Trial(request) is not null);
         RunbookScenario trial = trouble.Trial(request)!;
         files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", [trial]));
-        Assert.That(trouble.Row(request, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
+        Assert.That(
+            trouble.Row(request, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
             Does.Match("With the repair after a diagnosis of 10 min, sealing was down for [0-9]+ min.* unverified"));
     }
 
@@ -140,8 +142,8 @@ public sealed class BriefProcedureTests
 
     private static RunbookRequest Order(string list, string procedure)
     {
-        RunbookRequest request = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0], SimDuration.FromSeconds(60), null, null,
-            "mainnet-2026", 1);
+        RunbookRequest request = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0],
+            SimDuration.FromSeconds(60), null, null, "mainnet-2026", 1);
         return request.Affecting("", "100%") with
         {
             Height = 1500,
@@ -160,7 +162,8 @@ public sealed class BriefProcedureTests
     {
         using Written files = Fleet(verifiers);
         RunbookRequest request = Order(files.PathOf("nodes.csv"), procedure);
-        IReadOnlyList<RunbookScenario> all = [.. request.Strategy.Rehearsals(request), .. EmergencyCases.Rehearsals(request)];
+        IReadOnlyList<RunbookScenario> all =
+            [.. request.Strategy.Rehearsals(request), .. EmergencyCases.Rehearsals(request)];
         files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", all));
         return new RunbookWorld(Plan.Of(files.Load()).Single(run => run.Scenario.Name == variant)).Measured;
     }

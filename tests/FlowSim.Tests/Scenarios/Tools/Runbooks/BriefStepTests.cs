@@ -9,7 +9,8 @@ public sealed class BriefStepTests
 {
     private static RunbookRequest Drain => new(
         Inventory.Read(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), "0.50.0"),
-        StrategyRunbook.All[0], SimDuration.FromSeconds(600), new DateTime(2027, 1, 13, 14, 0, 0), null, "mainnet-2025", 1)
+        StrategyRunbook.All[0], SimDuration.FromSeconds(600), new DateTime(2027, 1, 13, 14, 0, 0),
+        null, "mainnet-2025", 1)
     {
         Height = 140_000_000,
         Chosen = VerifierTiming.Drain,

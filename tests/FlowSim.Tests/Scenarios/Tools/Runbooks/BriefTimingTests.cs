@@ -24,7 +24,8 @@ public sealed class BriefTimingTests
         Preparations Of(int window, DateTime epochEnd)
         {
             RunbookRequest request = OrderOf(window);
-            return new Preparations(request with { Epoch = EpochAhead.Ending(epochEnd, request.Lengths) }, request.Clusters);
+            return new Preparations(request with { Epoch = EpochAhead.Ending(epochEnd, request.Lengths) },
+                request.Clusters);
         }
     }
 }

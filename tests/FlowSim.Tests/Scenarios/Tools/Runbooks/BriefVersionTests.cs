@@ -9,7 +9,8 @@ public sealed class BriefVersionTests
     private static readonly int[] Counts = [7, 7, 3, 3, 2];
 
     [Test, Long]
-    public void An_unsupported_protocol_version_halts_finalization() => Assert.That(RunbookResult.IsStuck(new RunbookWorld(
+    public void An_unsupported_protocol_version_halts_finalization() => Assert.That(
+        RunbookResult.IsStuck(new RunbookWorld(
         RunbookWorld.Script("duration: 3m", "upgrade: { images: [ { name: release, version: 0.50.0 } ], strategy: "
             + "{ name: protocol-version } }", "protocol: { staking-views: 720000, safety-threshold: 20, governance: "
             + "[ { at: 10s, protocol-version: { version: 3, view: 80 } } ] }")).Measured));

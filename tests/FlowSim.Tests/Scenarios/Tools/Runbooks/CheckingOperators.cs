@@ -38,7 +38,8 @@ internal sealed class CheckingOperators : IProbe, IDisposable
     public Measurement Follow(PlannedRun run)
     {
         RunObserver metrics = new(run.Key, spec, run.Scenario.WarmupViews);
-        RunResult result = Simulation.Run(spec, [metrics, this], TestHooks.Default with { HasCaughtUp = LetsRolloutGoOn });
+        RunResult result =
+            Simulation.Run(spec, [metrics, this], TestHooks.Default with { HasCaughtUp = LetsRolloutGoOn });
         return RunCompletion.CompleteAlone(run, metrics.Measure(result));
     }
 

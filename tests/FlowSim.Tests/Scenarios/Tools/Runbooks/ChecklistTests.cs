@@ -16,7 +16,8 @@ public sealed class ChecklistTests
         SheetStep[] steps = [.. sheet.Steps()];
         Assert.That(steps.SelectMany(step => (string[])[step.Who, step.Action, step.Expected, step.Otherwise]),
             Has.None.Empty);
-        Assert.That(steps.Select(step => step.Command).Where(command => command is NodeScripts.Settings or "sh settings.sh"),
+        Assert.That(
+            steps.Select(step => step.Command).Where(command => command is NodeScripts.Settings or "sh settings.sh"),
             Is.EqualTo([NodeScripts.Settings, "sh settings.sh"]));
         Assert.That(steps.Where(step => step.Expected.StartsWith("HEALTHY", StringComparison.Ordinal))
             .Select(step => step.Command), Has.All.EqualTo(NodeScripts.State));
@@ -94,7 +95,8 @@ public sealed class ChecklistTests
             Does.EndWith(isShared ? "(cause: a lost quorum)" : "(cause in the worst run: a lost quorum)"));
 
         RunSymptom Stall(double seconds, StallCause cause) =>
-            new(SymptomKind.CollectionStall, run, new CensoredValue(seconds, CensoringKind.None)) { Cause = new(cause, 0, []) };
+            new(SymptomKind.CollectionStall, run, new CensoredValue(seconds, CensoringKind.None))
+            { Cause = new(cause, 0, []) };
     }
 
     [Test, Long]

@@ -175,8 +175,8 @@ public sealed class OperatorNamesTests
             select (runbook, nodes, window, epoch))
         {
             var inventory = Inventory.Read(files.With("nodes.csv", nodes).PathOf("nodes.csv"), "0.50.0");
-            RunbookRequest request = new(inventory, strategy.For(inventory), SimDuration.FromSeconds(window), noon, epoch,
-                "mainnet-2025", 1);
+            RunbookRequest request = new(inventory, strategy.For(inventory), SimDuration.FromSeconds(window), noon,
+                epoch, "mainnet-2025", 1);
             if (epoch is null) request = request with { Timing = VerifierTiming.Drain };
             SheetText.Write(text, new BriefSheet(request, [])
                 .Make());
@@ -219,7 +219,8 @@ public sealed class OperatorNamesTests
     [Test, Long]
     public void Tune_names_what_exists()
     {
-        Assert.That(ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Select(setting => setting.Field.Key),
+        Assert.That(
+            ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Select(setting => setting.Field.Key),
             Is.EquivalentTo(NodeFlags.Concat(Constants).Select(flag => flag.Name)));
         using Written files = new Written().With("s.yaml", """
             format: 2

@@ -124,7 +124,8 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
         Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
-        RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug]).Single(cause => cause.Stopped.Count > 0).Trial(fleet.Order)!;
+        RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug])
+            .Single(cause => cause.Stopped.Count > 0).Trial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
         Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
@@ -206,7 +207,8 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         RunbookScenario trial =
-            FailureCause.FindAll(fleet.Order, []).Select(cause => cause.Trial(fleet.Order)).OfType<RunbookScenario>().Single();
+            FailureCause.FindAll(fleet.Order, []).Select(cause => cause.Trial(fleet.Order))
+                .OfType<RunbookScenario>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
 

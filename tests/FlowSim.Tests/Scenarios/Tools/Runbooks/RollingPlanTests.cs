@@ -79,7 +79,8 @@ public sealed class RollingPlanTests
         RunbookScenario planned = request.Strategy.Rehearsals(request)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
             ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
-        files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
+        files.With("s.yaml",
+            RunbookScenario.FileOf(request, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
@@ -129,7 +130,8 @@ public sealed class RollingPlanTests
         RunbookRequest request = OrderOf(files, executors, 480);
         string path = files.PathOf("nodes.csv");
         File.WriteAllText(path, Regex.Replace(File.ReadAllText(path), $"(?<={upgraded},.*)0.49.0", "0.50.0"));
-        Assert.That(Draft(request with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
+        Assert.That(
+            Draft(request with { Inventory = Inventory.Read(path, "0.50.0") }).Summary.Select(line => line.Name),
             Has.Exactly(warnings).Contains("may not prevent a halt"));
     }
 
@@ -174,13 +176,14 @@ public sealed class RollingPlanTests
             .. Enumerable.Range(0, executors).Select(i =>
                 FormattableString.Invariant($"e{i},execution,us-east-1,{"abc"[3 * i / executors]},{version}")),
         ]));
-        return new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(), Minutes(window),
-            Morning, null, "mainnet-2026", 1);
+        return new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), new NodeByNode(),
+            Minutes(window), Morning, null, "mainnet-2026", 1);
     }
 
-    private static PlannedRun RunOf(Written files, RunbookRequest request, string scenario) => Plan.Of(files.With("s.yaml",
-            RunbookScenario.FileOf(request, "flowsim", "nodes.csv", request.Strategy.Rehearsals(request))).Load())
-        .Single(run => run.Scenario.Name == scenario);
+    private static PlannedRun RunOf(Written files, RunbookRequest request, string scenario) =>
+        Plan.Of(files.With("s.yaml",
+                RunbookScenario.FileOf(request, "flowsim", "nodes.csv", request.Strategy.Rehearsals(request))).Load())
+            .Single(run => run.Scenario.Name == scenario);
 
     private static RunbookResult OutcomeOf(Written files, RunbookRequest request, string scenario)
     {
@@ -197,7 +200,8 @@ public sealed class RollingPlanTests
         private readonly List<(NodeSpec Node, double Stop, double Start)> upgrades = [];
 
         public (string Node, double Stop, double Start)[] Of(Role role) =>
-            [.. upgrades.Where(upgrade => upgrade.Node.Role == role).Select(upgrade => (upgrade.Node.Name, upgrade.Stop, upgrade.Start))];
+            [.. upgrades.Where(upgrade => upgrade.Node.Role == role)
+                .Select(upgrade => (upgrade.Node.Name, upgrade.Stop, upgrade.Start))];
 
         public void On(in TraceEvent entry)
         {

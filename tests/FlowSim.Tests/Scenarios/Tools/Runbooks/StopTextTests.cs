@@ -123,7 +123,8 @@ public sealed class StopTextTests
         using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
         Sheet sheet = fleet.Sheet;
         Assert.That(sheet.Step(RestartText.Rechecking).Who, Is.EqualTo("consensus and verification operators"));
-        IReadOnlyList<IReadOnlyList<string>> repairs = sheet.Parts.Single(part => part.Question is "Which repair?").Table;
+        IReadOnlyList<IReadOnlyList<string>> repairs =
+            sheet.Parts.Single(part => part.Question is "Which repair?").Table;
         Assert.That(repairs.Single(row => row[0].Contains(NodeScripts.Fails))[1],
             Does.Contain("does not vote to 0.49.0"));
         Assert.That(string.Join('|', repairs.Single(row => row[0].Contains("'chunk fault'"))),

@@ -23,8 +23,10 @@ public sealed class LargeStudyTests
         foreach (Selection asked in
             (Selection[])[new(null, null, null), new("tiny", "slow", null), new(null, null, 550)])
         {
-            IReadOnlyList<PlannedRun> ownRuns = [.. asked.Filter(whole).Where((_, place) => Shard.NumberOf(place, 7) == 2)];
-            Assert.That(new IndexedPlan(file, asked, true).RunsOf(new Shard(2, 7)).SelectMany(runs => runs).Select(Name),
+            IReadOnlyList<PlannedRun> ownRuns =
+                [.. asked.Filter(whole).Where((_, place) => Shard.NumberOf(place, 7) == 2)];
+            Assert.That(
+                new IndexedPlan(file, asked, true).RunsOf(new Shard(2, 7)).SelectMany(runs => runs).Select(Name),
                 Is.EquivalentTo(ownRuns.Concat(ScenarioVariants.FindAll(ownRuns, whole)).Select(Name)).And.Not.Empty);
         }
 

@@ -76,6 +76,7 @@ public sealed class DivergenceShrinkTests
         using Tiny small = new(text);
         Assert.That(small.Run().Code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(Answered.Of(small).Arm("base").Cases.Where(windowed => windowed.DivergedInWindow)
-            .Select(windowed => (windowed.Case.Role, windowed.Case.Kind)), Is.EqualTo([(Role.Execution, CaseKind.Restore)]));
+            .Select(windowed => (windowed.Case.Role, windowed.Case.Kind)),
+            Is.EqualTo([(Role.Execution, CaseKind.Restore)]));
     }
 }
