@@ -1,0 +1,101 @@
+namespace FlowSim.Tests.Architecture;
+
+/// <summary>The tree in ARCHITECTURE.md is true: a folder uses only the layers below its own.</summary>
+public sealed class LayerTests
+{
+    /// <summary>From the bottom up. The entries of one layer do not use each other, but the folders of one entry may.
+    /// </summary>
+    private static readonly string[][] Layers =
+    [
+        ["Kernel"], ["Assignment", "Chain", "Faults"], ["Contracts", "Network", "ProtocolState", "Sync"], ["HotStuff"],
+        ["Upgrades"], ["Byzantine", "Pipeline", "Roles"],
+        ["Clusters", "Epochs", "Execution", "Sealing", "Verification"], ["Access"], ["Specs"],
+        ["Simulator Runtime", "Oracles"],
+
+        ["Statistics", "Timeline"], ["Measures"], ["Divergence"], ["Causes"], ["Metrics"], ["Comparison"], ["Result"],
+        ["Values"], ["Phrases"], ["Layout"], ["Labels"], ["Stories", "Subjects"], ["Tables"], ["Blocks"], ["Findings"],
+        ["Outcomes"], ["Topics"], ["Answers"], ["Files", "Writers"], ["Html"], ["Plots"],
+
+        ["Sources"], ["Product"], ["Reading"], ["Format"], ["Planning"], ["Records", "Workers"],
+        ["Running Evaluation Output Comparing", "Replaying"],
+        ["Calibration", "Regression", "Runbooks", "Sharding", "Shrinking", "Tuning", "Watching"],
+        ["Embedding", "EpochRecovery", "Exporting", "Storage"],
+        ["Benchmarks", "Conformance", "Reference", "Validation"], ["Commands"], ["Scenarios"],
+    ];
+
+    /// <summary>The folders whose subfolders have layers of their own.</summary>
+    private static readonly string[] Containers =
+        ["Simulator", "Analysis", "Report", "Scenarios", "Product", "Tools", "Evidence"];
+
+    private static readonly Dictionary<string, (int Layer, string Entry)> Places =
+        (from layer in Layers.Index()
+         from entry in layer.Item
+         from folder in entry.Split(' ')
+         select (folder, (layer.Index, entry))).ToDictionary();
+
+    private static readonly ILookup<string, TypeUse> Uses = TypeUse.Below("").ToLookup(use => use.User);
+
+    [TestCase("Simulator/")]
+    [TestCase("Analysis/")]
+    [TestCase("Scenarios/")]
+    public void A_folder_uses_only_the_layers_below_it(string project)
+    {
+        Assert.That(SourceMap.Sources.Where(file => !IsMigration(file)).Select(FolderOf).Distinct(),
+            Is.EquivalentTo(Places.Keys), "every folder has a layer");
+        TypeUse[] uses = [.. ListUses(file => file.StartsWith(project, StringComparison.Ordinal))];
+        Assert.That(uses, Is.Not.Empty);
+        Assert.That(uses.Where(use => PlaceOf(use.Home) != PlaceOf(use.User)
+            && PlaceOf(use.Home).Layer >= PlaceOf(use.User).Layer), Is.Empty);
+    }
+
+    /// <summary>The steps that give plans, metrics and exit codes may word a message. They cannot ask what a finding, a
+    /// topic or an answer says, nor use the exporters.</summary>
+    [Test]
+    public void The_steps_before_the_report_use_only_its_wording()
+    {
+        string[] steps = ["Reading", "Format", "Planning", "Records", "Workers", "Evaluation"];
+        TypeUse[] uses = [.. ListUses(file => steps.Contains(FolderOf(file)))];
+        Assert.That(uses.Select(use => FolderOf(use.User)).Distinct(), Is.EquivalentTo(steps));
+        Assert.That(uses.Where(use => FolderOf(use.Home) is "Output"
+            || (use.Home.StartsWith("Analysis/", StringComparison.Ordinal)
+                && PlaceOf(use.Home).Layer > Places["Labels"].Layer)), Is.Empty);
+        // Evaluation takes the runs that were simulated, but knows no command, option or results folder.
+        Assert.That(uses.Where(use => FolderOf(use.Home) is "Running"
+            && use.Type != typeof(IRunSource) && use.Type != typeof(FinishedRun)), Is.Empty);
+    }
+
+    [Test]
+    public void A_namespace_is_that_of_the_folder_or_of_one_above_it() => Assert.That(
+        from type in SourceMap.Types
+        from file in SourceMap.FilesOf(type)
+        where type.Namespace is not "FlowSim" && !file.Split('/').Contains(type.Namespace!.Split('.')[^1])
+        select $"{file} has {type}", Is.Empty);
+
+    /// <summary>A migration has the layer of the reader that calls it, so what it uses counts for that reader.
+    /// </summary>
+    private static IEnumerable<TypeUse> ListUses(Func<string, bool> isUser)
+    {
+        foreach (string user in SourceMap.Sources.Where(file => isUser(file) && !IsMigration(file)))
+        {
+            List<string> reached = [user];
+            for (int i = 0; i < reached.Count; i++)
+            {
+                foreach (TypeUse use in Uses[reached[i]])
+                {
+                    if (!IsMigration(use.Home)) yield return use with { User = user };
+                    else if (!reached.Contains(use.Home)) reached.Add(use.Home);
+                }
+            }
+        }
+    }
+
+    private static bool IsMigration(string file) => FolderOf(file) is "Migration";
+
+    private static (int Layer, string Entry) PlaceOf(string file) => Places[FolderOf(file)];
+
+    private static string FolderOf(string file)
+    {
+        string[] folders = file.Split('/')[..^1];
+        return folders.FirstOrDefault(folder => !Containers.Contains(folder)) ?? folders[^1];
+    }
+}
