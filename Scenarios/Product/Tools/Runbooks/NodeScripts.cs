@@ -106,8 +106,8 @@ internal static class NodeScripts
     public static string[] CalledBy(RunbookRequest request) => request.Strategy is ByHeight ? [Check, Watch] : [Check];
 
     /// <summary>A script's text. It includes what it sources, so that operators can copy it alone.</summary>
-    public static string TextOf(string name) => InputFile.BuiltIn("Briefing", name).Text.Replace(
-        $". \"$(dirname \"$0\")/{Check}\"", InputFile.BuiltIn("Briefing", Check).Text.Split('\n', 2)[1]);
+    public static string TextOf(string name) => InputFile.BuiltIn("Runbooks", name).Text.Replace(
+        $". \"$(dirname \"$0\")/{Check}\"", InputFile.BuiltIn("Runbooks", Check).Text.Split('\n', 2)[1]);
 
     public static string Watching(string arguments) => $"sh {Watch} {Metrics} {arguments}";
 
