@@ -52,7 +52,8 @@ export class Program {
     const text = await expansion;
     const conditions = [...text.matchAll(/^# (\S+) has the runs of ([^@\s]+)@/gm)].filter(one => one[2] === scenario);
     const names = [scenario, ...conditions.map(one => one[1])];
-    const blocks = withoutComments(text).split(/^(?= {2}- )/m);
+    // The key 'expanded' only names the sets in reports, and changes no run.
+    const blocks = withoutComments(text).replace(/^ {4}expanded:.*\n( {6}.*\n)*/gm, '').split(/^(?= {2}- )/m);
     const own = blocks.filter(block => names.includes(block.match(/^ {2}[- ] name: (\S+)$/m)?.[1] ?? ''));
     if (own.length === 0) throw new Error(`${file} has no scenario '${scenario}'`);
     return own;

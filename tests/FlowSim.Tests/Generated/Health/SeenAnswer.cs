@@ -12,7 +12,7 @@ internal sealed class SeenAnswer
     private static readonly Dictionary<SymptomKind, string> Names = new()
     {
         [SymptomKind.Fork] = "chain forked",
-        [SymptomKind.IncorrectSeal] = "incorrect result was sealed",
+        [SymptomKind.IncorrectSeal] = "(?<!no )incorrect result was sealed",
         [SymptomKind.Halt] = @"(?<!no run )\bhalted|stalled (until the end(?!,)|beyond)",
         [SymptomKind.FinalizationStall] = Stalled("finalization"),
         [SymptomKind.ExecutionStall] = Stalled("execution"),
@@ -27,7 +27,7 @@ internal sealed class SeenAnswer
         [SymptomKind.CalledOff] = "called off",
         [SymptomKind.StuckNodes] = "got stuck",
         [SymptomKind.NodesBehind] = "fell behind",
-        [SymptomKind.OffSchedule] = "epoch (ran|ended) .*(early|late|off schedule)",
+        [SymptomKind.OffSchedule] = "epoch (ran|ended|was on course) .*(early|late|off schedule)",
     };
 
     private static readonly Dictionary<string, double> Units = new()

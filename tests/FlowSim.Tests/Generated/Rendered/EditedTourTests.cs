@@ -64,7 +64,7 @@ public sealed class EditedTourTests
             + $"{{ name: often, upgrade-study: {{ {Outage} }} }}, "
             + "{ name: halts, upgrade-study: { strategies: [rolling], change: { chunks-affected: 100% } } }]");
 
-        Assert.That(answer.Parts.Answer, Has.One.Match("often: nodes diverged in 3 of 3 runs"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("often[^:]*: nodes diverged in 3 of 3 runs"));
         Assert.That(answer.Table.Blocks.Single(block => block.Title.Says("^sealing")).Statistic, Is.EqualTo("median"));
     }
 

@@ -36,7 +36,7 @@ public sealed class HaltCountTests
         string counted = Choices.Text(Study.Value.Arm("rolling").RunsHalted.Events);
         Assert.That(string.Join(' ', Study.Value.Parts.Answer),
             Does.StartWith($"Finalization halted in {counted} of 4 runs with rolling,")
-                .And.Contain("hcu: after the counted period, finalization halted in 4 of 4 runs"));
+                .And.Contain("no node diverged; after the counted period, finalization halted in 4 of 4 runs"));
     }
 
     [Test]

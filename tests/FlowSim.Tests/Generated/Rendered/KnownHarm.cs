@@ -24,7 +24,7 @@ internal sealed record KnownHarm(string Code, string Words, params string[] Colu
         new("called-off", "called off", "symptom-called-off"),
         new("stuck-nodes", "stuck", "symptom-stuck-nodes", "stuck-nodes"),
         new("nodes-behind", "fell behind", "symptom-nodes-behind"),
-        new("off-schedule", "epoch ran", "symptom-off-schedule"),
+        new("off-schedule", "epoch (ran|was on course)", "symptom-off-schedule"),
         new("divergence", "diverged?(?! uncounted)"),
         new("not-activated", "did not complete"),
         new("wrong-rules", "wrong rules|by chance"),

@@ -26,7 +26,7 @@ public sealed class MissedUpgradeTests
     public void Diverged_nodes_are_counted_per_run()
     {
         using Tiny tiny = new(Text("execution", "verifiers: like-execution", Stage.Replace("v2", "v3")));
-        Assert.That(Answered.Of(tiny).Result.Answer, Does.Contain("(1.0 of 3 execution nodes on average)"));
+        Assert.That(Answered.Of(tiny).Result.Answer, Does.Contain("(1.0 of 3 execution nodes on average;"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Not.Contain("per upgrade"));
     }
 

@@ -67,7 +67,7 @@ public sealed class HarmTableTests
         ["incorrect-seal"] = "incorrect",
         ["called-off"] = "called off",
         ["collection-outage"] = "[Cc]ollection stall",
-        ["off-schedule"] = "off schedule|not held|epoch ran",
+        ["off-schedule"] = "off schedule|not held|epoch (ran|was on course)",
     };
 
     private static readonly Lazy<(ModelVariants Worlds, IReadOnlyList<PlannedRun> Plan)> Variants = new(() =>

@@ -50,9 +50,9 @@ public sealed class CruiseSessionTests
     }
 
     [Test]
-    public void The_charts_open_on_the_outage_and_last_until_recovery()
+    public void If_the_schedule_decides_the_charts_open_on_the_outage_and_last_until_recovery()
     {
-        using Tiny tiny = new(Text);
+        using Tiny tiny = new(Text.Replace("decides: [wait-to-finality-p50]", "decides: [recovery-time]"));
         tiny.Run();
         JsonElement[] conditions = tiny.Html().GetProperty("overview").All("charts")[0].All("conditions");
         Assert.That(conditions.Select(condition => condition.Text("name")),
