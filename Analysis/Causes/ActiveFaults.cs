@@ -31,7 +31,7 @@ internal static class ActiveFaults
         return spec.LinkFaults.Any(fault => HasEnded(KindOf(fault), fault.During))
             || spec.NodeFaults.Any(fault => Slows(fault) && HasEnded(FaultKinds.SlowNodes, fault.During));
 
-        bool HasEnded(FaultKinds kind, Window during) => (sample.Obstacle.Faults & kind) is not FaultKinds.None
+        bool HasEnded(FaultKinds kind, Window during) => (sample.Blocker.Faults & kind) is not FaultKinds.None
             && IsRecent(during, sample.At) && !IsRecent(during, now);
     }
 

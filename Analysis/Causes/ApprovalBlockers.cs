@@ -42,7 +42,7 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
         NodeStallState? Hindrance(int node) => workers.Absence(node, at) ?? workers.Lag(node, result.Height, including);
     }
 
-    /// <summary>The obstacle if every leader has to request some approvals again; otherwise null.</summary>
+    /// <summary>The blocker if every leader has to request some approvals again; otherwise null.</summary>
     public Blocker? Lost()
     {
         if (!leaders.All(LacksApprovals)) return null;
@@ -53,26 +53,26 @@ internal sealed class ApprovalBlockers(RunSpec spec, NodeConditions nodes, Unsea
     }
 
     private bool LacksApprovals(int leader) => result.Chunks.Any(chunk =>
-        Approvals(chunk.Index).Where(candidate => Holds(leader, candidate))
-            .DistinctBy(candidate => candidate.Node).Count() < required);
+        Approvals(chunk.Index).Where(entry => Holds(leader, entry))
+            .DistinctBy(entry => entry.Node).Count() < required);
 
     /// <summary>An approval counts while a leader holds it, or can request it again.</summary>
     private bool HasApproved(int node, int chunk) =>
         (StatusOf(node, chunk) is ChunkStatus.Approved && workers.Absence(node, at) is null)
-        || Approvals(chunk).Any(candidate => candidate.Node == node && leaders.Any(leader => Holds(leader, candidate)));
+        || Approvals(chunk).Any(entry => entry.Node == node && leaders.Any(leader => Holds(leader, entry)));
 
     /// <summary>A verifier publishes an approval once, and consensus nodes keep it only in memory.</summary>
     private bool Holds(int leader, Work approval) =>
         nodes.StartOf(leader) <= approval.At && !nodes.AreCut(leader, approval.Node, approval.At);
 
-    private IEnumerable<Work> Approvals(int chunk) => work.DoneOn(result.BlockId).Where(candidate =>
-        candidate.Notice is Notice.Approved { Approval: var given }
+    private IEnumerable<Work> Approvals(int chunk) => work.DoneOn(result.BlockId).Where(entry =>
+        entry.Notice is Notice.Approved { Approval: var given }
             && (given.ResultId, given.Chunk) == (result.Id, chunk));
 
-    private bool HasRefused(int node, int chunk) => work.KeptOn(result.BlockId).Any(candidate => candidate.Node == node
-        && candidate.Notice is Notice.ChunkFault fault && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk));
+    private bool HasRefused(int node, int chunk) => work.KeptOn(result.BlockId).Any(entry => entry.Node == node
+        && entry.Notice is Notice.ChunkFault fault && (fault.ResultId, fault.Chunk.Index) == (result.Id, chunk));
 
-    /// <summary>The obstacle if no executor serves the verifiers that need a chunk's data; otherwise null.</summary>
+    /// <summary>The blocker if no executor serves the verifiers that need a chunk's data; otherwise null.</summary>
     private Blocker? Unserved(int chunk, int[] owing)
     {
         NodeId[] clients = [.. owing

@@ -35,7 +35,10 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     private const double NearPeak = 0.95;
 
     private readonly List<BacklogGrowth> found = [];
+
+    /// <summary>The longest cause is reported; of equally long ones, the first in the order of the enum.</summary>
     private readonly SortedDictionary<StallCause, double> secondsByCause = [];
+
     private Sums now, peak;
     private SimTime from, lastArrival, lastDeparture;
     private SimTime? largeAt;

@@ -7,7 +7,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Knows which consensus nodes have an epoch's random beacon key, and notes those that lack it.</summary>
-internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder course)
+internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
 {
     private readonly NodeFault[] losses =
         [.. spec.NodeFaults.Where(fault => fault.Effect.Loses is not DiskLoss.Nothing)];
@@ -109,7 +109,7 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder course)
         {
             if (FindLack(node, epoch, at) is not { } why) continue;
             lacking.Add((spec.Nodes[node].Name, why));
-            if (noted.Add((node, epoch.Counter))) course.LacksKey(node, epoch.Counter, why, at);
+            if (noted.Add((node, epoch.Counter))) recorder.LacksKey(node, epoch.Counter, why, at);
         }
 
         KeylessNodes keyless = new(lacking.Count, members.Count) { Each = lacking };

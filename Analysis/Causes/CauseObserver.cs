@@ -43,28 +43,28 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private CauseObserver(RunSpec spec)
     {
         (directory, nodes) = (new NodeDirectory(spec), new NodeConditions(spec));
-        Course = new TimelineRecorder(directory);
+        Recorder = new TimelineRecorder(directory);
         epochs = new EpochBlockers(spec, nodes, found);
-        Keys = new BeaconKeyWatch(spec, Course);
-        finality = new FinalityBlockers(directory, nodes, Keys, Course);
-        nodes.Formats.IsBehind = node => !Course.HasFinalized(node, finality.Final.Height);
+        Keys = new BeaconKeyWatch(spec, Recorder);
+        finality = new FinalityBlockers(directory, nodes, Keys, Recorder);
+        nodes.Formats.IsBehind = node => !Recorder.HasFinalized(node, finality.Final.Height);
         work = new UnsealedWork(nodes);
-        workers = new WorkerConditions(spec, nodes, work, Course);
+        workers = new WorkerConditions(spec, nodes, work, Recorder);
         seals = new SealingBlockers(spec, nodes, work, workers, finality);
         collections = new CollectionBlockers(spec, nodes, finality, found);
         forwarding = new ForwardingStalls(spec, nodes, finality, found, () => found.Concat(clusters?.Found ?? []));
         throttle = new ThrottleStalls(finality, found);
-        finalization = new StallTracker(StalledStage.Finalization, FinalityObstacle, found);
+        finalization = new StallTracker(StalledStage.Finalization, FinalityBlocker, found);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         Quorums = new ClusterQuorums(nodes, finality, collections.Plan, spec.Pipeline.Clusters.TransactionExpiry);
         backlog = new ExecutionBacklog(finality, found);
-        sealing = new StallTracker(StalledStage.Sealing, SealingObstacle, found) { IsPlanned = seals.IsPlanned };
-        execution = new StallTracker(StalledStage.Execution, ExecutionObstacle, unexecuted)
+        sealing = new StallTracker(StalledStage.Sealing, SealingBlocker, found) { IsPlanned = seals.IsPlanned };
+        execution = new StallTracker(StalledStage.Execution, ExecutionBlocker, unexecuted)
         { IsPlanned = seals.IsPlanned };
     }
 
-    public TimelineRecorder Course { get; }
+    public TimelineRecorder Recorder { get; }
 
     public BeaconKeyWatch Keys { get; }
 
@@ -74,9 +74,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     public void On(in TraceEvent entry)
     {
         if (entry.At > due) SampleUntil(entry.At);
-        if (entry.Notice is Notice.OfCluster said)
+        if (entry.Notice is Notice.OfCluster ofCluster)
         {
-            if (clusters?.Advances(entry.Node.Index, said, entry.At) is true) Schedule();
+            if (clusters?.Advances(entry.Node.Index, ofCluster, entry.At) is true) Schedule();
             return;
         }
 
@@ -84,23 +84,23 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                Course.Reached(entry.Node.Index, block.Height, entry.At);
+                Recorder.Reached(entry.Node.Index, block.Height, entry.At);
                 if (block.Height > finality.Final.Height) Finalized(block, entry.At);
                 break;
             case Notice.EnteredView entered:
-                if (entered.View > finality.View) Course.Entered(entered.View, entry.At);
+                if (entered.View > finality.View) Recorder.Entered(entered.View, entry.At);
                 finality.Enter(entered, entry.At);
                 break;
             case Notice.Approved approved:
                 seals.Worked(entry.Node.Index, approved.Approval.BlockId, approved, entry.At);
                 break;
             case Notice.Executed executed:
-                Course.Executed(entry.Node.Index, executed.Result.Height, entry.At);
+                Recorder.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 seals.Worked(entry.Node.Index, executed.Result.BlockId, executed, entry.At);
                 if (executed.Result.Height > executedHeight) Executed(executed.Result.Height, entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
-                Course.On(entry.Node.Index, entry.Notice, entry.At);
+                Recorder.On(entry.Node.Index, entry.Notice, entry.At);
                 finalization.WasDiagnosed = true;
                 sealing?.WasDiagnosed = true;
                 break;
@@ -168,15 +168,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
     }
 
-    private Blocker FinalityObstacle(SimTime at) =>
+    private Blocker FinalityBlocker(SimTime at) =>
         repairs.Attributed(finality.At(at, seals.Fork), finalization.Since);
 
     /// <summary>Null while finalization stalls, which accounts for the missing seals.</summary>
-    private Blocker? SealingObstacle(SimTime at) => at - finalization.Since < StallTracker.Onset
-        ? repairs.Attributed(seals.At(at, backlog!.Obstacle), sealing!.Since)
+    private Blocker? SealingBlocker(SimTime at) => at - finalization.Since < StallTracker.Onset
+        ? repairs.Attributed(seals.At(at, backlog!.Blocker), sealing!.Since)
         : null;
 
-    private Blocker? ExecutionObstacle(SimTime at) => seals.OfExecution(at, executedHeight) is { } blocker
+    private Blocker? ExecutionBlocker(SimTime at) => seals.OfExecution(at, executedHeight) is { } blocker
         ? repairs.Attributed(blocker, execution!.Since)
         : finalization.Latest;
 
@@ -201,7 +201,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         }
 
         directory.On(notice);
-        Course.On(node, notice, at);
+        Recorder.On(node, notice, at);
         nodes.On(node, notice, at);
         epochs.On(node, notice);
         Keys.On(node, notice, at);
@@ -215,14 +215,14 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private void Finalized(Block block, SimTime at)
     {
         Height before = work.Sealed;
-        Course.Finalized(block, at);
+        Recorder.Finalized(block, at);
         finality.Finalized(block);
         seals.Finalized(block, at);
         epochs.Finalized(block, at);
         if (block.State is KeyValueSnapshot state) Keys.Follow(state.Epochs, at);
         collections.Finalized(block, at);
         clusters?.FollowEpoch(at);
-        backlog?.Finalized(Course.ExecutedHeight, at);
+        backlog?.Finalized(Recorder.ExecutedHeight, at);
         finalization.Advance(at, finality.View);
         if (block.Payload is Payload.Main { Guarantees.Count: > 0 }) forwarding.Included(at, at);
         if (work.Sealed > before) sealing?.Advance(at, finality.View);

@@ -103,7 +103,7 @@ internal sealed class ClusterBlockers : ConsensusBlockers
         bool hasLostBlocks = height < heights[node];
         heights[node] = height;
         // Once no member has the old blocks, the cluster begins a second chain.
-        if (hasLostBlocks) finalized = heights.MaxBy(candidate => candidate.Value);
+        if (hasLostBlocks) finalized = heights.MaxBy(last => last.Value);
         if (height <= finalized) return false;
         finalized = height;
         Advance();

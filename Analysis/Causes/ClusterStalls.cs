@@ -11,7 +11,7 @@ internal sealed class ClusterStalls
     private readonly NodeConditions nodes;
     private readonly FinalityBlockers main;
     private readonly CollectionBlockers absences;
-    private (ClusterId Id, ClusterBlockers Obstacles, StallTracker Stalls)[] clusters = [];
+    private (ClusterId Id, ClusterBlockers Blockers, StallTracker Stalls)[] clusters = [];
 
     /// <summary>The epoch of the clusters; null during a spork.</summary>
     private int? epoch;
@@ -28,11 +28,11 @@ internal sealed class ClusterStalls
     public SimTime Due { get; private set; } = SimTime.Never;
 
     /// <summary>Handles a notice of a member's replica, and says whether its cluster finalized a new block.</summary>
-    public bool Advances(int node, Notice.OfCluster said, SimTime at)
+    public bool Advances(int node, Notice.OfCluster ofCluster, SimTime at)
     {
         foreach ((ClusterId id, ClusterBlockers blockers, StallTracker stalls) in clusters)
         {
-            if (id != said.Cluster || !blockers.Advances(node, said.Inner, at)) continue;
+            if (id != ofCluster.Cluster || !blockers.Advances(node, ofCluster.Inner, at)) continue;
             stalls.Advance(at, main.View);
             Schedule();
             return true;

@@ -74,9 +74,9 @@ internal sealed class CollectionBlockers(
         foreach ((int index, IReadOnlyList<NodeId> members) in
             (chain.Final.State?.Clusters ?? Plan.Table[Plan.EpochOf(chain.Final)].Clusters).Index())
         {
-            Blocker? obstacle = OfCluster(members, at);
-            if (obstacle is null) reachable.AddRange(members);
-            Set(index, StalledStage.Collection, at, obstacle is null ? null : obstacle with { Index = index });
+            Blocker? blocker = OfCluster(members, at);
+            if (blocker is null) reachable.AddRange(members);
+            Set(index, StalledStage.Collection, at, blocker is null ? null : blocker with { Index = index });
         }
 
         var absent = Absent(Calling.Any(during => during.Contains(at)) ? CalledNodes : [], reachable, at);
@@ -141,20 +141,20 @@ internal sealed class CollectionBlockers(
     private Blocker CreateBlocker(StallCause cause, SortedDictionary<int, NodeStallState> involved) =>
         new(cause, chain.Final.Height.Next.Value, nodes.Named(involved));
 
-    private Disruption Begun(StalledStage stage, SimTime at, Blocker obstacle) =>
-        new(stage, new Outage(at, null), chain.View.Value, obstacle, default);
+    private Disruption Begun(StalledStage stage, SimTime at, Blocker blocker) =>
+        new(stage, new Outage(at, null), chain.View.Value, blocker, default);
 
     /// <summary>Continues a disruption while its cause stays, and one of the nodes that it names.</summary>
-    private void Set(int key, StalledStage stage, SimTime at, Blocker? obstacle)
+    private void Set(int key, StalledStage stage, SimTime at, Blocker? blocker)
     {
-        if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != obstacle?.Cause
-            || (key is SomeClients && !obstacle.Nodes.Intersect(before.Obstacle.Nodes).Any())))
+        if (open.TryGetValue(key, out Disruption? before) && (before.Obstacle.Cause != blocker?.Cause
+            || (key is SomeClients && !blocker.Nodes.Intersect(before.Obstacle.Nodes).Any())))
         {
             open.Remove(key);
             Add(before, at, at);
         }
 
-        if (obstacle is not null) open.TryAdd(key, Begun(stage, at, obstacle));
+        if (blocker is not null) open.TryAdd(key, Begun(stage, at, blocker));
     }
 
     /// <summary>One refusal before a long gap in the load shows no period of refusals.</summary>

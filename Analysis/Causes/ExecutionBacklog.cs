@@ -14,8 +14,8 @@ internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> 
     private Disruption? growing;
     private int checks;
 
-    /// <summary>The obstacle while the backlog grows; otherwise null.</summary>
-    public Blocker? Obstacle => checks >= Checks ? growing!.Obstacle : null;
+    /// <summary>The blocker while the backlog grows; otherwise null.</summary>
+    public Blocker? Blocker => checks >= Checks ? growing!.Obstacle : null;
 
     /// <summary>Handles the first finalization of a height.</summary>
     /// <param name="executed">The greatest height that enough nodes for a seal have executed.</param>

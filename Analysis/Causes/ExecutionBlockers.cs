@@ -8,6 +8,8 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class ExecutionBlockers(
     RunSpec spec, NodeConditions nodes, UnsealedWork work, WorkerConditions workers, FinalityBlockers chain)
 {
+    /// <summary>A cause counts if it keeps more nodes from the result than a seal can spare. Causes that waiting does
+    /// not end come first, as a node that is only slow would meet them too.</summary>
     /// <param name="agreeing">The executors of the result that has the most.</param>
     public Blocker At(SimTime at, Block block, int[] agreeing)
     {
@@ -50,7 +52,7 @@ internal sealed class ExecutionBlockers(
         return Unfetched(node).Any() ? NodeStallState.AwaitsCollection : null;
     }
 
-    /// <summary>The obstacle if every result has one executor; null if only two differ and others are missing, as one
+    /// <summary>The blocker if every result has one executor; null if only two differ and others are missing, as one
     /// of those may match.</summary>
     private Blocker? Unmatched(Block block, int[] all, Blocker tooFew)
     {
@@ -64,7 +66,7 @@ internal sealed class ExecutionBlockers(
             : null;
     }
 
-    /// <summary>The obstacle if a node's next block needs a collection of absent guarantors. That block may long be
+    /// <summary>The blocker if a node's next block needs a collection of absent guarantors. That block may long be
     /// sealed.</summary>
     /// <param name="isOfAll">Whether all must be absent. Otherwise the node's requests only go unanswered for a while.
     /// </param>

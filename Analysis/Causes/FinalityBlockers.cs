@@ -43,7 +43,7 @@ internal sealed class FinalityBlockers(
         }
     }
 
-    /// <summary>The obstacle at a time.</summary>
+    /// <summary>The blocker at a time.</summary>
     /// <param name="fork">The unresolved execution fork; null for none.</param>
     public Blocker At(SimTime at, Blocker? fork)
     {

@@ -60,8 +60,8 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
         (excludedSince, format) = (null, null);
     }
 
-    private void Add(Blocker obstacle, SimTime since, SimTime at, SimTime? until) =>
-        found.Add(new(StalledStage.Collection, new Outage(since, until), chain.View.Value, obstacle, at - since));
+    private void Add(Blocker blocker, SimTime since, SimTime at, SimTime? until) =>
+        found.Add(new(StalledStage.Collection, new Outage(since, until), chain.View.Value, blocker, at - since));
 
     private int[] NodesOf(Role role) =>
         [.. spec.Nodes.Index().Where(node => node.Item.Role == role).Select(node => node.Index)];

@@ -77,13 +77,13 @@ internal sealed class NodeConditions(RunSpec spec)
         }
 
         if (present.Count == 0 || CutsAt(at) is not [_, ..] cuts) return missing;
-        int centre = present.MinBy(number => WeightOf(committee, present.Where(other => AreCut(cuts, number, other))));
+        int centre = present.MinBy(node => WeightOf(committee, present.Where(other => AreCut(cuts, node, other))));
         foreach (int node in present.Where(other => AreCut(cuts, centre, other)))
             missing.Add(node, NodeStallState.CutOff);
         return missing;
     }
 
-    /// <summary>Those of some nodes that have a part in an obstacle.</summary>
+    /// <summary>Those of some nodes that have a part in a blocker.</summary>
     public static SortedDictionary<int, NodeStallState> Involved(
         IEnumerable<int> some, Func<int, NodeStallState?> partOf)
     {
@@ -99,9 +99,9 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>When a node's latest process started.</summary>
     public SimTime StartOf(int node) => starts[node];
 
-    public bool AreCut(int number, int other, SimTime at) => AreCut(CutsAt(at), number, other);
+    public bool AreCut(int node, int other, SimTime at) => AreCut(CutsAt(at), node, other);
 
-    /// <summary>Whether a node that an earlier obstacle named as absent has returned.</summary>
+    /// <summary>Whether a node that an earlier blocker named as absent has returned.</summary>
     public bool IsBack(InvolvedNode named, SimTime at)
     {
         int node = spec.Nodes.Index().First(entry => entry.Item.Name == named.Name).Index;
@@ -125,8 +125,8 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>The pipeline settings of a node's latest process.</summary>
     public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, images[node]);
 
-    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> lookup) =>
-        [.. lookup.Select(pair => Named(pair.Key, pair.Value))];
+    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> involved) =>
+        [.. involved.Select(pair => Named(pair.Key, pair.Value))];
 
     private static NodeStallState? ReasonIn(Notice notice) => notice switch
     {
@@ -147,12 +147,12 @@ internal sealed class NodeConditions(RunSpec spec)
     private static ulong WeightOf(Committee committee, IEnumerable<int> members) =>
         members.Aggregate(0UL, (sum, node) => sum + committee.WeightOf(committee.IndexOf(new NodeId(node))));
 
-    private static bool AreCut(LinkFault[] cuts, int number, int other)
+    private static bool AreCut(LinkFault[] cuts, int node, int other)
     {
         foreach (LinkFault cut in cuts)
         {
-            if ((cut.Senders.Contains(number) && cut.Receivers.Contains(other))
-                || (cut.Senders.Contains(other) && cut.Receivers.Contains(number))) return number != other;
+            if ((cut.Senders.Contains(node) && cut.Receivers.Contains(other))
+                || (cut.Senders.Contains(other) && cut.Receivers.Contains(node))) return node != other;
         }
 
         return false;

@@ -14,14 +14,14 @@ internal sealed class RepairStops
     /// <summary>Records that a step of the runbook stops a working node.</summary>
     public void Add(string node, SimTime at) => stops.Add((node, at));
 
-    /// <summary>The obstacle, with the repair as its cause if that brought it about.</summary>
+    /// <summary>The blocker, with the repair as its cause if that brought it about.</summary>
     /// <param name="since">When the stage last advanced.</param>
-    public Blocker Attributed(Blocker obstacle, SimTime since)
+    public Blocker Attributed(Blocker blocker, SimTime since)
     {
-        bool lacksNodes = obstacle.Cause is StallCause.TooFewExecutionNodes or StallCause.UnavailableVerifiers
+        bool lacksNodes = blocker.Cause is StallCause.TooFewExecutionNodes or StallCause.UnavailableVerifiers
             or StallCause.MissingChunkData or StallCause.LostQuorum or StallCause.MissingBeaconKeys;
-        bool lacksStoppedNode = obstacle.Nodes.Any(node => node.IsRestarting && WasStopped(node.Name, since));
-        return lacksNodes && lacksStoppedNode ? obstacle with { Cause = StallCause.Repair } : obstacle;
+        bool lacksStoppedNode = blocker.Nodes.Any(node => node.IsRestarting && WasStopped(node.Name, since));
+        return lacksNodes && lacksStoppedNode ? blocker with { Cause = StallCause.Repair } : blocker;
     }
 
     private bool WasStopped(string node, SimTime since) => stops.Exists(stop =>

@@ -72,7 +72,7 @@ internal sealed class SealingBlockers(
         }
     }
 
-    /// <param name="backlog">The obstacle of execution, if it is too slow.</param>
+    /// <param name="backlog">The blocker of execution, if it is too slow.</param>
     public Blocker At(SimTime at, Blocker? backlog)
     {
         if (Fork is { } known) return known;
@@ -87,7 +87,7 @@ internal sealed class SealingBlockers(
     public Blocker? OfExecution(SimTime at, Height executed) =>
         work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.At(at, block, []) : null;
 
-    /// <summary>Whether an obstacle is a drain's stop of execution, within its planned window.</summary>
+    /// <summary>Whether a blocker is a drain's stop of execution, within its planned window.</summary>
     public bool IsPlanned(Blocker found, SimTime at) =>
         found.Cause is StallCause.TooFewExecutionNodes && awaited.Count > 0 && at <= windowEnd;
 
@@ -129,6 +129,8 @@ internal sealed class SealingBlockers(
         int[] idle = work.IdleLeaders(), leaders = idle is [] ? [chain.Final.Proposer.Index] : idle;
         ApprovalBlockers approvals =
             new(spec, nodes, work, workers, result, executors, leaders, needs.Min(idle, including), at);
+        // If chunks have different causes, the first in the order of StallCause is reported: a refusal before an
+        // absence, and any known reason before "not verified".
         Blocker? unverified = Assignments.Verifiers(including.Id, result)
             .Select((verifiers, chunk) => approvals.Unverified(chunk, verifiers, including.Height))
             .OfType<Blocker>().MinBy(found => found.Cause);

@@ -2,22 +2,22 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>The obstacle of a stall at one time.</summary>
+/// <summary>The blocker of a stall at one time.</summary>
 /// <param name="For">The time since the sample before.</param>
 /// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
 /// <param name="IsPlanned">Whether it is a drain's stop, within the planned window.</param>
 internal readonly record struct StallSample(
-    Blocker Obstacle, SimTime At, SimDuration For, int Repairs, bool IsPlanned = false)
+    Blocker Blocker, SimTime At, SimDuration For, int Repairs, bool IsPlanned = false)
 {
-    public StallCause Cause => Obstacle.Cause;
+    public StallCause Cause => Blocker.Cause;
 }
 
 /// <summary>Selects the samples of the one cause to which a stall is attributed.</summary>
-/// <remarks>A stall can meet several obstacles in turn: a planned stop, a refused chunk, and the restarts of its
+/// <remarks>A stall can meet several blockers in turn: a planned stop, a refused chunk, and the restarts of its
 /// repair.</remarks>
 internal static class StallSamples
 {
-    /// <summary>How long the network may take to resume after an obstacle is gone.</summary>
+    /// <summary>How long the network may take to resume after a blocker is gone.</summary>
     public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
     public static SimDuration Total(this IEnumerable<StallSample> samples) =>
@@ -39,6 +39,7 @@ internal static class StallSamples
             StallSample[] lasting = Longest(sinceRepair.GroupBy(sample => sample.Cause)
                 .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
             StallCause cause = lasting[0].Cause;
+            // The network needs time to resume after a repair, so a brief, vague cause replaces no earlier one.
             if (cause.Has(CauseTrait.Vague) && lasting.Total() <= Aftermath) continue;
             // A cause that a repair did not remove dates from before it.
             return [.. all.Where(sample => sample.Cause == cause)];
@@ -47,7 +48,7 @@ internal static class StallSamples
         return Longest(all);
 
         IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
-            IsOver(earlier.Last().Obstacle)
+            IsOver(earlier.Last().Blocker)
                 ? [] : earlier.Where(sample => !ActiveFaults.HaveEnded(nodes.Spec, sample, end));
 
         bool IsOver(Blocker earlier) =>
@@ -56,9 +57,9 @@ internal static class StallSamples
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
     public static bool IsCausedByRepair(StallSample sample) => sample.Repairs > 0
-        && sample.Cause is not StallCause.Repair && sample.Obstacle.Nodes.Any(node => node.IsRestarting);
+        && sample.Cause is not StallCause.Repair && sample.Blocker.Nodes.Any(node => node.IsRestarting);
 
-    /// <summary>The aftermath of an obstacle does not count against it, and a drain's planned window does not count at
+    /// <summary>The aftermath of a blocker does not count against it, and a drain's planned window does not count at
     /// all.</summary>
     private static StallSample[] Longest(IEnumerable<StallSample> samples) => samples.GroupBy(sample => sample.Cause)
         .OrderBy(IsShortResidual).ThenByDescending(UnplannedDuration).FirstOrDefault()?.ToArray() ?? [];

@@ -3,8 +3,8 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Causes;
 
-/// <summary>Samples the obstacle while a stage stalls, and attributes each stall to one.</summary>
-/// <param name="examine">Finds the obstacle at a time; null while another stall accounts for this one.</param>
+/// <summary>Samples the blocker while a stage stalls, and attributes each stall to one.</summary>
+/// <param name="examine">Finds the blocker at a time; null while another stall accounts for this one.</param>
 internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> examine, List<Disruption> found)
 {
     /// <summary>The interval between samples is the stall's age divided by this, and at least a second.</summary>
@@ -24,8 +24,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
     /// <summary>The time of the next sample.</summary>
     public SimTime Due { get; private set; } = SimTime.Zero + Onset;
 
-    /// <summary>The obstacle at the last sample; null unless the stage stalls.</summary>
-    public Blocker? Latest => samples is [.., var last] ? last.Obstacle : null;
+    /// <summary>The blocker at the last sample; null unless the stage stalls.</summary>
+    public Blocker? Latest => samples is [.., var last] ? last.Blocker : null;
 
     /// <inheritdoc cref="Disruption.WasDiagnosed"/>
     public bool WasDiagnosed { get; set; }
@@ -46,8 +46,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
 
     public void Sample(SimTime at)
     {
-        if (examine(at) is { } obstacle)
-            samples.Add(new StallSample(obstacle, at, at - sampledAt, repairs, IsPlanned(obstacle, at)));
+        if (examine(at) is { } blocker)
+            samples.Add(new StallSample(blocker, at, at - sampledAt, repairs, IsPlanned(blocker, at)));
         (sampledAt, Due) = (at, at + SimDuration.Max(SimDuration.FromSeconds(1), (at - Since).Times(1, Resolution)));
     }
 
@@ -61,9 +61,9 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         Add(null, StallSamples.BehindOpenStall(samples, nodes, at));
     }
 
-    private static IEnumerable<string> NamesIn(Blocker obstacle) => obstacle.Nodes.Select(node => node.Name);
+    private static IEnumerable<string> NamesIn(Blocker blocker) => blocker.Nodes.Select(node => node.Name);
 
-    /// <summary>Whether sealing waited longer for one stall of finalization than for all obstacles of its own.
+    /// <summary>Whether sealing waited longer for one stall of finalization than for all blockers of its own.
     /// </summary>
     private bool FollowsFinalization() => stage is StalledStage.Sealing && found.Exists(disruption =>
         disruption.Stage is StalledStage.Finalization && disruption.During.From >= Since
@@ -81,21 +81,21 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> e
         if (isAftermath && FollowsFinalization()) return;
         SimDuration held = samples.Total();
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
-        var usual = samples.GroupBy(sample => string.Join(' ', NamesIn(sample.Obstacle))).MaxBy(StallSamples.Total)!;
+        var usual = samples.GroupBy(sample => string.Join(' ', NamesIn(sample.Blocker))).MaxBy(StallSamples.Total)!;
         if (!cause.Has(CauseTrait.Accumulates)
-            && NamesIn(samples[0].Obstacle).Except(NamesIn(usual.First().Obstacle)).Any())
+            && NamesIn(samples[0].Blocker).Except(NamesIn(usual.First().Blocker)).Any())
             samples = [.. usual];
-        // Failed leaders and refusals accumulate. Other obstacles are described as they began, before any repair.
-        Blocker obstacle = cause is StallCause.UnavailableLeaders ? samples[^1].Obstacle
+        // Failed leaders and refusals accumulate. Other blockers are described as they began, before any repair.
+        Blocker blocker = cause is StallCause.UnavailableLeaders ? samples[^1].Blocker
             : samples.MaxBy(
-                sample => sample.Obstacle.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Obstacle;
+                sample => sample.Blocker.Nodes.Count(node => node.How is NodeStallState.RefusedChunk)).Blocker;
         // A fault may have begun the stall, or have come later and sustained it.
-        FaultKinds faults = obstacle.Faults | samples.GroupBy(sample => sample.Obstacle.Faults)
+        FaultKinds faults = blocker.Faults | samples.GroupBy(sample => sample.Blocker.Faults)
             .MaxBy(StallSamples.Total)!.Key;
-        if (obstacle.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;
-        // Each disruption gets its own obstacle, by which a symptom's cause leads back to it.
-        obstacle = obstacle with { Cause = cause, Faults = faults };
-        found.Add(new Disruption(stage, new Outage(Since, until), view.Value, obstacle, held)
+        if (blocker.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;
+        // Each disruption gets its own blocker, by which a symptom's cause leads back to it.
+        blocker = blocker with { Cause = cause, Faults = faults };
+        found.Add(new Disruption(stage, new Outage(Since, until), view.Value, blocker, held)
         {
             SeenAt = samples[0].At,
             WasDiagnosed = WasDiagnosed,

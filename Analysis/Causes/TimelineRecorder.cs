@@ -156,10 +156,10 @@ internal sealed class TimelineRecorder
                 break;
         }
 
-        if (LandmarkOf(notice) is var (kind, value, block)) Add(at, kind, node, value, block);
+        if (EventOf(notice) is var (kind, value, block)) Add(at, kind, node, value, block);
     }
 
-    private static (Kind Kind, long Value, Height Block)? LandmarkOf(Notice notice) => notice switch
+    private static (Kind Kind, long Value, Height Block)? EventOf(Notice notice) => notice switch
     {
         Notice.Started => (Kind.Started, 0, default),
         Notice.Stopped => (Kind.Stopped, 0, default),

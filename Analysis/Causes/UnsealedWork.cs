@@ -66,14 +66,14 @@ internal sealed class UnsealedWork(NodeConditions nodes)
 
     /// <summary>Whether an execution node had computed the last sealed result by the time of its seal.</summary>
     public bool HasSealedResult(int node) =>
-        sealedWork?.Exists(candidate => candidate.Node == node && candidate.Result?.Id == lastSeal!.Result.Id) is true;
+        sealedWork?.Exists(entry => entry.Node == node && entry.Result?.Id == lastSeal!.Result.Id) is true;
 
     /// <summary>All work on a block. Deleted work is included, as its messages may still count elsewhere.</summary>
     public List<Work> DoneOn(BlockId block) => work.GetValueOrDefault(block) ?? [];
 
     /// <summary>The work on a block that no repair has deleted.</summary>
     public IEnumerable<Work> KeptOn(BlockId block) =>
-        DoneOn(block).Where(candidate => candidate.At > deletions.GetValueOrDefault(candidate.Node));
+        DoneOn(block).Where(entry => entry.At > deletions.GetValueOrDefault(entry.Node));
 
     public bool ExtendsSealed(ExecutionResult result) => result.PreviousId == lastSeal!.Result.Id;
 
@@ -84,8 +84,8 @@ internal sealed class UnsealedWork(NodeConditions nodes)
 
     /// <summary>The nodes that have ever computed a result.</summary>
     public IEnumerable<int> Executors(ExecutionResult result) =>
-        DoneOn(result.BlockId).Where(candidate => candidate.Result?.Id == result.Id)
-            .Select(candidate => candidate.Node).Distinct();
+        DoneOn(result.BlockId).Where(entry => entry.Result?.Id == result.Id)
+            .Select(entry => entry.Node).Distinct();
 
     /// <summary>Names nodes with the image that each ran when it last worked on a block.</summary>
     /// <param name="result">If given, only the work that had this result counts.</param>
@@ -93,6 +93,6 @@ internal sealed class UnsealedWork(NodeConditions nodes)
         IEnumerable<int> some, BlockId block, NodeStallState how, ExecutionResult? result = null) =>
         from node in some.Order()
         let last = DoneOn(block)
-            .FindLast(candidate => candidate.Node == node && (result is null || candidate.Result?.Id == result.Id))
+            .FindLast(entry => entry.Node == node && (result is null || entry.Result?.Id == result.Id))
         select nodes.Named(node, how) with { Image = last.Image ?? nodes.ImageOf(node) };
 }

@@ -27,7 +27,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>The risk per exposed start; null without any.</summary>
     public KindRate? Risk { get; private init; }
 
-    /// <summary>The kinds of start that were exposed.</summary>
+    /// <summary>The kinds of start that were exposed, in the order of <see cref="CaseKind"/>.</summary>
     public IReadOnlyList<KindExposure> Kinds { get; private init; } = [];
 
     /// <summary>Whether the plan rules out that an execution node diverges.</summary>

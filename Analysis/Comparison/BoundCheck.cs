@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Comparison;
 
-/// <summary>The verdict on an expectation or a limit, in order of gravity. Only <see cref="Met"/> passes.</summary>
+/// <summary>The verdict on an expectation or a limit, in order of severity. Only <see cref="Met"/> passes.</summary>
 internal enum BoundVerdict : byte
 {
     Met,

@@ -78,6 +78,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
 
         check = With(check, OfStatistic(check, statistic));
+        // If no censored value can move the estimate across the limit, only its interval leaves the verdict open.
         if (check.Cause is UnknownCause.Censored && !IsExpectation && statistic.PointRange is var (low, high)
             && bound.Limit.VerdictOn(low, high) is not BoundVerdict.Unknown)
             check = check with { Cause = OfInterval(check) };
@@ -133,6 +134,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private static BoundVerdict OfEveryRun(IReadOnlyList<RunCheck> runs)
     {
+        // BoundVerdict lists the worst last, so one miss outweighs any unknown runs.
         if (runs.Any(run => run.Fails)) return runs.Max(run => run.Verdict);
         return runs.Any(run => run.Verdict is BoundVerdict.Met) ? BoundVerdict.Met : BoundVerdict.Unknown;
     }
@@ -156,6 +158,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private UnknownCause CauseOf(SetCheck check)
     {
+        // UnknownCause lists the causes by precedence. A run without a case leaves a rate to those that have one.
         UnknownCause? cause = check.Failing.Where(run => run.Verdict is BoundVerdict.Unknown)
             .Min(run => run.Found.Cause);
         bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);

@@ -45,7 +45,8 @@ internal static class BoundPeriods
         return run with { Periods = periods with { Values = [.. standIns, .. periods.Values] } };
     }
 
-    /// <summary>A sort key, greatest for the period that decides: the graver verdict, then the larger excess.</summary>
+    /// <summary>A sort key, greatest for the period that decides: the later <see cref="BoundVerdict"/>, which is the
+    /// more severe, and then the larger excess. An unmeasured value could be anything.</summary>
     public static (BoundVerdict, double) Severity(this Limit limit, BoundVerdict verdict, double? value) =>
         (verdict, value is { } known ? limit.Excess(known) : double.PositiveInfinity);
 }

@@ -103,6 +103,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     private static BoundValue ObservedChange(SetLimit bound, BoundValue ownValue, BoundValue reference, bool isSameRun)
     {
+        // UnknownCause lists the causes by precedence.
         UnknownCause? cause = ((UnknownCause?[])[ownValue.Cause, reference.Cause]).Min();
         if (ownValue.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);
         if (ownValue.IsPartial || reference.IsPartial) return new BoundValue(null, cause);

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>The one rule for what a compressed run does not measure.</summary>
 /// <remarks>Compression shortens the operators' schedule, but not the times of the protocol and its clients. So a short
-/// restart takes too large a share of the run, and a long one no longer outlasts the clients' patience.</remarks>
+/// restart takes too large a share of the run, and a long one no longer outlasts the clients' timeouts.</remarks>
 internal static class CompressionBias
 {
     /// <summary>The latencies and losses, which may be too high or too low.</summary>

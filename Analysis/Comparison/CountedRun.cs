@@ -86,7 +86,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
         rate.CountsOnlyExposed ? Exposed : Cases.Where(windowed => rate.Counts(windowed.Case));
 
-    /// <summary>How many of a role's nodes have a property, and how many more might if the run had gone on.</summary>
+    /// <summary>How many of a role's nodes have a property, and how many more might if the run had lasted.</summary>
     public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
     {
         int events = Cases.Where(windowed => windowed.Case.Role == role && isSo(windowed))

@@ -26,7 +26,7 @@ internal static class CrashLoops
             FollowsDivergence = crashes.All(nodeCrashes => nodeCrashes.Cause is CrashCause.DivergedState),
         };
 
-        // In fallback mode, the epoch that a new node joins never begins.
+        // In epoch fallback mode, the epoch that a new node joins never begins.
         bool IsExplained(CrashCause cause) => cause is CrashCause.DivergedState
             || (cause is CrashCause.NotInSnapshot && run.Health?.Fallback is not null);
     }

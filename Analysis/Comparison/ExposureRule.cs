@@ -101,8 +101,8 @@ internal sealed class ExposureRule
     /// <summary>Whether a node began the run on a version below the network's. A downgrade installs one later.
     /// </summary>
     private bool MissedARelease(DivergenceCase nodeCase) =>
-        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } usual)
-        && version.CompareTo(usual) < 0 && nodeCase.Kind is CaseKind.FirstStart;
+        (ImageOf(nodeCase).Version, plan!.Upgrade!.Images[0].Version) is ({ } version, { } network)
+        && version.CompareTo(network) < 0 && nodeCase.Kind is CaseKind.FirstStart;
 
     private Image ImageOf(DivergenceCase nodeCase) =>
         plan!.Upgrade!.Images.First(image => image.Name == nodeCase.Image);

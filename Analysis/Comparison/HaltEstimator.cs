@@ -13,8 +13,8 @@ internal static class HaltEstimator
     public static RiskBasis? BasisOf(Measurement run, RunSpec plan, TimeCompression? compression)
     {
         if (plan.Upgrade is not { CountsCriticalChunks: true } upgrade) return null;
-        if ((CriticalChunks.Obstacle(plan) ?? (compression is null ? null : "time compression")) is { } obstacle)
-            return new RiskBasis.Direct(obstacle);
+        if ((CriticalChunks.Obstacle(plan) ?? (compression is null ? null : "time compression")) is { } reason)
+            return new RiskBasis.Direct(reason);
         return run[CriticalChunks.Count.Name] is not { } critical
             ? new RiskBasis.Direct("runs that stall or diverge for another reason")
             : new RiskBasis.Counted(

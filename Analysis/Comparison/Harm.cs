@@ -25,12 +25,12 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
     public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule,
         [ScheduleDrift.OffSchedule], run => HealthIndicators.Compute(run).Drift is not null);
 
-    /// <summary>Every harm, the gravest first.</summary>
+    /// <summary>Every harm, most severe first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
 
     public string Code => Kind.Row().Code;
 
-    /// <summary>The harms that some runs have, the gravest first.</summary>
+    /// <summary>The harms that some runs have, most severe first.</summary>
     public static IEnumerable<Harm> FindAll(params IEnumerable<Measurement> runs) =>
         All.Where(harm => harm.In(runs).Any());
 

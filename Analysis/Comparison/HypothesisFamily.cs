@@ -13,9 +13,9 @@ internal sealed class HypothesisFamily
 {
     private const double ShareOfDecisive = 0.8;
 
-    private readonly Dictionary<string, (double Weight, double AdjustedP)> claims = [];
+    private readonly Dictionary<string, (double Weight, double AdjustedP)> hypotheses = [];
 
-    private readonly (Differences Of, double Weight)[] weighted;
+    private readonly (Differences Pairs, double Weight)[] weighted;
 
     /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
     /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
@@ -24,41 +24,42 @@ internal sealed class HypothesisFamily
     {
         Differences[] first = Distinct(differences.Take(decisive));
         Differences[] rest = [.. Distinct(differences.Skip(decisive))
-            .ExceptBy(first.Select(candidate => candidate.Course), candidate => candidate.Course)];
+            .ExceptBy(first.Select(pairs => pairs.Fingerprint), pairs => pairs.Fingerprint)];
         double share = first.Length == 0 ? 0 : rest.Length == 0 ? 1 : ShareOfDecisive;
         int parts = rest.Sum(Parts);
         weighted =
         [
-            .. first.Select(candidate => (candidate, share / first.Length)),
-            .. rest.Select(candidate => (candidate, (1 - share) * Parts(candidate) / parts)),
+            .. first.Select(pairs => (pairs, share / first.Length)),
+            .. rest.Select(pairs => (pairs, (1 - share) * Parts(pairs) / parts)),
         ];
-        double[] adjusted = Holm.Adjusted([.. weighted.Select(entry => (entry.Of.P, entry.Weight))]);
+        double[] adjusted = Holm.Adjusted([.. weighted.Select(entry => (entry.Pairs.P, entry.Weight))]);
         for (int i = 0; i < weighted.Length; i++)
-            claims.Add(weighted[i].Of.Course, (weighted[i].Weight, adjusted[i]));
+            hypotheses.Add(weighted[i].Pairs.Fingerprint, (weighted[i].Weight, adjusted[i]));
     }
 
     /// <summary>The number of distinct hypotheses.</summary>
-    public int Claims => claims.Count;
+    public int Count => hypotheses.Count;
 
     /// <summary>The e-value that the hypothesis with the largest weight needs for significance.</summary>
-    public double MinEvidence => EvidenceFor(claims.Count == 0 ? 1 : claims.Values.Max(claim => claim.Weight));
+    public double MinEvidence =>
+        EvidenceFor(hypotheses.Count == 0 ? 1 : hypotheses.Values.Max(hypothesis => hypothesis.Weight));
 
     /// <summary>The <see cref="MinEvidence"/> of a planned study with this many primary hypotheses.</summary>
     internal static double EvidenceAmong(long primary) => EvidenceFor(ShareOfDecisive / primary);
 
     /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
     public double AdjustedP(Differences differences) =>
-        IsTested(differences) ? claims[differences.Course].AdjustedP : double.NaN;
+        IsTested(differences) ? hypotheses[differences.Fingerprint].AdjustedP : double.NaN;
 
     /// <summary>
     /// The e-value that a difference needs for significance, while no other difference is significant.
     /// </summary>
     public double EvidenceFor(Differences differences) =>
-        IsTested(differences) ? EvidenceFor(claims[differences.Course].Weight) : double.PositiveInfinity;
+        IsTested(differences) ? EvidenceFor(hypotheses[differences.Fingerprint].Weight) : double.PositiveInfinity;
 
     /// <summary>The verdict on paired differences and, if it is undecided, the seeds that would likely decide it.
     /// </summary>
-    public (VerdictKind Claim, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
+    public (VerdictKind Kind, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
     {
         (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
         VerdictKind verdict = pairs.IsWindowMetric
@@ -79,7 +80,8 @@ internal sealed class HypothesisFamily
     {
         if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
         // Differences that count as one hypothesis may still be censored differently near 0.
-        if (!(pairs.DirectionP <= EquivalenceTest.Alpha && AdjustedDirections[pairs.Course] <= EquivalenceTest.Alpha))
+        if (!(pairs.DirectionP <= EquivalenceTest.Alpha
+            && AdjustedDirections[pairs.Fingerprint] <= EquivalenceTest.Alpha))
             return null;
         double mean = pairs.Tested!.Mean;
         // If rare pairs outweigh the typical one, neither set is ahead.
@@ -88,8 +90,8 @@ internal sealed class HypothesisFamily
     }
 
     /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
-    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(entry => entry.Of.Course)
-        .Zip(Holm.Adjusted([.. weighted.Select(entry => (entry.Of.DirectionP, entry.Weight))])).ToDictionary();
+    private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(entry => entry.Pairs.Fingerprint)
+        .Zip(Holm.Adjusted([.. weighted.Select(entry => (entry.Pairs.DirectionP, entry.Weight))])).ToDictionary();
 
     /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
     internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
@@ -115,7 +117,7 @@ internal sealed class HypothesisFamily
         && !(differences.IsWindowMetric && sample.Above + sample.Below < 5);
 
     private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
-        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(candidate => candidate.Course)];
+        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(pairs => pairs.Fingerprint)];
 }
 
 /// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>

@@ -17,7 +17,9 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     {
         get
         {
-            string high = InPeriod(Quantile.Latency.Name), median = InPeriod($"{Quantile.Latency.Name[..^2]}50");
+            PeriodMetric p50 =
+                PeriodMetrics.Quantiles.First(other => other.Kind == Quantile.Kind && other.Level == 0.5);
+            string high = InPeriod(Quantile.Latency.Name), median = InPeriod(p50.Latency.Name);
             return Typical(run => run[high] - run[median]) / (Quantile.Level > 0.9 ? ToP99 : ToP90);
         }
     }

@@ -14,7 +14,7 @@ internal static class LossSymptom
     public static bool IsIn(LossWindow? worst) => worst?.Share > LargestShare;
 
     /// <summary>Full pools are the cause if their drops alone would be a symptom, or are half of the share.</summary>
-    /// <param name="stall">The run's gravest halt or stall; null for none.</param>
+    /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeTransactions(Measurement run, Health health, RunSymptom? stall)
     {
         double share = health.UnsealedShare ?? 0;
@@ -28,7 +28,7 @@ internal static class LossSymptom
         return symptom with { Cause = FindOwnCause(run, health, share), IsConsequence = run.ForkedSince is not null };
     }
 
-    /// <param name="stall">The run's gravest halt or stall; null for none.</param>
+    /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeScripts(Measurement run, Health health, RunSymptom? stall)
     {
         LossWindow worst = health.WorstScripts!.Value;

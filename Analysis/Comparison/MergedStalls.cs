@@ -4,11 +4,12 @@ using FlowSim.Analysis.Metrics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Merges what a run's observers recorded into one entry for each stall.</summary>
-/// <remarks>A run's health has the long stalls and their plans. An upgrade's course has every stall from 10 s, and the
-/// disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
+/// <remarks>A run's health has the long stalls and their plans. An upgrade's timeline has every stall from 10 s, and
+/// the disruptions have the causes of the longest. The first of these that has a stall gives its period.</remarks>
 internal static class MergedStalls
 {
-    /// <summary>A run's stalls with their causes and endings, not yet judged.</summary>
+    /// <summary>A run's stalls with their causes and endings, not yet judged. Those that begin together are in the
+    /// order of <see cref="StalledStage"/>.</summary>
     public static RunStall[] FindAll(Measurement run)
     {
         Health health = HealthIndicators.Compute(run);
@@ -21,7 +22,7 @@ internal static class MergedStalls
     /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
     public static List<Stall> Merge(Measurement run)
     {
-        List<Stall> others = [.. Standstills(run), .. HealthIndicators.Compute(run).ShortStalls];
+        List<Stall> others = [.. OfTimeline(run), .. HealthIndicators.Compute(run).ShortStalls];
         AddNew(others, Disrupted(run));
         AddNew(others, AtEnd(run));
         List<Stall> all = [.. HealthIndicators.Compute(run).Stalls];
@@ -47,7 +48,7 @@ internal static class MergedStalls
     {
         if (stall.From is null) return disruption.Stage == stall.Stage
             && (!disruption.IsStall || disruption.During.Until is null == stall.IsOpen);
-        // An obstacle to execution shows as one to sealing.
+        // A blocker of execution shows as one of sealing.
         return stall.Overlaps(disruption.During)
             && (disruption.Stage == stall.Stage || stall.Stage.Follows(disruption.Stage)
                 || (stall.Stage is StalledStage.Execution && disruption.IsStall));
@@ -60,16 +61,16 @@ internal static class MergedStalls
         if (stall.Stage is StalledStage.Collection) return StallEnding.Resumed;
         bool wasDiagnosed = cause?.Stage == stall.Stage && cause.WasDiagnosed;
         bool wasRepaired =
-            repaired.Any(candidate => wasDiagnosed ? stall.Overlaps(candidate.During) : CoversMostOf(stall, candidate));
+            repaired.Any(repair => wasDiagnosed ? stall.Overlaps(repair.During) : CoversMostOf(stall, repair));
         return wasRepaired ? StallEnding.Repaired : StallEnding.Resumed;
     }
 
-    /// <summary>The course's layer of execution is left out, as it also stalls while a single node executes.</summary>
-    private static IEnumerable<Stall> Standstills(Measurement run) =>
-        from layer in run.Upgrade?.Layers ?? []
-        where layer.Name is "finality" or "sealing"
-        from during in layer.Standstills
-        select Period(run, layer.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
+    /// <summary>The timeline's execution is left out, as it also stalls while a single node executes.</summary>
+    private static IEnumerable<Stall> OfTimeline(Measurement run) =>
+        from timeline in run.Upgrade?.Layers ?? []
+        where timeline.Name is "finality" or "sealing"
+        from during in timeline.Standstills
+        select Period(run, timeline.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
 
     private static IEnumerable<Stall> Disrupted(Measurement run) =>
         (run.Disruptions ?? []).Where(disruption => disruption.HasLength).Select(disruption => Period(run, disruption));

@@ -36,14 +36,14 @@ internal sealed class PeriodChoice(StudyComparison whole)
         return
         [
             .. Divided.Select(latency => PeriodMetrics.In(latency, Period.After))
-                .Concat(
-                    Divided.Where(_ => isShared).Select(text => PeriodMetrics.In(text, Period.During)).Where(Occurs))
+                .Concat(Divided.Where(_ => isShared).Select(latency => PeriodMetrics.In(latency, Period.During))
+                    .Where(Occurs))
                 .Concat(criteria.Decides.Where(RunPeriods.Has).Select(MetricCatalogue.Named))
                 .SelectMany(Undiluted).Distinct(),
         ];
     }
 
-    /// <summary>What the Answer may tell beside the ranking: the cost of a change, and the recovery.</summary>
+    /// <summary>What the Answer may report beside the ranking: the cost of a change, and the recovery.</summary>
     public IEnumerable<MetricDefinition> SelectReported() => Divided is [] ? []
         : Divided.SelectMany(_ => (Period[])[Period.During, Period.Recovery], PeriodMetrics.In)
             .SelectMany(Undiluted).Append(PeriodMetrics.RecoveryLength).Where(Occurs);
@@ -80,9 +80,9 @@ internal sealed class PeriodChoice(StudyComparison whole)
     public static MetricDefinition WithStalls(MetricDefinition metric, SetSample set, SetSample other)
     {
         if (PeriodMetrics.Find(metric.Name) is not { } part) return metric;
-        bool isCalm = part.Period is Period.After
+        bool hasSettled = part.Period is Period.After
             && set.Runs.Concat(other.Runs).All(run => run.Periods?.Settling is Settling.Settled);
-        return isCalm ? metric : part.Latency;
+        return hasSettled ? metric : part.Latency;
     }
 
     private static string? PlanOf(SetSample set) =>

@@ -58,7 +58,7 @@ internal static class RealLengths
     private static (double Seconds, bool IsUnderstated) Stretched(Measurement run, Stall stall, RealClock clock)
     {
         double seconds = stall.Length.TotalSeconds;
-        // Fallback mode ends with a later epoch, and compression shortens epochs.
+        // Epoch fallback mode ends with a later epoch, and compression shortens epochs.
         if (stall.Stage is StalledStage.Epochs) return (seconds, true);
         if (run.Health is not { } health || run.Lacks(NotStored.RealStalls) || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));

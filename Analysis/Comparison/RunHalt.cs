@@ -91,7 +91,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// hides whether nodes would have diverged.
     /// </summary>
     internal static SimTime? CutSince(UpgradeTimeline timeline, SimTime at) =>
-        Standstills(timeline, "finality", at).Concat(Standstills(timeline, "execution", at))
+        OngoingStalls(timeline, "finality", at).Concat(OngoingStalls(timeline, "execution", at))
             .Min(outage => (SimTime?)outage.From);
 
     /// <summary>What a halt stopped, and whether that may resume.</summary>
@@ -140,18 +140,18 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// for that long, which stops sealing a little later.</summary>
     private static RunStall? OngoingAt(Measurement run, SimTime at)
     {
-        // The enum has finalization before sealing, which cannot go on without it.
+        // The enum has finalization before sealing, which cannot advance without it.
         RunStall[] ongoing = [.. RunStalls.FindAll(run)
             .Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, default)).OrderBy(stall => stall.Stage)];
         if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old)
             return old;
-        if (Standstills(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
+        if (OngoingStalls(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
         return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
     }
 
-    private static Outage[] Standstills(UpgradeTimeline timeline, string layer, SimTime at) =>
-        [.. timeline.Layers.Where(candidate => candidate.Name == layer)
-            .SelectMany(candidate => candidate.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
+    private static Outage[] OngoingStalls(UpgradeTimeline timeline, string stage, SimTime at) =>
+        [.. timeline.Layers.Where(layer => layer.Name == stage)
+            .SelectMany(layer => layer.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
 
     /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>
     private static bool Lasts(Outage? stall, SimTime at, SimDuration age) =>
@@ -159,7 +159,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
 }
 
 /// <summary>Stalls longer than <see cref="StageProgress.Tolerance"/> of finalization, execution or sealing.</summary>
-/// <param name="Name">The layer: finality, execution or sealing.</param>
+/// <param name="Name">The stage: finality, execution or sealing.</param>
 /// <param name="Resumed">The longest stall of each run whose stalls all ended; adjacent stalls are merged.</param>
 /// <param name="Unresolved">Runs that ended during a stall.</param>
 internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)

@@ -59,7 +59,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     public bool IsHalt { get; init; }
 
-    /// <summary>The graver symptom that explains it; null for none.</summary>
+    /// <summary>The more severe symptom that explains it; null for none.</summary>
     public SymptomKind? Follows { get; init; }
 
     /// <summary>Whether the run's health has it, and so knows how much of it was planned.</summary>

@@ -25,10 +25,13 @@ internal static class RunStalls
     public static IEnumerable<RunStall> CollectionOutages(Measurement run) =>
         Outages(run).Where(stall => stall.Stage is StalledStage.Collection);
 
-    /// <summary>The halt that reports tell: the one that ended the run, or else the longest. Null for none.</summary>
-    public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(stall => stall.IsHalt).MaxBy(stall =>
-        (CensorsMetrics(stall), EndsRun(stall), stall.OwnDisruption?.WasDiagnosed is true, stall.OwnDisruption?.Held,
-            stall.Simulated.Length));
+    /// <summary>The halt that reports give: the one that ended the run, or else the longest. Null for none.</summary>
+    public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(stall => stall.IsHalt)
+        .OrderByDescending(CensorsMetrics).ThenByDescending(EndsRun)
+        // A planned pause needs no diagnosis, so a diagnosed stall is the one that operators had to repair.
+        .ThenByDescending(stall => stall.OwnDisruption?.WasDiagnosed is true)
+        .ThenByDescending(stall => stall.OwnDisruption?.Held).ThenByDescending(stall => stall.Simulated.Length)
+        .FirstOrDefault();
 
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
     public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) => FindAll(run)
@@ -72,7 +75,7 @@ internal static class RunStalls
     {
         if (stall.IsHalt || stall.Follows is not null) return false;
         if (stall.IsOutage) return true;
-        // A long obstacle to collection stalled nothing unless transactions waited, and other access nodes may serve.
+        // A long blocker of collection stalled nothing unless transactions waited, and other access nodes may serve.
         if (stall.Stage is StalledStage.Collection)
         {
             return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.Minute
@@ -141,7 +144,8 @@ internal static class RunStalls
         && stall.Simulated.From + Stall.ShortestReported < other.Simulated.From
         && stall.Cause is { } ownBlocker && ownBlocker.Cause != other.Cause?.Cause;
 
-    /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.</summary>
+    /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.
+    /// <see cref="SymptomKind"/> lists finalization, execution and sealing in that order.</summary>
     private static SymptomKind? Upstream(RunStall stall, RunStall[] severe) => (
         from other in severe
         where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)

@@ -23,10 +23,10 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
     /// <summary>The nodes that crash, or are stuck or behind.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
-    /// <summary>Whether a graver symptom of the run explains it, as a halt explains unsealed transactions.</summary>
+    /// <summary>Whether a more severe symptom explains it, as a halt explains unsealed transactions.</summary>
     public bool IsConsequence { get; init; }
 
-    /// <summary>Whether it is the consequence of a divergence, which answers tell although it is no symptom.</summary>
+    /// <summary>Whether it follows from a divergence, which answers report although it is no symptom.</summary>
     public bool FollowsDivergence { get; init; }
 
     /// <summary>Whether time compression may have shortened it by an unknown amount.</summary>
@@ -43,7 +43,7 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
     /// <summary>The largest.</summary>
     public RunSymptom Worst => Each.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 
-    /// <summary>Whether graver symptoms explain it in every affected run.</summary>
+    /// <summary>Whether more severe symptoms explain it in every affected run.</summary>
     public bool IsConsequence => Each.All(symptom => symptom.IsConsequence);
 
     public bool FollowsDivergence => Each.All(symptom => symptom.FollowsDivergence);

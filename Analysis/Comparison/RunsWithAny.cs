@@ -32,8 +32,8 @@ internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs
 internal readonly record struct FollowUp(double ShortestSeconds, double LongestSeconds)
 {
     /// <summary>Whether a metric counts process starts whose divergence was undetected at the end of the run.</summary>
-    public static bool Censors(MetricDefinition metric) =>
-        metric.Name.EndsWith(DivergenceMetrics.Undetected.Name, StringComparison.Ordinal);
+    public static bool Censors(MetricDefinition metric) => metric.Name == DivergenceMetrics.Undetected.Name
+        || DivergenceMetrics.Classes.Any(ofClass => ofClass.Undetected.Name == metric.Name);
 
     /// <summary>
     /// How long the undetected divergences that a metric counts were observed; null if it counts none.

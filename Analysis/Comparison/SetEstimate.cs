@@ -156,10 +156,10 @@ internal readonly record struct Pair(CensoredValue This, CensoredValue Other, bo
 /// <summary>The number of a set's runs that ended forked, halted or stalled.</summary>
 /// <param name="Forked">Two blocks of one height were finalized.</param>
 /// <param name="Stopped">Finalization halted and cannot resume by itself.</param>
-/// <param name="StoodStill">Finalization stalled, and might have resumed in a longer run.</param>
-internal sealed record BrokenRuns(int Forked, int Stopped, int StoodStill)
+/// <param name="Stalled">Finalization stalled, and might have resumed in a longer run.</param>
+internal sealed record BrokenRuns(int Forked, int Stopped, int Stalled)
 {
-    public int All => Forked + Stopped + StoodStill;
+    public int All => Forked + Stopped + Stalled;
 
     public static BrokenRuns Of(IReadOnlyList<Measurement> runs)
     {

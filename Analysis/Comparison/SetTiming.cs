@@ -13,7 +13,7 @@ internal sealed record SetTiming(SimDuration TargetView, Parameters Parameters)
     private CruiseControlConfig Cruise => Parameters.CruiseControl;
 
     /// <summary>The inputs that set a metric directly, in its unit; none for most metrics.</summary>
-    public double[] Behind(MetricDefinition metric)
+    public double[] InputsOf(MetricDefinition metric)
     {
         (double shortest, double longest) = (Cruise.MinViewDuration.TotalSeconds, Cruise.MaxViewDuration.TotalSeconds);
         if (metric == ControllerLimits.Target) return [ViewSeconds, shortest, longest];

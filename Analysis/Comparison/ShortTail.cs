@@ -23,8 +23,7 @@ internal sealed record ShortTail(double Waits, double? NeededSeconds)
     {
         if (LatencyTail.Of(metric, runs) is not { } tail) return null;
         if (EndlessQuantiles.InMedianRun(runs, metric) is not null) return null;
-        // LatencyKind lists together the waits from a submission that include the collection.
-        bool includesCollection = tail.Quantile.Kind is >= LatencyKind.TxFinality and <= LatencyKind.ToldSealed;
+        bool includesCollection = tail.Quantile.Kind.IncludesCollection();
         int losing = runs.Count(run => KeepsLosingViews(run) || (includesCollection && run.ClustersKeepLosingViews));
         // The estimate is a median over runs, which a minority of them cannot move far.
         if (2 * losing < runs.Count) return null;

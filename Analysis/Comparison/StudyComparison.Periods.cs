@@ -51,8 +51,8 @@ internal sealed partial record StudyComparison
     private StudyComparison WithPeriods(Differences[][][] whole)
     {
         PeriodChoice choice = new(this);
-        MetricDefinition[] ranking = choice.Ranking(), told = [.. ranking.Union(choice.SelectReported())];
-        MetricComparison[] added = [.. told.Union(choice.All())
+        MetricDefinition[] ranking = choice.Ranking(), reported = [.. ranking.Union(choice.SelectReported())];
+        MetricComparison[] added = [.. reported.Union(choice.All())
             .Select(metric => new MetricComparison(metric, [.. Groups.Select(set => SetEstimate.Of(set, metric))]))];
         if (added is []) return this;
 
@@ -63,10 +63,10 @@ internal sealed partial record StudyComparison
         Differences[][][] differences = [.. added.Select((metric, i) =>
             Between(Groups, metric, criteria, i < ranking.Length ? Math.Max(1, Groups.Length - 1) : 1))];
         int decisive = kept.Length + ranking.Length;
-        HypothesisFamily main = Joined([.. kept, .. differences[..told.Length]], decisive);
+        HypothesisFamily main = Joined([.. kept, .. differences[..reported.Length]], decisive);
         HypothesisFamily all = Joined([.. kept, .. differences, .. whole.Skip(Decisive)], decisive);
         ComparedMetric[] judged = [.. added.Select((metric, i) =>
-            Judge(metric, differences[i], i < told.Length ? main : all, criteria))];
+            Judge(metric, differences[i], i < reported.Length ? main : all, criteria))];
         judged = Reserved(judged, Study, Groups, criteria);
 
         ComparedMetric[] deciding =

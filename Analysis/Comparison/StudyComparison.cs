@@ -107,7 +107,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
     /// <summary>1 if a set is significantly better than another, -1 if significantly worse, otherwise 0.</summary>
     internal int Lead(int set, int other) => set == other ? 0
         : set > other ? -Lead(other, set)
-        : ClaimOf(set, other) switch
+        : VerdictOf(set, other) switch
         {
             VerdictKind.Worse => 1,
             VerdictKind.Better => -1,
@@ -127,7 +127,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 
     /// <summary>The verdict on a later set versus an earlier one. Non-primary metrics are tested against the baseline
     /// only, so their other pairs are undecided.</summary>
-    internal VerdictKind ClaimOf(int set, int later) =>
+    internal VerdictKind VerdictOf(int set, int later) =>
         set < Against.Count ? Against[set][later - set - 1].Verdict : VerdictKind.Undecided;
 }
 
@@ -136,12 +136,12 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 /// come first.</param>
 /// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
 /// periods.</param>
-/// <param name="Claims">The number of tested hypotheses.</param>
+/// <param name="Hypotheses">The number of tested hypotheses.</param>
 /// <param name="MinSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
 /// metric.</param>
 /// <param name="Broken">For each set, the runs that forked, halted or stalled.</param>
 internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int Decisive,
-    int Claims, int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
+    int Hypotheses, int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
     private static readonly ListIndex<SetSample, string> ByName = new(group => group.Name);
 
@@ -159,7 +159,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
         HypothesisFamily family = Joined(differences, decisive);
         ComparedMetric[] judged = [.. metrics.Select((metric, i) => Judge(metric, differences[i], family, criteria))];
-        return new StudyComparison(study, Reserved(judged, study, sets, criteria), decisive, family.Claims,
+        return new StudyComparison(study, Reserved(judged, study, sets, criteria), decisive, family.Count,
             SequentialTest.Min(family.MinEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
@@ -264,15 +264,21 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         .. from metric in Metrics.Take(Decisive)
            from set in metric.Others.Concat(IsUpgrade ? OfLeader(metric) : [])
            where set is { CannotDiffer: false, IsCostOfChange: false, IsDiluted: false }
-           where !set.IsAtMargin(metric.Margin)
-           where set.Verdict is VerdictKind.Undecided
-               || (set.HoldsForMostRuns && set.Sample!.N < SequentialTest.MinForMean)
-               || (set.Verdict is VerdictKind.Identical && Study.Seeds < SequentialTest.MinForMean
-                   && !(set.IsWindowMetric && !set.Difference!.HasSpread))
+           where !set.IsAtMargin(metric.Margin) && NeedsMoreSeeds(set)
            where !(metric.Metric == WindowMetrics.Halted && Decisive > 1
                && IsRare(set.Sample!.Above + set.Sample.Below, set.Sample.N))
            select set,
     ];
+
+    private bool NeedsMoreSeeds(PairedVerdict pair)
+    {
+        if (pair.Verdict is VerdictKind.Undecided) return true;
+        // A few seeds easily miss a rare harm that outweighs the typical runs, or that separates identical ones.
+        if (pair.HoldsForMostRuns && pair.Sample!.N < SequentialTest.MinForMean) return true;
+        if (pair.Verdict is not VerdictKind.Identical || Study.Seeds >= SequentialTest.MinForMean) return false;
+        // The CI of a window metric allows for such a harm, so one without any width rules it out.
+        return !pair.IsWindowMetric || pair.Difference!.HasSpread;
+    }
 
     /// <summary>The comparisons of the best set, by the first metric, with each other non-baseline set.</summary>
     private IEnumerable<PairedVerdict> OfLeader(ComparedMetric metric)

@@ -42,7 +42,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (next is null) return false;
         bool isBehind = window.LastHeight is { } last ? next.StateHeight < last : next.Group?.IsStateOld is true;
-        return isBehind && run.Divergence!.Cases.Any(nodeCase => Matches(nodeCase.Node, next.Node)
+        return isBehind && run.Divergence!.Cases.Any(nodeCase => nodeCase.Node == next.Node
             && nodeCase.BeganAt > window.LastEntry
             && Absences.IsAwaited(run, plan, window, nodeCase, nodeCase.ObservedAt ?? nodeCase.BeganAt));
     }
@@ -67,7 +67,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
                 && rule.Replays(nodeCase)))
         {
             bool isRunning =
-                run.Starts.Any(candidate => Matches(candidate.Node, start.Node) && candidate.EndedBy is null);
+                run.Starts.Any(process => process.Node == start.Node && process.EndedBy is null);
             if (isRunning && Absences.Before(run, start) is var (since, cause))
                 yield return new AwaitedNode(Absences.IndexOf(plan, start), since, cause, start.BeganAt);
         }
@@ -77,9 +77,9 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     {
         if (run.Divergence is not { } log) return null;
         if (absence.Start < end)
-            return log.Cases.LastOrDefault(nodeCase => Matches(nodeCase.Node, node.Name)
+            return log.Cases.LastOrDefault(nodeCase => nodeCase.Node == node.Name
                 && nodeCase.BeganAt == absence.Start);
-        return log.NextStarts.FirstOrDefault(nodeCase => Matches(nodeCase.Node, node.Name)) is { } next
+        return log.NextStarts.FirstOrDefault(nodeCase => nodeCase.Node == node.Name) is { } next
             ? next with { BeganAt = absence.Start }
             : null;
     }
@@ -88,7 +88,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
         Measurement run, RunSpec plan, DivergenceWindow window, int node, DivergenceCase? start)
     {
         if (run.Divergence is not { } log || !CanDiverge(plan, plan.Nodes[node].Role)) return false;
-        if (log.Cases.Any(nodeCase => nodeCase.Divergence is not null && Matches(nodeCase.Node, plan.Nodes[node].Name)))
+        if (log.Cases.Any(nodeCase => nodeCase.Divergence is not null && nodeCase.Node == plan.Nodes[node].Name))
             return false;
         bool losesDisk =
             plan.NodeFaults.Any(fault => fault.Effect.Loses is DiskLoss.Everything && fault.Nodes.Contains(node));
@@ -104,8 +104,6 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
             && StructuralZeros.Find([plan], Role.Execution, null, null) is not StructuralZero.SameRules,
         _ => false,
     };
-
-    private static bool Matches(string node, string other) => node == other;
 }
 
 /// <summary>Relates a node's start to the time offline that it ended.</summary>
@@ -114,9 +112,9 @@ internal static class Absences
     /// <summary>When and why a case's node last went offline before it; null if the node was never offline.</summary>
     public static (SimTime Since, StopCause Cause)? Before(Measurement run, DivergenceCase start)
     {
-        ProcessStart[] starts = [.. run.Starts.Where(candidate => candidate.Node == start.Node)];
+        ProcessStart[] starts = [.. run.Starts.Where(process => process.Node == start.Node)];
         double began = start.BeganAt.TotalSeconds;
-        if (starts.LastOrDefault(candidate => candidate.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
+        if (starts.LastOrDefault(process => process.EndedAtSeconds <= began) is { EndedBy: { } cause } previous)
             return (new SimTime((long)Math.Round(previous.EndedAtSeconds * SimDuration.NanosecondsPerSecond)), cause);
         // Only a fault delays a node's first start.
         return starts is [{ StartedAtSeconds: > 0 }, ..] ? (SimTime.Zero, StopCause.Fault) : null;

@@ -171,9 +171,9 @@ internal sealed record WindowedCase(
                 return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
             bool isExposed = nodeCase.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
             bool isIdle = nodeCase.Idle is { } idle && idle.From <= until && !(idle.Until <= last);
-            return isExposed || (isOpen && (cut is not null || (IsLate(nodeCase) && !isAwaited) || isIdle))
-                ? CaseOutcome.Censored
-                : CaseOutcome.NotDiverged;
+            bool lacksFollowUp = cut is not null || (IsLate(nodeCase) && !isAwaited) || isIdle;
+            // Such a node might still have diverged, so counting it as correct would understate the rate.
+            return isExposed || (isOpen && lacksFollowUp) ? CaseOutcome.Censored : CaseOutcome.NotDiverged;
         }
     }
 }

@@ -75,6 +75,15 @@ internal static class PeriodMetrics
     /// <summary>Null unless the name has a period.</summary>
     public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);
 
+    /// <summary>The waits of which a metric is a quantile, in any period; null for other metrics.</summary>
+    public static LatencyKind? KindOf(string metric) =>
+        IsLatency(Plain(metric)) ? ByName[In(Plain(metric), Period.After).Name].Kind : null;
+
+    /// <summary>Whether a wait runs from a submission until after the transaction's collection.</summary>
+    public static bool IncludesCollection(this LatencyKind kind) => kind is LatencyKind.TxFinality
+        or LatencyKind.TxExecution or LatencyKind.TxSoftFinality or LatencyKind.TxSeal or LatencyKind.ToldExecuted
+        or LatencyKind.ToldSealed;
+
     /// <summary>Whether a name is that of one of the <see cref="Latencies"/>.</summary>
     public static bool IsLatency(string metric) => ByPeriod.ContainsKey((metric, Period.Before));
 

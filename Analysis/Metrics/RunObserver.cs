@@ -45,11 +45,11 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         CauseObserver causes = meters.OfType<CauseObserver>().Single();
         pipeline?.Account.Quorums = causes.Quorums;
         meters.OfType<EpochObserver>().SingleOrDefault()?.Use(causes.Keys);
-        meters.OfType<FateObserver>().SingleOrDefault()?.Use(causes.Course, divergence);
+        meters.OfType<FateObserver>().SingleOrDefault()?.Use(causes.Recorder, divergence);
         meters.OfType<LossObserver>().SingleOrDefault()
             ?.Use(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
         meters.OfType<PeriodObserver>().Single().Use(consensus, pipeline, divergence);
-        health.Use(consensus, pipeline, causes.Course);
+        health.Use(consensus, pipeline, causes.Recorder);
     }
 
     internal ulong HighestView => consensus.HighestView;
@@ -96,8 +96,8 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             ForkedSince = consensus.ForkedSince,
             Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
-            Course = meters.OfType<CauseObserver>().Single().Course.Pack(end),
-            ChangeGaps = meters.OfType<CauseObserver>().Single().Course.ChangeGaps,
+            Course = meters.OfType<CauseObserver>().Single().Recorder.Pack(end),
+            ChangeGaps = meters.OfType<CauseObserver>().Single().Recorder.ChangeGaps,
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             ExceededUplink = gossip.Exceeded,

@@ -55,7 +55,7 @@ internal static class AnswerSubjects
     public static bool HasNoRisk(ScenarioResult result) =>
         result is { PlannedSubject: AnswerSubject.Price, Divergence: { } rates } && rates.Arms.All(HasNoRisk);
 
-    /// <summary>Whether the release's impact was measured, and nothing graver happened.</summary>
+    /// <summary>Whether the release's impact was measured, and nothing more severe happened.</summary>
     public static bool HasOnlyImpact(DivergenceResult rates) => rates.Arms.Any(arm => arm.Impact?.Measures.Count > 0)
         && rates.Arms.All(arm => !Diverged(arm) && arm.Halts.Count == 0);
 

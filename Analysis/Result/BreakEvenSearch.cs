@@ -50,10 +50,10 @@ internal sealed class BreakEvenSearch(DowntimeResult terms, SetSample[] sets, Do
     /// <summary>Whether an arm has significantly less downtime than another, at a given probability.</summary>
     private bool IsAhead(int arm, int other, double chance)
     {
-        double Compute(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
+        double Downtime(Measurement run) => Weighted(i => ArmDowntime.SecondsOf(run, i), chance);
         return CensoredMean.High(
             sets[arm].Runs.Join(sets[other].Runs, run => run.Key.Seed, run => run.Key.Seed,
-                (a, b) => Compute(a) - Compute(b)),
-            OutageLength.Ceiling([.. sets[arm].Runs.Select(Compute)], terms.UnseenOutageSeconds)) < 0;
+                (a, b) => Downtime(a) - Downtime(b)),
+            OutageLength.Ceiling([.. sets[arm].Runs.Select(Downtime)], terms.UnseenOutageSeconds)) < 0;
     }
 }

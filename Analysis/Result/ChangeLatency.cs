@@ -45,6 +45,7 @@ internal sealed record ChangeLatency(
         return latency.IsRelease ? latency.With(latency.Arm!.Impact!) : latency;
     }
 
+    /// <summary>In the order of <see cref="ChangeMeasure"/>.</summary>
     private static PhaseEstimates[] Estimates(IReadOnlyList<Measurement> runs) =>
     [
         .. runs.Where(IsMeasured).SelectMany(run => run.Change!.Measures).GroupBy(values => values.Measure)

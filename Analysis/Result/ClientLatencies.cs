@@ -12,6 +12,6 @@ internal static class ClientLatencies
     /// <summary>What rises on a slower network, although the finality latency may fall.</summary>
     public static MetricDefinition[] BesideFinality => [PublicationDelays.ProtocolRuntime, Finality];
 
-    public static bool Has(string metric) => metric.Split('-') is ["tx" or "client", ..]
-        && MetricCatalogue.Named(metric).Unit is "s";
+    public static bool Has(string metric) =>
+        PeriodMetrics.KindOf(metric) is { } kind && (kind is LatencyKind.TxSubmission || kind.IncludesCollection());
 }

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
@@ -16,6 +17,9 @@ internal static class CruiseMetrics
     private static readonly string[] OfController =
         [ScheduleDrift.Drift.Name, Recovery.Time.Name, Recovery.Overshoot.Name];
 
+    private static readonly MetricDefinition[] ScheduleErrors =
+        [EpochEnds.Error, EpochEnds.WorstError, ControllerErrors.Max, ControllerErrors.Min, ControllerErrors.Spread];
+
     /// <summary>Whether a scenario asks about the schedule or recovery, and ranks by none but these metrics.</summary>
     public static bool AreRequested(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
         !primary.Select(PeriodMetrics.Plain).Except(All).Any()
@@ -27,8 +31,7 @@ internal static class CruiseMetrics
         result.IsAboutCruiseControl || result.Decides.Any(MovesOnlySchedule);
 
     public static bool MovesOnlySchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
-        || metric.Contains("epoch-end-error", StringComparison.Ordinal)
-        || metric.StartsWith("controller-error", StringComparison.Ordinal);
+        || ScheduleErrors.Any(error => error.Name == metric);
 
     /// <summary>Whether to cite a gain before larger ones. The base case is the usual state.</summary>
     public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.BaseCase;

@@ -58,7 +58,7 @@ public enum SetPlace
 /// <param name="Beats">The sets that this one dominates: it is better in a primary metric and worse in none.</param>
 public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string> Beats)
 {
-    /// <summary>The finding codes of the harms that the set has in any run, the gravest first.</summary>
+    /// <summary>The finding codes of the harms that the set has in any run, most severe first.</summary>
     public IReadOnlyList<string> Harms => [.. HarmKinds.Select(harm => harm.Code)];
 
     internal IReadOnlyList<Harm> HarmKinds { get; init; } = [];

@@ -8,7 +8,8 @@ internal sealed partial class DecisionRule
         field ??= conditions[0].Judged.Study.Sets.Prepend(Baseline).FirstOrDefault(sets.Contains, Baseline);
 
     /// <summary>An unconfirmed limit is not enough, as the baseline may well meet it.</summary>
-    private bool IsIncumbentRuledOut => Exclusion(Incumbent) >= SetPlace.BreaksLimit;
+    private bool IsIncumbentRuledOut =>
+        Exclusion(Incumbent) is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 
     /// <summary>Whether an eligible set beats the baseline, in the metrics or because that is ruled out.</summary>
     private bool BeatsIncumbent(string set)
@@ -19,8 +20,8 @@ internal sealed partial class DecisionRule
         return IsIncumbentRuledOut && !conditions.Any(variant => variant.Judged.LacksPeriod(set));
     }
 
-    private static bool IsAheadWithoutLoss(Contrast[] aims) =>
-        aims.Any(aim => aim.IsAhead) && !aims.Any(aim => aim.IsBehind || aim.IsCost);
+    private static bool IsAheadWithoutLoss(Contrast[] contrasts) =>
+        contrasts.Any(contrast => contrast.IsAhead) && !contrasts.Any(contrast => contrast.IsBehind || contrast.IsCost);
 
     /// <summary>Puts each unbeaten set before those that it is ahead of, and otherwise keeps their order.</summary>
     private string[] InOrderOfDirections(string[] front)
@@ -38,10 +39,10 @@ internal sealed partial class DecisionRule
     }
 
     private string[] RivalsOfFirst(string[] unbeaten) =>
-        [.. unbeaten.Skip(1).Where(set => !AreEqual(Aims(set, unbeaten[0])))];
+        [.. unbeaten.Skip(1).Where(set => !AreEqual(Compare(set, unbeaten[0])))];
 
     private SeedForecast ForecastForFirst(string[] unbeaten) =>
-        new([.. RivalsOfFirst(unbeaten).Select(set => Array.FindAll(Aims(set, unbeaten[0]), SeedForecast.IsOpen))]);
+        new([.. RivalsOfFirst(unbeaten).Select(set => Array.FindAll(Compare(set, unbeaten[0]), SeedForecast.IsOpen))]);
 
     private BaselineStanding StandingIn(PlacedSet[] ranking, string[] front, string[] eligible)
     {
@@ -50,18 +51,19 @@ internal sealed partial class DecisionRule
         string[] others =
             [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
         string[] improvers = Array.FindAll(others, BeatsIncumbent);
-        ILookup<string, Contrast> versus = others.SelectMany(set => Aims(set, Incumbent)).ToLookup(aim => aim.Set);
+        ILookup<string, Contrast> versus =
+            others.SelectMany(set => Compare(set, Incumbent)).ToLookup(contrast => contrast.Set);
         BaselineStanding standing = new(Incumbent)
         {
             Improvers = improvers,
             Ahead = [.. others.Intersect(front).Except(improvers)
                 .Where(set => IsAheadWithoutLoss([.. versus[set]]) && !Trails(set, eligible))],
-            Contrasts = [.. versus.SelectMany(aims => aims.OrderByDescending(aim => aim.Size))],
+            Contrasts = [.. versus.SelectMany(contrasts => contrasts.OrderByDescending(contrast => contrast.Size))],
         };
         string first = standing.Candidate ?? Incumbent;
         return standing with
         {
-            Equivalent = Array.FindAll(front, set => AreEqual(Aims(first, set))),
+            Equivalent = Array.FindAll(front, set => AreEqual(Compare(first, set))),
             Trailing = Array.FindAll(front, set => ahead.Contains((first, set))),
         };
     }

@@ -46,8 +46,8 @@ internal sealed partial class DecisionRule
         harms = new HarmComparison(conditions);
         string[] competing = [.. conditions[0].Judged.Study.Sets.Where(competes ?? (_ => true))];
         // No estimate makes up for more failures. A set that lacks an estimate, or gains by a slower network, is scored
-        // as a tie (see Behind), so it must lose that tie.
-        sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Behind)
+        // as a tie (see Score), so it must lose that tie.
+        sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Score)
             .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(CountFaster).ThenBy(RunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
@@ -59,12 +59,12 @@ internal sealed partial class DecisionRule
         {
             foreach (string other in stuck.Contains(set) ? stuck : sets)
             {
-                Contrast[] aims = Aims(set, other);
+                Contrast[] contrasts = Compare(set, other);
                 // A withheld verdict may hide a trade-off.
                 bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
-                if (lacksRestarts && aims.Any(aim => aim.Verdict is VerdictKind.Incomplete)) continue;
-                bool prevails = aims.Any(aim => aim.Prevails), isAhead = IsAheadWithoutLoss(aims);
-                if (!(prevails || isAhead) || aims.Any(aim => aim.IsCost || aim.IsSuspect)) continue;
+                if (lacksRestarts && contrasts.Any(contrast => contrast.Verdict is VerdictKind.Incomplete)) continue;
+                bool prevails = contrasts.Any(contrast => contrast.Prevails), isAhead = IsAheadWithoutLoss(contrasts);
+                if (!(prevails || isAhead) || MayLose(contrasts)) continue;
                 if (FailsMore(set, other) || SettlesLater(set, other)) continue;
                 if (prevails) beats.Add((set, other));
                 if (isAhead) ahead.Add((set, other));
@@ -88,24 +88,22 @@ internal sealed partial class DecisionRule
         // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
         if (front.Length == 0) front = eligible;
         front = InOrderOfDirections(front);
-        (string Set, string Other, Contrast[] Aims)[] pairs =
+        (string Set, string Other, Contrast[] Contrasts)[] pairs =
         [
             .. from at in Enumerable.Range(0, front.Length)
                from other in front.Skip(at + 1)
                let set = front[at]
-               select set == Baseline ? (other, set, Aims(other, set)) : (set, other, Aims(set, other)),
+               select set == Baseline ? (other, set, Compare(other, set)) : (set, other, Compare(set, other)),
         ];
         DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front,
-            [.. pairs.Select(pair => pair.Aims)]);
-        (string? leader, string? reference) =
-            outcome is DecisionOutcome.Winner && front is [var only] ? (only, ReferenceOf(only, eligible))
-            : outcome is DecisionOutcome.Winner ? (front[0], Incumbent)
-            : pairs.Length > 0 ? MostInformative(pairs)
-            : (front.FirstOrDefault(), front.Length == 0 ? null : ReferenceOf(front[0], eligible));
-        Contrast[] aims = reference is null ? [] : [.. Aims(leader!, reference).OrderByDescending(aim => aim.Size)];
+            [.. pairs.Select(pair => pair.Contrasts)]);
+        (string? leader, string? reference) = ChooseReportedPair();
+        Contrast[] contrasts =
+            reference is null ? [] : [.. Compare(leader!, reference).OrderByDescending(contrast => contrast.Size)];
         // The unbeaten sets keep their positions, but fill them in the order of their directions.
         Queue<string> leading = new(front);
         string[] ordered = Array.ConvertAll(sets, set => front.Contains(set) ? leading.Dequeue() : set);
+        // SetPlace lists the best place first. Of the sets that halt, those with fewer halted runs rank higher.
         PlacedSet[] ranking =
         [
             .. ordered.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
@@ -126,14 +124,14 @@ internal sealed partial class DecisionRule
             SeedsNeeded = ForecastForFirst(unbeaten).AtMost,
             Forecast = ForecastForFirst([.. unbeaten.OrderBy(set => set != subject)]),
             Standing = standing,
-            AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Aims)),
-            Contenders = [.. front.Where(set => Aims(set, front[0]) is var versus
-                && (versus.Any(aim => aim.IsGain) || !versus.Any(aim => aim.IsSuspect)))],
+            AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Contrasts)),
+            Contenders = [.. front.Where(set => Compare(set, front[0]) is var versus
+                && (versus.Any(contrast => contrast.IsGain) || !versus.Any(contrast => contrast.IsSuspect)))],
             Leader = leader,
             Reference = reference,
-            Gains = [.. aims.Where(aim => aim.IsGain)],
-            Costs = [.. aims.Where(aim => aim.IsCost)],
-            Open = [.. aims.Where(aim => aim is { IsGain: false, IsCost: false, IsEqual: false })],
+            Gains = [.. contrasts.Where(contrast => contrast.IsGain)],
+            Costs = [.. contrasts.Where(contrast => contrast.IsCost)],
+            Open = [.. contrasts.Where(contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false })],
             Unfinished = unfinished,
             Stuck = stuck,
             Unmeasured = [.. Unmeasured()],
@@ -143,10 +141,19 @@ internal sealed partial class DecisionRule
                    from harm in sets.SelectMany(other => harms.FailsMore(set, other)).Distinct()
                    select (set, harm),
             ],
-            FalseGains = [.. FalseGains(front, eligible).OrderByDescending(aim => aim.Size)],
+            FalseGains = [.. FalseGains(front, eligible).OrderByDescending(contrast => contrast.Size)],
             FewestSeeds = conditions[0].Judged.MinSeeds,
             Leads = new(() => [.. Leads(ranking)]),
         };
+
+        (string? Leader, string? Reference) ChooseReportedPair()
+        {
+            if (front is []) return (null, null);
+            if (front is [var only]) return (only, ReferenceOf(only, eligible));
+            // Several sets win only if each beats the baseline, so that comparison is the evidence.
+            if (outcome is DecisionOutcome.Winner) return (front[0], Incumbent);
+            return MostInformative(pairs);
+        }
 
         SetPlace PlaceOf(string set) => !front.Contains(set) ? SetPlace.Beaten
             : outcome is DecisionOutcome.Winner ? SetPlace.Winner
@@ -158,11 +165,15 @@ internal sealed partial class DecisionRule
     {
         string[] able = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .Where(set => !sets.Any(other => FailsMore(set, other)))];
-        if (able is []) able = [.. ranking.Where(set => set.Place < SetPlace.Halts).Select(placedSet => placedSet.Set)];
+        if (able is [])
+        {
+            able = [.. ranking.Where(set => set.Place is not (SetPlace.Halts or SetPlace.SealsIncorrectly))
+                .Select(placedSet => placedSet.Set)];
+        }
         string[] ruledOut = [.. sets.Except(able)];
         return from variant in conditions
                from metric in variant.Judged.Deciding
-               let ordered = able.OrderBy(set => (Lacks(variant, metric, set), Behind(variant, metric, set)))
+               let ordered = able.OrderBy(set => Lacks(variant, metric, set)).ThenBy(set => Score(variant, metric, set))
                    .ThenBy(set => Faster(variant, metric, set).Count())
                select MetricLead.Of([.. ordered], ruledOut, Baseline,
                    (set, other) => Contrast.Between([variant], set, other, _ => [metric]).FirstOrDefault()) into lead
@@ -196,12 +207,12 @@ internal sealed partial class DecisionRule
             return DecisionOutcome.Inconclusive;
         // If only some of the leaders beat the baseline, "equivalent" would hide that a change pays.
         if (pairs.All(AreEqual) && !front.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
-        return WithoutWinner(pairs.SelectMany(aims => aims), pairs);
+        return WithoutWinner(pairs.SelectMany(contrasts => contrasts), pairs);
     }
 
     private static DecisionOutcome WithoutWinner(IEnumerable<Contrast> differences, Contrast[][] pairs) =>
-        differences.Any(aim => aim is { Verdict: VerdictKind.Differs, IsDirected: false })
-        && pairs.All(aims => aims.All(aim => aim.IsEqual || !aim.IsDirected))
+        differences.Any(contrast => contrast is { Verdict: VerdictKind.Differs, IsDirected: false })
+        && pairs.All(contrasts => contrasts.All(contrast => contrast.IsEqual || !contrast.IsDirected))
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
 
@@ -211,9 +222,9 @@ internal sealed partial class DecisionRule
         where CountFaster(set) > 0
         from other in eligible
         where !beats.Contains((set, other))
-        from aim in Aims(set, other)
-        where aim is { IsDueToSlowness: true, Difference.Value: < 0 }
-        select aim;
+        from contrast in Compare(set, other)
+        where contrast is { IsDueToSlowness: true, Difference.Value: < 0 }
+        select contrast;
 
     /// <summary>
     /// A set's standing, lowered if the set would break a limit or be beaten when its censored runs get worst-case
@@ -230,9 +241,9 @@ internal sealed partial class DecisionRule
     /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
     private bool Trails(string set, string[] eligible) => conditions.Any(variant => IsCutShort(variant, set))
         && eligible.Any(other => beats.Contains((other, set))
-            || (double.IsPositiveInfinity(Behind(set)) && double.IsFinite(Behind(other)))
-            || (Aims(other, set) is var aims && aims.Any(aim => aim.AtWorst.Sign > 0)
-                && !aims.Any(aim => aim.IsCost || aim.IsSuspect)));
+            || (double.IsPositiveInfinity(Score(set)) && double.IsFinite(Score(other)))
+            || (Compare(other, set) is var contrasts && contrasts.Any(contrast => contrast.AtWorst.Sign > 0)
+                && !MayLose(contrasts)));
 
     private int MissingEstimates(string set) =>
         conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
@@ -264,22 +275,30 @@ internal sealed partial class DecisionRule
             metric.Baseline.Estimate is null && metric.Others.All(other => other.Figure.Estimate is null)))
         .Select(same => same.First().Metric.Name);
 
-    private static bool IsTradeOff(Contrast[] aims) => aims.Any(aim => aim.IsGain) && aims.Any(aim => aim.IsCost);
+    /// <summary>A suspected loss counts too, or the adjustment for multiplicity would hide it.</summary>
+    private static bool MayLose(Contrast[] contrasts) =>
+        contrasts.Any(contrast => contrast.IsCost || contrast.IsSuspect);
+
+    private static bool IsTradeOff(Contrast[] contrasts) =>
+        contrasts.Any(contrast => contrast.IsGain) && contrasts.Any(contrast => contrast.IsCost);
 
     /// <summary>Whether one of two unbeaten sets is significantly better in any primary metric.</summary>
-    private static bool IsOneSided(Contrast[] aims) => aims.Any(aim => aim.IsGain || aim.IsCost);
+    private static bool IsOneSided(Contrast[] contrasts) =>
+        contrasts.Any(contrast => contrast.IsGain || contrast.IsCost);
 
-    private static bool AreEqual(Contrast[] aims) => aims.Length > 0 && aims.All(aim => aim.IsEqual);
+    private static bool AreEqual(Contrast[] contrasts) =>
+        contrasts.Length > 0 && contrasts.All(contrast => contrast.IsEqual);
 
     /// <summary>The pair of unbeaten sets that shows best why there is no winner.</summary>
-    private (string, string) MostInformative((string Set, string Other, Contrast[] Aims)[] pairs)
+    private (string, string) MostInformative((string Set, string Other, Contrast[] Contrasts)[] pairs)
     {
-        (string set, string other, Contrast[] aims) = pairs.OrderByDescending(pair => IsTradeOff(pair.Aims))
-            .ThenByDescending(pair => IsOneSided(pair.Aims)).ThenBy(pair => AreEqual(pair.Aims))
+        (string set, string other, Contrast[] contrasts) = pairs.OrderByDescending(pair => IsTradeOff(pair.Contrasts))
+            .ThenByDescending(pair => IsOneSided(pair.Contrasts)).ThenBy(pair => AreEqual(pair.Contrasts))
             .ThenByDescending(pair => pair.Other == Baseline).First();
-        bool isSlower = aims.Any(aim => aim is { IsDueToSlowness: true, Difference.Value: < 0 });
-        if (isSlower && !IsOneSided(aims)) return (other, set);
-        return !IsTradeOff(aims) && aims.Any(aim => aim.IsCost) ? (other, set) : (set, other);
+        // The first set is named as the leader, so it must not be the one that is worse, or lower by being slower.
+        bool isSlower = contrasts.Any(contrast => contrast is { IsDueToSlowness: true, Difference.Value: < 0 });
+        if (isSlower && !IsOneSided(contrasts)) return (other, set);
+        return !IsTradeOff(contrasts) && contrasts.Any(contrast => contrast.IsCost) ? (other, set) : (set, other);
     }
 
     /// <summary>
@@ -289,7 +308,7 @@ internal sealed partial class DecisionRule
         eligible.Concat(sets).Prepend(Baseline).FirstOrDefault(other => beats.Contains((set, other)))
         ?? sets.Prepend(Baseline).FirstOrDefault(other => other != set);
 
-    private Contrast[] Aims(string set, string other) =>
+    private Contrast[] Compare(string set, string other) =>
         IsUntested(set) || IsUntested(other) ? [] :
         [.. Contrast.Between(conditions, set, other, comparison => comparison.Metrics.Take(comparison.Decisive))];
 
@@ -321,19 +340,19 @@ internal sealed partial class DecisionRule
     /// A set's ranking score: its point estimates in equivalence margins, summed over primary metrics and conditions;
     /// lower is better.
     /// </summary>
-    private double Behind(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
+    private double Score(string set) => conditions.Sum(variant => variant.Judged.Metrics.Take(variant.Judged.Decisive)
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
         .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))
-        .Sum(metric => Behind(variant, metric, set)));
+        .Sum(metric => Score(variant, metric, set)));
 
     /// <summary>One term of that score. A set that lacks a metric, or that it does not rank, ties with the worst of the
     /// others. A slower network with a lower latency ties with the faster one.</summary>
-    private static double Behind(VariantComparison variant, ComparedMetric metric, string set)
+    private static double Score(VariantComparison variant, ComparedMetric metric, string set)
     {
         if (Ranked(set) is not { } estimate)
         {
             return variant.Judged.Study.Sets.Where(other => Ranked(other) is not null)
-                .Select(other => Behind(variant, metric, other)).DefaultIfEmpty().Max();
+                .Select(other => Score(variant, metric, other)).DefaultIfEmpty().Max();
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
@@ -343,8 +362,8 @@ internal sealed partial class DecisionRule
         value = Faster(variant, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
 
-        Estimate? Ranked(string text) =>
-            variant.Judged.IsUnranked(text, metric) ? null : variant.Judged.FigureOf(metric, text)?.Estimate;
+        Estimate? Ranked(string name) =>
+            variant.Judged.IsUnranked(name, metric) ? null : variant.Judged.FigureOf(metric, name)?.Estimate;
     }
 
     /// <summary>The faster networks that have a higher latency than a set.</summary>

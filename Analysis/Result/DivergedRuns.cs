@@ -8,16 +8,16 @@ internal sealed class DivergedRuns
 {
     public static readonly DivergedRuns None = new([], []);
 
-    private readonly (VariantComparison There, ComparedMetric Share)[] conditions;
+    private readonly (VariantComparison Variant, ComparedMetric Share)[] conditions;
 
-    private DivergedRuns((VariantComparison There, ComparedMetric Share)[] conditions,
+    private DivergedRuns((VariantComparison Variant, ComparedMetric Share)[] conditions,
         IEnumerable<(string, string)> listed)
     {
         this.conditions = conditions;
         Listed = [.. listed.SelectMany(Everywhere).OfType<Contrast>()];
 
         IEnumerable<Contrast?> Everywhere((string Set, string Reference) pair) =>
-            conditions.Select(condition => Between(pair.Set, pair.Reference, condition.There.Name));
+            conditions.Select(condition => Between(pair.Set, pair.Reference, condition.Variant.Name));
     }
 
     /// <summary>Each set against the baseline, and the last level of each swept series against its first.</summary>
@@ -48,7 +48,7 @@ internal sealed class DivergedRuns
     /// <param name="condition">Null for the base case.</param>
     public Contrast? Between(string set, string reference, string? condition = null)
     {
-        int at = Array.FindIndex(conditions, entry => condition?.Equals(entry.There.Name) ?? true);
+        int at = Array.FindIndex(conditions, entry => condition?.Equals(entry.Variant.Name) ?? true);
         if (at < 0) return null;
         (VariantComparison variant, ComparedMetric share) = conditions[at];
         var contrast = Contrast.Of(variant, share, variant.Judged.IndexOf(SetOf(set)),

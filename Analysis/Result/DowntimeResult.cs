@@ -61,6 +61,8 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
 
         StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set == Arms[i].Set);
 
+        // A censored downtime is only a lower bound, and called-off upgrades and incorrect seals cost none. So such an
+        // arm could lead by failing.
         int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
             Arms[i].Censoring is CensoringKind.None && decision.PlaceOf(Arms[i].Set).IsEligible
             && !decision.FailsMore.Any(entry => entry.Set == Arms[i].Set))];

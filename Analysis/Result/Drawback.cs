@@ -39,7 +39,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// </summary>
     private const double ManyMargins = 5;
 
-    /// <summary>The drawbacks of a set, one for each metric, the gravest first.</summary>
+    /// <summary>The drawbacks of a set, one for each metric, most severe first.</summary>
     /// <param name="variants">The sets in the base case and under each condition.</param>
     /// <param name="reference">The set to compare with. Non-primary metrics are tested only if one of the two is the
     /// baseline.</param>
@@ -111,8 +111,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
             && contrast.Difference is { Censoring: CensoringKind.None } more && (contrast.IsSignificant || more.Low > 0)
             && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
         if (hasMoreBlocks && ownTiming.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
-        IEnumerable<double> requested = ownTiming.Behind(metric)
-            .Zip(other.Behind(metric), (input, usual) => input - usual);
+        IEnumerable<double> requested = ownTiming.InputsOf(metric)
+            .Zip(other.InputsOf(metric), (input, usual) => input - usual);
         return requested.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
     }
 
@@ -142,12 +142,14 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
         if (-contrast.MedianGain > margin)
         {
-            return contrast.IsSuspect || contrast.IsMixed || difference.Statistic is not Statistic.Median
-                || -contrast.MedianGain > ManyMargins * margin
-                ? DrawbackKind.NotSignificant
-                : null;
+            bool hasEvidence = contrast.IsSuspect || contrast.IsMixed;
+            // Failures and the metrics of an upgrade's window use the mean, as they matter however rare they are.
+            bool countsRareHarm = difference.Statistic is not Statistic.Median;
+            bool isLarge = -contrast.MedianGain > ManyMargins * margin;
+            return hasEvidence || countsRareHarm || isLarge ? DrawbackKind.NotSignificant : null;
         }
 
+        // The typical run is no worse here. A mean outside the median's CI shows that a few runs are much worse.
         bool isOutside = !(difference.Low <= contrast.MeanDifference && contrast.MeanDifference <= difference.High);
         return -contrast.MeanGain > margin && (contrast.IsMixed || isOutside) ? DrawbackKind.RareHarm : null;
     }

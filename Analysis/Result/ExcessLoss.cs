@@ -19,8 +19,8 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
 
     public bool IsSignificant { get; private init; }
 
-    public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns ownScope) =>
-        Tested.GetValue(study, TestAll)[ownScope.Scope];
+    public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns sample) =>
+        Tested.GetValue(study, TestAll)[sample.Scope];
 
     /// <summary>The Benjamini-Hochberg procedure. Among equal losses it is as strict as Bonferroni's, which would miss
     /// the real losses of a sweep with few seeds.</summary>
@@ -28,12 +28,12 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     {
         ExcessLoss?[] comparisons =
         [
-            .. from ownScope in study
-               where ownScope.Runs.Any(run => FailedShare(run) > Margin)
+            .. from sample in study
+               where sample.Runs.Any(run => FailedShare(run) > Margin)
                from rival in study
-               where rival.Scope.Set != ownScope.Scope.Set
-                   && rival.Scope with { Set = ownScope.Scope.Set } == ownScope.Scope
-               select Compare(ownScope, rival),
+               where rival.Scope.Set != sample.Scope.Set
+                   && rival.Scope with { Set = sample.Scope.Set } == sample.Scope
+               select Compare(sample, rival),
         ];
         ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(loss => loss.P)];
         double step = (1 - Estimate.Confidence) / comparisons.Length;
@@ -44,13 +44,13 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     }
 
     /// <summary>Null unless the mean excess is beyond the margin.</summary>
-    private static ExcessLoss? Compare(ScopedRuns ownScope, ScopedRuns rival)
+    private static ExcessLoss? Compare(ScopedRuns sample, ScopedRuns rival)
     {
-        double[] excess = [.. ownScope.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
+        double[] excess = [.. sample.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
         if (excess is [] || excess.Average() <= Margin) return null;
-        return new ExcessLoss(ownScope, rival, TestMean(excess),
-            2 * excess.Average() > ownScope.Runs.Average(FailedShare));
+        return new ExcessLoss(sample, rival, TestMean(excess),
+            2 * excess.Average() > sample.Runs.Average(FailedShare));
     }
 
     private static double TestMean(double[] excess)

@@ -12,7 +12,7 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
     [JsonPropertyOrder(-3)]
     public int Version { get; } = 1;
 
-    /// <summary>The gravest status of any scenario, unless the command itself failed.</summary>
+    /// <summary>The most severe status of any scenario, unless the command itself failed.</summary>
     [JsonPropertyOrder(-2)]
     public ResultStatus Status { get; init; } = Scenarios.Select(result => result.Status).DefaultIfEmpty().Max();
 
@@ -34,7 +34,7 @@ public sealed record FileResult(string File, string Program, IReadOnlyList<Scena
     };
 }
 
-/// <summary>Whether a result can be used, in order of gravity.</summary>
+/// <summary>Whether a result can be used, in order of severity.</summary>
 public enum ResultStatus
 {
     /// <summary>No check failed. There may still be halts that the scenario allows.</summary>

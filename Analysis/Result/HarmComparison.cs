@@ -34,7 +34,7 @@ internal sealed class HarmComparison
         }
     }
 
-    /// <summary>The harms that a set has in any run, the gravest first.</summary>
+    /// <summary>The harms that a set has in any run, most severe first.</summary>
     public IEnumerable<Harm> HarmsOf(string set) => Harm.FindAll(runs[set]);
 
     public int RunsWith(Harm harm, string set) => harm.In(runs[set]).Count();
@@ -54,7 +54,7 @@ internal sealed class HarmComparison
         !IsPrimary(WindowMetrics.HaltOrIncorrectSeal) && RunsWith(Harm.IncorrectSeal, set) > 0 && rivals.Any(rival =>
         {
             int[] excess = [.. ExcessBySeed(set, rival)];
-            int more = excess.Count(number => number > 0), fewer = excess.Count(number => number < 0);
+            int more = excess.Count(seals => seals > 0), fewer = excess.Count(seals => seals < 0);
             return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < EquivalenceTest.Alpha;
         });
 

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
@@ -10,6 +11,13 @@ internal static class LatencySubject
 
     private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
     private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
+
+    /// <summary>The delays that have no periods.</summary>
+    private static readonly MetricDefinition[] OtherDelays =
+    [
+        FinalityTimes.FirstMean, PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, ViewTimes.P50,
+        ViewTimes.P99,
+    ];
 
     /// <summary>Whether the answer describes sets, and not a search, a map or a test of assumptions.</summary>
     public static bool DescribesSets(ScenarioResult result) => result.Subject.IsUpgrade()
@@ -38,7 +46,7 @@ internal static class LatencySubject
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
             .Any(run => isUndisturbed ? run[latency] is not null
-                : run.Periods?.Values.Any(value => value.Name.StartsWith(latency, StringComparison.Ordinal)) is true);
+                : run.Periods?.Values.Any(value => PeriodMetrics.Plain(value.Name) == latency) is true);
     }
 
     /// <summary>The latencies that show a release's impact. Under cruise control, longer processing times can lower the
@@ -54,7 +62,7 @@ internal static class LatencySubject
         result.Divergence?.Arms.Select(arm => arm.Impact?.Measures.FirstOrDefault()?.Name)
             .FirstOrDefault(name => name is not null) is RolloutImpact.Finality;
 
-    private static bool IsDelay(string metric) => PeriodMetrics.Plain(metric).Split('-')
-        is ["wait", "to", ..] or ["first", "finality", ..] or ["finality", "p50" or "p99"] or ["sealing", "lag", ..]
-        or ["view", "time", ..] || ClientLatencies.Has(metric);
+    private static bool IsDelay(string metric) =>
+        PeriodMetrics.KindOf(metric) is not (null or LatencyKind.SealAfterExecution or LatencyKind.PublicationDelay)
+        || OtherDelays.Any(delay => delay.Name == PeriodMetrics.Plain(metric));
 }

@@ -24,20 +24,20 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
             .FirstOrDefault(estimates => estimates.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
         MetricEstimate[] lowest = [.. cells
-            .Where(metricEstimate => metricEstimate.Compared!.Censoring is CensoringKind.None)
-            .GroupBy(metricEstimate => metricEstimate.Compared!.Value)
+            .Where(estimate => estimate.Compared!.Censoring is CensoringKind.None)
+            .GroupBy(estimate => estimate.Compared!.Value)
             .MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? []];
         if (lowest is [] || lowest.Length == cells.Length) return null;
 
-        MetricEstimate? estimate = cells.FirstOrDefault(metricEstimate => metricEstimate.Set == ownCell?.Value);
-        MetricEstimate cell = lowest.FirstOrDefault(metricEstimate => metricEstimate == estimate, lowest[0]);
-        Contrast? change = estimate is null ? null : Contrast
-            .Between(comparison.Variants, cell.Set, estimate.Set, study => study.Metrics.Take(study.Decisive))
+        MetricEstimate? own = cells.FirstOrDefault(estimate => estimate.Set == ownCell?.Value);
+        MetricEstimate cell = lowest.FirstOrDefault(estimate => estimate == own, lowest[0]);
+        Contrast? change = own is null ? null : Contrast
+            .Between(comparison.Variants, cell.Set, own.Set, study => study.Metrics.Take(study.Decisive))
             .FirstOrDefault(contrast => (contrast.Metric, contrast.Condition) == (metric, cell.Condition));
-        return new LowestCell(cell, isHighest, lowest.Length - 1, estimate, change);
+        return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
 
         MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))
             .Select(set => result.Find(metric, set, condition)).OfType<MetricEstimate>()
-            .Where(metricEstimate => metricEstimate.Compared is not null)];
+            .Where(estimate => estimate.Compared is not null)];
     }
 }

@@ -167,7 +167,7 @@ public sealed record RateResult(int Events, int Total, IntervalEstimate? Share)
         { Censored = rate.Censored };
 }
 
-/// <summary>How a set relates to a limit.</summary>
+/// <summary>How a set relates to a limit, the worst last. A set's limits are sorted by this order.</summary>
 public enum LimitState
 {
     /// <summary>

@@ -24,7 +24,8 @@ public enum OrderingEvent
     Join,
 }
 
-/// <summary>The periods into which the announcement and the activation divide an upgrade.</summary>
+/// <summary>The periods into which the announcement and the activation divide an upgrade, the earliest first.
+/// Canonical orderings compare them by this order.</summary>
 public enum UpgradePeriod { BeforeAnnouncement, BeforeActivation, AfterActivation }
 
 /// <summary>The outcome of an <see cref="Ordering"/> for its node, the worst last.</summary>

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>Where a report puts a finding, the gravest first.</summary>
+/// <summary>Where a report puts a finding, most severe first.</summary>
 public enum FindingSeverity
 {
     /// <summary>All or part of the result must not be used. Shown before the report's conclusion.</summary>
@@ -70,7 +70,7 @@ public sealed record FindingEvidence(int? Runs = null, int? OfRuns = null)
     /// <summary>The nodes, blocks or operator actions concerned, over all runs.</summary>
     public int? Count { get; init; }
 
-    /// <summary>The subtype of the finding, such as which layer stalled.</summary>
+    /// <summary>The subtype of the finding, such as which stage stalled.</summary>
     public string? Cause { get; init; }
 
     public string? Metric { get; init; }
@@ -98,7 +98,7 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
     /// <summary>A field would change the record's equality, and outlive a change of <c>Runs</c>.</summary>
     private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
 
-    /// <summary>The symptoms of these runs, the gravest first.</summary>
+    /// <summary>The symptoms of these runs, most severe first.</summary>
     internal IReadOnlyList<SharedSymptom> Symptoms => Judged.GetValue(Runs, Comparison.Symptoms.Detect);
 
     /// <summary>The epoch switchovers in the first runs, whose timelines a result does not keep.</summary>

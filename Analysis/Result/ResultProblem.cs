@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace FlowSim.Analysis.Result;
 
-/// <summary>What went wrong. The numbers are released, so new kinds come last.</summary>
+/// <summary>What went wrong. A result lists its problems in this order. The numbers are released, so new kinds come
+/// last.</summary>
 public enum ProblemKind
 {
     /// <summary>FlowSim violated an invariant or was not reproducible.</summary>

@@ -108,7 +108,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
             decision.Outcome, decision.Winners,
             [
                 .. from set in decision.Ranking
-                   where set.Place >= SetPlace.Beaten
+                   where set.Place is SetPlace.Beaten || set.IsRuledOut
                    select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
                 // A set whose runs all violated an invariant is missing from the ranking.
                 .. from set in among
@@ -134,7 +134,7 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
         Contrast Defeat(string set) => Contrast.Between([variant],
                 decision.Ranking.First(other => decision.Beats(other.Set, set)).Set, set,
                 study => study.Metrics.Take(study.Decisive))
-            .Where(aim => aim.Prevails).MaxBy(aim => aim.Size)!;
+            .Where(contrast => contrast.Prevails).MaxBy(contrast => contrast.Size)!;
     }
 }
 

@@ -20,19 +20,22 @@ internal sealed record SeedForecast(IReadOnlyList<Contrast[]> Rivals)
         Rivals.Select(Decisive).OfType<Contrast>().MaxBy(contrast => contrast.SeedsToDecide ?? 0);
 
     /// <summary>Whether more seeds bear on a comparison. Rare halts would need hundreds.</summary>
-    public static bool IsOpen(Contrast aim) =>
-        aim is { Verdict: VerdictKind.Undecided, CannotDiffer: false, IsDueToSlowness: false }
-        && !(aim.Metric == WindowMetrics.Halted.Name && StudyComparison.IsRare(aim.Higher + aim.Lower, aim.Pairs));
+    public static bool IsOpen(Contrast contrast) =>
+        contrast is { Verdict: VerdictKind.Undecided, CannotDiffer: false, IsDueToSlowness: false }
+        && !(contrast.Metric == WindowMetrics.Halted.Name
+            && StudyComparison.IsRare(contrast.Higher + contrast.Lower, contrast.Pairs));
 
     private static int? Soonest(IEnumerable<Contrast> open) =>
-        open.Min(aim => (int?)Math.Max(aim.Pairs + 1, aim.SeedsNeeded ?? SeedsNeeded.Max));
+        open.Min(contrast => (int?)Math.Max(contrast.Pairs + 1, contrast.SeedsNeeded ?? SeedsNeeded.Max));
 
     /// <summary>One difference separates two sets, whereas equivalence needs every metric.</summary>
     private static Contrast? Decisive(Contrast[] open)
     {
         ILookup<bool, Contrast> isDecidable = open.ToLookup(contrast => contrast.SeedsToDecide is not null);
         return isDecidable[true].Where(PointsToDifference).MinBy(contrast => contrast.SeedsToDecide)
-            ?? isDecidable[false].MaxBy(contrast => (contrast.IsAboutMargin, contrast.Size))
+            // No number of seeds decides a change that equals the margin, so that shows best why none would help.
+            ?? isDecidable[false].OrderByDescending(contrast => contrast.IsAboutMargin)
+                .ThenByDescending(contrast => contrast.Size).FirstOrDefault()
             ?? open.MaxBy(contrast => contrast.SeedsToDecide);
     }
 

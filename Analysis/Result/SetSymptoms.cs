@@ -11,7 +11,7 @@ internal static class SetSymptoms
 {
     extension(ScenarioResult result)
     {
-        /// <summary>A set's symptoms under all conditions, the gravest first.</summary>
+        /// <summary>A set's symptoms under all conditions, most severe first.</summary>
         public IEnumerable<ScopedSymptom> SymptomsOf(string set) =>
             from sample in result.SamplesOf(set)
             from symptom in sample.Symptoms
@@ -22,13 +22,12 @@ internal static class SetSymptoms
         public bool AllSetsHave(ScopedSymptom symptom) => !result.SetsThatAvoid(symptom).Any();
 
         /// <summary>The rivals that have this kind of symptom at most half as often under the same condition, or under
-        /// half as badly. One that halts or forks as often is no proof that a lesser symptom can be avoided.</summary>
+        /// half as badly.</summary>
         public IEnumerable<string> SetsThatAvoid(ScopedSymptom symptom) =>
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
-            where !rival.Symptoms.Any(sharedSymptom => Rivals(sharedSymptom, symptom.Symptom)
-                || Hides(sharedSymptom, symptom.Symptom))
+            where !rival.Symptoms.Any(theirs => IsComparable(theirs, symptom.Symptom) || Hides(theirs, symptom.Symptom))
             where !StallsAlike(rival, symptom.Symptom)
             select rival.Scope.Set!;
 
@@ -64,6 +63,8 @@ internal static class SetSymptoms
             result.Decision?.Ranking.FirstOrDefault(placedSet => placedSet.Set == name) is { IsRuledOut: true };
     }
 
+    /// <summary>A rival that halts or forks as often is no proof that a lesser symptom can be avoided.
+    /// <see cref="SymptomKind"/> lists the most severe first.</summary>
     private static bool Hides(SharedSymptom severe, SharedSymptom lesser) =>
         severe.Kind is SymptomKind.Fork or SymptomKind.Halt && severe.Kind < lesser.Kind
         && (long)severe.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * severe.OfRuns;
@@ -96,7 +97,12 @@ internal static class SetSymptoms
         return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
     }
 
-    private static bool Rivals(SharedSymptom symptom, SharedSymptom other) => symptom.Kind == other.Kind
-        && 2L * symptom.Each.Count * other.OfRuns > (long)other.Each.Count * symptom.OfRuns
-        && !(2 * symptom.Worst.Size?.Magnitude.High < other.Worst.Size?.Magnitude.Value);
+    private static bool IsComparable(SharedSymptom theirs, SharedSymptom own)
+    {
+        if (theirs.Kind != own.Kind) return false;
+        bool isOverHalfAsFrequent = 2L * theirs.Each.Count * own.OfRuns > (long)own.Each.Count * theirs.OfRuns;
+        // A censored size may be larger than it shows, so the rival's counts at its highest.
+        bool isUnderHalfAsLarge = 2 * theirs.Worst.Size?.Magnitude.High < own.Worst.Size?.Magnitude.Value;
+        return isOverHalfAsFrequent && !isUnderHalfAsLarge;
+    }
 }

@@ -52,6 +52,7 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
             }
 
             (SetSample below, leader) = (leader, best);
+            // Unless the old leader was ahead by the margin at a smaller share, the two only tied there.
             if (!Grid.Any(at => at < high && Mean(best, at) - Mean(below, at) > BreakEvenSearch.Margin)) continue;
             IEnumerable<double> tested = HaltRiskResult.Shares.Prepend(0);
             yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo,

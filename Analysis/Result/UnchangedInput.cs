@@ -11,7 +11,7 @@ internal enum VariedKind : byte
     /// <summary>A condition, or a model variant that the scenario names.</summary>
     Variant,
 
-    /// <summary>A model variant that a profile or a command supplies, and that the user therefore cannot mend.
+    /// <summary>A model variant that a profile or a command supplies, and that the user therefore cannot fix.
     /// </summary>
     BuiltInVariant,
 

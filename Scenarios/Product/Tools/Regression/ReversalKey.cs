@@ -13,10 +13,10 @@ internal static class ReversalKey
     public static string Format(string scenario, VariedAnswer answer)
     {
         List<string> turns = [];
-        if (answer.Turned.Count > 0)
-            turns.Add($"turns to {Named(answer.Turned, variant => $"{variant.VerdictName} with {variant.Name}")}");
-        if (answer.MayTurn.Count > 0)
-            turns.Add($"may turn with {Named(answer.MayTurn, varied => $"{varied.Name} ({SoFar(answer, varied)})")}");
+        if (answer.Reversing.Count > 0)
+            turns.Add($"turns to {Named(answer.Reversing, variant => $"{variant.VerdictName} with {variant.Name}")}");
+        if (answer.MayReverse.Count > 0)
+            turns.Add($"may turn with {Named(answer.MayReverse, other => $"{other.Name} ({SoFar(answer, other)})")}");
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", turns)}";
     }
 

@@ -14,7 +14,7 @@ public sealed class DivergedRunTests
             Is.EqualTo((VerdictKind[])[VerdictKind.Undecided, VerdictKind.Undecided, VerdictKind.Worse]));
         Assert.That(beside.Others[2].AdjustedP, Is.EqualTo(alone.Others[2].AdjustedP));
         Assert.That(beside.Others[2].Difference, Is.EqualTo(alone.Others[2].Difference));
-        Assert.That(beside.ClaimOf(3, 6), Is.EqualTo(VerdictKind.Better));
+        Assert.That(beside.VerdictOf(3, 6), Is.EqualTo(VerdictKind.Better));
     }
 
     [Test]

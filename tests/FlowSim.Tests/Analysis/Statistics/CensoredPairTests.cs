@@ -57,7 +57,7 @@ public sealed class CensoredPairTests
     {
         Differences exact = Pair(Judge(20, _ => 8).Runs), censored = Pair(Judge(20, _ => AtLeast(8)).Runs);
         HypothesisFamily family = new([[exact, censored]], decisive: 1);
-        Assert.That(family.Verdict(censored, Metric.Criterion).Claim, Is.EqualTo(VerdictKind.Incomplete));
+        Assert.That(family.Verdict(censored, Metric.Criterion).Kind, Is.EqualTo(VerdictKind.Incomplete));
     }
 
     [Test]
@@ -97,7 +97,7 @@ public sealed class CensoredPairTests
     private static CensoredValue AtLeast(double value) => new(value, CensoringKind.AtLeast);
 
     private static VerdictKind Verdict(Differences pairs) =>
-        new HypothesisFamily([[pairs]], decisive: 1).Verdict(pairs, Metric.Criterion).Claim;
+        new HypothesisFamily([[pairs]], decisive: 1).Verdict(pairs, Metric.Criterion).Kind;
 
     private static Differences Pair(IReadOnlyList<Measurement> runs)
     {
