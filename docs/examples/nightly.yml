@@ -25,7 +25,7 @@ jobs:
         working-directory: flowsim-src
         run: |
           dotnet pack Scenarios -o packages
-          dotnet tool install flowsim --tool-path "$RUNNER_TEMP/bin" --add-source packages
+          dotnet tool install flowsim --tool-path "$RUNNER_TEMP/bin" --source packages
           echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       # The cache holds results/nightly/history. GitHub evicts a cache that is unused for seven days;
       # to recover the history, copy it from the last artifact.
