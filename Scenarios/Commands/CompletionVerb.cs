@@ -35,8 +35,10 @@ internal static partial class CompletionVerb
         ["pwsh"] = """
             # Add this line to your $PROFILE:  flowsim completion pwsh | Out-String | Invoke-Expression
             Register-ArgumentCompleter -Native -CommandName flowsim -ScriptBlock {
-              param($word, $line, $point)
-              flowsim completion ask $point "$line" 2>$null | Where-Object { $_ -like "$word*" } |
+              param($word, $command, $cursor)
+              # The cursor counts from the start of the whole line, and the command lacks its trailing spaces.
+              $point = $cursor - $command.Extent.StartOffset
+              flowsim completion ask $point "$command".PadRight($point) 2>$null | Where-Object { $_ -like "$word*" } |
                 ForEach-Object { [System.Management.Automation.CompletionResult]::new($_) }
             }
 
@@ -85,9 +87,14 @@ internal static partial class CompletionVerb
             .Select(name => new CompletionItem(name.Groups[1].Value));
     }
 
-    private static IEnumerable<string> WordsFor(RootCommand root, string line, int position) =>
-        position < 0 ? [] : root.Parse(line).GetCompletions(position).Select(item => item.Label)
-            .Distinct();
+    private static IEnumerable<string> WordsFor(RootCommand root, string line, int position)
+    {
+        if (position < 0) return [];
+        // A shell offers files only if it gets no words, so options wait for their dash.
+        bool isOption = line[..position].Split(' ')[^1].StartsWith('-');
+        return root.Parse(line).GetCompletions(position).Select(item => item.Label)
+            .Where(word => isOption || word is not ['-' or '/', ..]).Distinct();
+    }
 
     /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>
     [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]

@@ -127,19 +127,10 @@ public sealed class ShellQuotingTests
     [Long]
     public void PowerShell_reads_each_word_back(string shell, string mode)
     {
-        string? pwsh = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-            .Select(folder => Path.Combine(folder, "pwsh")).FirstOrDefault(File.Exists);
-        if (pwsh is null && Environment.GetEnvironmentVariable("FLOWSIM_NEEDS_PWSH") is not "1")
-            Assert.Ignore("There is no pwsh on the PATH.");
         string[] words = [.. Words().Where(word => mode is "Standard" || !word.Contains("\\\""))];
         using Written files = new();
-        files.With("words.ps1", $"$PSNativeCommandArgumentPassing = '{mode}'\n{Printing(shell, words)}\n");
-        ProcessStartInfo start = new(pwsh ?? "pwsh", ["-NoProfile", "-NonInteractive", "-File", "words.ps1"])
-        {
-            WorkingDirectory = files.Root,
-            Environment = { ["POWERSHELL_TELEMETRY_OPTOUT"] = "1", ["POWERSHELL_UPDATECHECK"] = "Off" },
-        };
-        Assert.That(Output(start).Split('\0')[..^1], Is.EqualTo(words));
+        string script = $"$PSNativeCommandArgumentPassing = '{mode}'\n{Printing(shell, words)}\n";
+        Assert.That(PowerShellScript.Run(files, script).Split('\0')[..^1], Is.EqualTo(words));
     }
 
     [Test]

@@ -17,6 +17,22 @@ public sealed class ShellTests
         else Assert.That(words, Has.Some.EqualTo(expected));
     }
 
+    [Test]
+    [Platform(Exclude = "Win")]
+    [Long]
+    public void PowerShell_completes_a_new_word_and_a_later_command()
+    {
+        using Written files = new();
+        string output = PowerShellScript.Run(files, $$"""
+            function flowsim { & {{TestedProgram.ForShell(TestedProgram.Command)}} @args }
+            {{Call("completion", "pwsh").Output}}
+            foreach ($line in 'flowsim export ', 'cd .; flowsim ru', 'cd .; flowsim completion  ', 'flowsim run ') {
+              (TabExpansion2 $line $line.Length).CompletionMatches.CompletionText -join ' '
+            }
+            """);
+        Assert.That(output, Is.EqualTo("openmetrics parquet perfetto\nrun\nbash pwsh zsh\n./script.ps1\n"));
+    }
+
     [TestCase("bash")]
     [TestCase("zsh")]
     [TestCase("pwsh")]
