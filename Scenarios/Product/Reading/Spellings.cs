@@ -6,8 +6,8 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>The spellings that the parsers accept besides the usual ones, as patterns of JSON Schema.</summary>
 /// <remarks>
 /// A shape's schema has its usual forms, which editors offer and quote in errors, and lists any others under
-/// <see cref="Keyword"/>. A pattern must mean the same in .NET and in JavaScript's Unicode mode: no flags, <c>\z</c> or
-/// needless escapes.
+/// <see cref="Keyword"/>. A pattern must mean the same in .NET, Python and JavaScript's Unicode mode: no flags,
+/// <c>\z</c> or needless escapes. <see cref="PortablePattern"/> translates those with Unicode categories.
 /// </remarks>
 internal static class Spellings
 {
@@ -58,11 +58,6 @@ internal static class Spellings
 
     /// <summary>Matches one of some names in any case, with any punctuation around its words.</summary>
     public static string Words(IEnumerable<string> names) => Punctuation + Words(names, Punctuation);
-
-    /// <summary>Translates a parser's pattern to JavaScript, whose <c>\w</c> has only ASCII letters.</summary>
-    /// <param name="pattern">It may have <c>\w</c> only inside a class.</param>
-    public static string Portable(string pattern) =>
-        pattern.Replace(@"\z", "$").Replace(@"\w", @"\p{L}\p{Mn}\p{Nd}\p{Pc}");
 
     private static string Words(IEnumerable<string> names, string separator) => Tree(
         names.Select(name => Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)

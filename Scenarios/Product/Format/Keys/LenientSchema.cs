@@ -57,10 +57,19 @@ internal sealed class LenientSchema
             [schema, Defined("unsigned-number", Spellings.Text($"(?!-){NumberOrPercent}"))],
         "number" => [schema, Defined("number", Spellings.Text(NumberOrPercent))],
         "boolean" => [schema, Spelling(Spellings.Text(Spellings.Words(Scalars.TruthWords)), "truth")],
-        "string" when schema["enum"] is null => [schema, .. TypedForms(schema["pattern"]?.ToString() ?? "")],
+        "string" when schema["enum"] is null => TextForms(schema, schema["pattern"]?.ToString() ?? "", key),
         "array" when schema["items"] is JsonObject item => ListForms(schema, item, key),
         _ => [SharedSchemas.Inside(schema, key, Widened)],
     };
+
+    private JsonObject[] TextForms(JsonObject schema, string pattern, string key)
+    {
+        if (!pattern.Contains(@"\p{")) return [schema, .. TypedForms(pattern)];
+        JsonObject ascii = Without(schema), unicode = Without(schema);
+        ascii["pattern"] = PortablePattern.ForAscii(pattern);
+        unicode["pattern"] = PortablePattern.ForUnicode(pattern);
+        return [ascii, Defined($"{key}-unicode", unicode), .. TypedForms(pattern)];
+    }
 
     private static string[] WordsOf(JsonObject schema) =>
     [
