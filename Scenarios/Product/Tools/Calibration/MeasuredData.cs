@@ -10,7 +10,7 @@ internal sealed class MeasuredData
 {
     private const string Supported = "expected block headers with a height and a time each (JSON or a table), "
         + "Prometheus series with flow-go's metric names (query_range JSON, OpenMetrics, or a CSV whose columns are "
-        + "named after the series), or the output of ping";
+        + "named after the series), the output of ping, or a table of pings with a heading such as 'rtt (ms)'";
 
     /// <summary>Matches JSON at the start of a file, or after an error page.</summary>
     private static readonly Regex Json = new(

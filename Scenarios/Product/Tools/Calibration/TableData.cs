@@ -19,6 +19,9 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     private const int MinGood = 5;
 
+    /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
+    private const double MaxRoundTrip = 60_000;
+
     private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
     private static readonly string[][] PathEnds =
@@ -29,6 +32,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     ];
 
     private static readonly Regex Unit = new(@" ?ms\z");
+
+    /// <summary>Matches the unit as a word of a heading: <c>latency(ms)</c>, <c>avg_ms</c>, <c>delayMs</c>.</summary>
+    private static readonly Regex InMilliseconds = new(
+        @"(?:(?<![\p{L}0-9])|(?<=\p{Ll})(?=M))(?i:ms|msecs?|millis|millise[ck]\p{L}*)(?!\p{L})");
 
     private Action<IReadOnlyList<YamlScalar>>? readRow;
     private IReadOnlyList<YamlScalar> heading = [];
@@ -87,9 +94,9 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             return;
         }
 
-        foreach (IReadOnlyList<YamlScalar> row in rows)
+        foreach ((int index, IReadOnlyList<YamlScalar> row) in rows.Index())
         {
-            if (readRow is null) TryHeading(row, lines, first);
+            if (readRow is null) TryHeading(row, rows.Skip(index + 1), lines, first);
             else if (isCut && row[0].At.Line == first + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
             else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
         }
@@ -111,9 +118,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             [.. row.Select(cell => cell with { At = cell.At with { Line = cell.At.Line - added + first - 1 } })];
     }
 
-    private void TryHeading(IReadOnlyList<YamlScalar> row, List<string> lines, int first)
+    private void TryHeading(
+        IReadOnlyList<YamlScalar> row, IEnumerable<IReadOnlyList<YamlScalar>> below, List<string> lines, int first)
     {
-        readRow = HeaderReader(row) ?? SeriesReader(row) ?? PingReader(row);
+        readRow = HeaderReader(row) ?? SeriesReader(row) ?? PingReader(row, below);
         if (readRow is null) return;
         (heading, previous) = (row, []);
         headingText = string.Concat(lines[(row[0].At.Line - first)..(row[^1].At.Line - first + 1)]
@@ -208,28 +216,63 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             : throw cell.At.Error($"{cell.Found} is not a number; in Grafana, turn off 'Formatted data' before the "
                 + "download, or save the result of Prometheus' query_range");
 
-    private Action<IReadOnlyList<YamlScalar>>? PingReader(IReadOnlyList<YamlScalar> names)
+    private Action<IReadOnlyList<YamlScalar>>? PingReader(
+        IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
     {
-        int column = Column(names, RoundTrip);
-        int[] ends = [.. PathEnds.Select(end => Column(names, end)).Where(end => end >= 0)];
+        int named = Column(names, RoundTrip), column = named >= 0 ? named : FindOnlyColumnInMilliseconds(names, below);
         if (column < 0) return null;
+        // The unit alone does not prove that these are pings, so the report says which column was taken.
+        string source = named >= 0 ? file.Name : $"{file.Name}, column {Quoted(names[column])}";
+        int[] ends = EndsIn(names);
         string[] unused = [.. names.Where((name, i) => i != column && !ends.Contains(i) && name.Text.Length > 0)
-            .Select(name => $"'{DataUse.Excerpt(name.Text)}'")];
+            .Select(Quoted)];
         if (unused.Length > 0)
             use.Ignore(IgnoredAs.NotNeeded, file.Name, $"{file.Name}: {(unused.Length == 1 ? "column" : "columns")} "
                 + $"{Words.List(unused)}; a column that tells paths apart must be named source, host or peer");
         return row =>
         {
             if (Cell(row, column) is not { Text.Length: > 0 } cell) return;
-            if (double.TryParse(Unit.Replace(cell.Text, "").Replace(',', '.'), NumberStyles.Float,
-                CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0)
+            if (RoundTripIn(cell) is { } time)
             {
-                pings.Add(file.Name, string.Join(" to ", ends.Select(end => Cell(row, end)?.Text)), time);
+                pings.Add(source, string.Join(" to ", ends.Select(end => Cell(row, end)?.Text)), time);
                 good++;
             }
             else use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
         };
     }
+
+    /// <summary>The index of the column that has the unit in its heading and round-trip times below, or -1.</summary>
+    /// <exception cref="ScenarioException">There are several.</exception>
+    private static int FindOnlyColumnInMilliseconds(
+        IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
+    {
+        if (HasHeight(names)) return -1;
+        // The units may have their own row below the names.
+        IReadOnlyList<YamlScalar> units = names;
+        if (below.FirstOrDefault() is { } next && Column(next, ["ms"]) >= 0 && EndsIn(next) is [])
+            (units, below) = (next, below.Skip(1));
+        // A title may name the unit too, but another heading separates it from the numbers.
+        var data = below.TakeWhile(row => Column(row, RoundTrip) < 0 && !HasHeight(row) && !row.Any(HasUnit));
+        int[] columns = [.. Enumerable.Range(0, Math.Min(names.Count, units.Count)).Where(column =>
+            HasUnit(units[column]) && data.Any(row => RoundTripIn(Cell(row, column)) is > 0 and < MaxRoundTrip))];
+        if (columns.Length < 2) return columns.FirstOrDefault(-1);
+        throw names[columns[0]].At.Error($"columns {Words.List([.. columns.Select(column => Quoted(names[column]))])} "
+            + "are in milliseconds; rename the one with the round-trip time of each ping to 'rtt'");
+
+        static bool HasUnit(YamlScalar cell) => InMilliseconds.IsMatch(cell.Text) && RoundTripIn(cell) is null;
+
+        static bool HasHeight(IReadOnlyList<YamlScalar> row) =>
+            Column(row, HeaderList.Names[(int)HeaderField.Height]) >= 0;
+    }
+
+    private static int[] EndsIn(IReadOnlyList<YamlScalar> names) =>
+        [.. PathEnds.Select(end => Column(names, end)).Where(end => end >= 0)];
+
+    private static double? RoundTripIn(YamlScalar? cell) =>
+        double.TryParse(Unit.Replace(cell?.Text ?? "", "").Replace(',', '.'), NumberStyles.Float,
+            CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0 ? time : null;
+
+    private static string Quoted(YamlScalar name) => $"'{DataUse.Excerpt(name.Text)}'";
 
     /// <summary>
     /// Whether the last row is shorter than the previous one, and so may be truncated. A truncated number would still

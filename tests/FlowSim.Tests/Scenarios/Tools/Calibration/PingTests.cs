@@ -57,6 +57,29 @@ public sealed class PingTests
         Assert.That((data.Paths.Count, data.Use.Ignored.Count), Is.EqualTo((paths, ignored)));
     }
 
+    [TestCase("timestamp,host,latency(ms)")]
+    [TestCase("timestamp_ms,host,latency_ms")]
+    [TestCase("items,host,delayMs")]
+    [TestCase("sent,host,latency\n,,ms")]
+    [TestCase("Pings,from Berlin,in ms\nsent,host,ms")]
+    [TestCase("sent,host,Time in milliseconds")]
+    [TestCase("Pings,from Berlin,in ms\nsent,host,latency [ms]")]
+    [TestCase("Pings,from Berlin,in ms\nsent,host,rtt")]
+    [TestCase("sent,host,latency (ms)\n1790000000000,a,timeout")]
+    public void The_only_column_in_milliseconds_has_the_pings(string heading)
+    {
+        PingPath path = FitRun.Read($"{heading}\n" + string.Concat(Steady(20, 50).Select(time =>
+            Invariant($"1790000000000,a,{time}\n")))).Paths.Single();
+        Assert.That(path.Host, Is.EqualTo("a"));
+        Assert.That(path.Times, Is.EqualTo(Steady(20, 50)));
+    }
+
+    [TestCase("host,min_ms,max (ms)\na,20,30\n", "0:1:6: columns 'min_ms' and 'max (ms)' are in milliseconds; rename")]
+    [TestCase("host,latency\na,20\n", "a table of pings with a heading such as 'rtt (ms)'")]
+    [TestCase("height,interval_ms\n1,800\n", "no usable data")]
+    public void A_table_without_one_clear_column_of_pings_is_refused(string table, string message) =>
+        Assert.That(() => FitRun.Read(table), Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
+
     [TestCase("Reply from 192.0.2.1: bytes=32 time<1ms TTL=55\n", nameof(IgnoredAs.TooCoarse))]
     [TestCase("Respuesta desde 192.0.2.1: bytes=32 tiempo<1m TTL=55\n", nameof(IgnoredAs.TooCoarse))]
     [TestCase("Reply from 192.0.2.1: time=2ms\nReply from 192.0.2.1: time=3ms\n", nameof(IgnoredAs.TooCoarse))]
