@@ -105,7 +105,7 @@ internal static class SameCells
             yield return part.Says("^Next") ? WithoutPaths(prose) : prose;
             string[][] rows = [.. isRow[true].Where((_, i) => i != 1).Select(line => line.Split('|')[1..^1])];
             foreach (int column in Enumerable.Range(0, rows.FirstOrDefault([]).Length))
-                yield return string.Join('|', rows.Select(row => row[column]));
+                yield return string.Join('|', rows.Select(row => WithoutMarkup(row[column])));
         }
     }
 
