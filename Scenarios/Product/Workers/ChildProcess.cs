@@ -46,7 +46,7 @@ internal static class ChildProcess
             StandardErrorEncoding = Encoding.UTF8,
         };
         if (isProfiled) start.Environment.TryAdd("DOTNET_TieredPGO", "1");
-        // With a profile, this optimization has compiled loops incorrectly (docs/decisions.md).
+        // With a profile, this optimization has compiled loops incorrectly (see Scenarios.csproj).
         start.Environment["DOTNET_JitObjectStackAllocationConditionalEscape"] = "0";
         return start;
     }
