@@ -11,7 +11,8 @@
 # Scale: 31 consensus nodes, 4 of them the operator's, the same share as 15 of about 120 (202 in November 2022, 94 in
 # June 2024): 27 are left and 27 are needed. The epoch has 1,400 views instead of 483,000, with all its phases, so there
 # is little to sync; at 96 blocks per second, four months of blocks take more than a day. Processing times and flags are
-# those of 2025.
+# those of 2025. The source of the 85 % is
+# github.com/onflow/service-account, transactions/set-dkg-threshold/2022/feb-10/arguments.json.
 format: 2
 scenarios:
   # Reset during DKG phase 1.

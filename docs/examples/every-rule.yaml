@@ -1,5 +1,9 @@
 # Every rule a little: small networks in trouble, one of each kind, so that a change of the program shows somewhere.
-# For `flowsim check` every night; docs/run-nightly.md says which changes it finds. 15 CPU-seconds in all.
+# For `flowsim check` every night. 15 CPU-seconds in all.
+#
+# Its ten runs detect all 30 one-line changes of FlowSim's mutation tests: 14 protocol bugs, 6 metric bugs and 10
+# reversions to older flow-go rules. The file was written to catch those changes, so it may miss others.
+# PlantedChangeTests repeats this in half an hour, with FLOWSIM_CASES=all.
 format: 2
 scenarios:
   - name: leaders-away

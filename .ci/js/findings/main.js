@@ -147,7 +147,7 @@ async function main() {
   }
   const problems = await perform(order);
   if (problems.length > 0) {
-    console.error(`${problems.join('\n')}\nSee "Published figures" in CONTRIBUTING.md.`);
+    console.error(`${problems.join('\n')}\nSee .ci/js/findings/README.md.`);
     return 1;
   }
   if (order.action === 'check') console.log(`checked ${order.chosen.length} of ${studies.length} studies`);

@@ -34,7 +34,7 @@ export const pages = [
     'Releases that change results': s => s.fill`about ${significant(1, 100)(drainThreshold())}% of chunks`,
     'Lower latency with new software': s => s.given('While 25%'),
     'Late and offline consensus nodes': s => s.given('at most 15%', 'or 10%'),
-    'How to read a finding': s => s.given('95% confidence', '99th', 'first 10 s', 'over 30 s'),
+    'How to read a finding': s => s.given('95% confidence', '99th'),
   }),
   ...Object.entries(topics).map(([name, fillers]) => written(`docs/findings/${name}.md`, fillers)),
   written('docs/evidence.md', model, 'listed'),

@@ -1,7 +1,5 @@
 // The findings on the recommended rolling upgrade.
-import {
-  common, inTotal, mean, minutes, most, outOf, percent, significant, sum, tenths, unseenRisk, whole,
-} from '../figures.js';
+import { inTotal, mean, minutes, most, outOf, percent, sum, tenths, unseenRisk, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { HARM, HARMS } from './upgrades.js';
 
@@ -14,7 +12,6 @@ export const STATE_BUGS = {
   'non-determinism': 'Non-determinism', 'platform-bug': 'Platform bug',
 };
 export const BUGS = [...Object.keys(STATE_BUGS), 'events-only'];
-export const HARM_NAMES = ['Runs that halted', 'Runs with an incorrect seal'];
 const RARE_BUGS = ['rare-change', 'rare-events'];
 
 /** The runs in which a metric is above zero, over several conditions.
@@ -45,12 +42,12 @@ function recommendedPlan(s) {
   ].map(([set, ...labels]) => [...labels, ...['calm', ...BUGS].map(bug => whole(plan.count('halted', set, bug)))]));
   s.fill`out of ${plan.seeds}, that halted`;
   s.claim('No run sealed an incorrect result', plan.never('incorrect-seal'));
-  totals(s);
+  otherRuns(s);
   s.claim('only to stop the events-only bug',
     BUGS.every(condition => plan.never('halted', { set: 'wait-exit', condition }) === (condition in STATE_BUGS)));
   const diverged = BUGS.flatMap(condition => plan.values('execution-nodes-diverged', { set: 'one-by-one', condition }));
   s.fill`exactly one node diverged in ${diverged.filter(nodes => nodes === 1).length} of the ${diverged.length} runs in
-    the first table's top row. Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
+    the table's top row. Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
   s.fill`0 in ${plan.seeds} runs means that the true risk could still be up to ${percent(unseenRisk(plan.seeds))}%`;
   s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades with the unintended change,
     ${percent(1 - chanceToFind(0.01, 375 - 100))}% with the stale cache, and
@@ -63,23 +60,9 @@ function recommendedPlan(s) {
 }
 
 /** @param {Section} s */
-function totals(s) {
-  const plan = study('rolling-plan/wait-and-stop'), fresh = study('rolling-plan/fresh-seeds');
-  const unverified = study('unverified-sealing/one-by-one');
-  /** @param {string} label
-   * @param {Study} one
-   * @param {string} [set] */
-  const row = (label, one, set) => [label, one.seedRange, ...HARMS.map(harm => inTotal(pooled(one, harm, BUGS, set)))];
-  s.table(['Plan', 'Seeds', ...HARM_NAMES], () => [
-    row('Recommended', plan, 'one-by-one'),
-    row('Recommended, on other seeds', fresh, 'one-by-one'),
-    row('Recommended, with each kind of unverified sealing', unverified),
-    row('Without the wait', plan, 'rush-compare'),
-    row('Without the wait, on other seeds', fresh, 'rush-compare'),
-    row('Without the comparison', plan, 'wait-exit'),
-    row('Operators wait, but never stop', plan, 'wait-never'),
-  ]);
-  s.claim('The plan also holds with unverified sealing', unverified.never(HARM));
+function otherRuns(s) {
+  const fresh = study('rolling-plan/fresh-seeds');
+  s.claim('The plan also holds with', study('unverified-sealing/one-by-one').never(HARM));
   s.fill`it halted in ${outOf(pooled(fresh, 'halted', BUGS, 'one-by-one'))} runs`;
   const halting = BUGS.filter(condition => !fresh.never('halted', { set: 'one-by-one', condition }));
   s.claim('under non-determinism', halting.join() === 'non-determinism');
@@ -135,26 +118,16 @@ function rareBugs(s) {
     label, `${percent(chanceToFind(0.001, chunks))}%`,
     ...RARE_BUGS.map(bug => outOf(usual.count('halted', undefined, bug))),
   ]));
-  s.table(['Wait after catching up', ...HARM_NAMES], () => waits.map(({ label, unverified }) =>
-    [label, ...HARMS.map(harm => inTotal(pooled(unverified, harm, ['calm', 'events-only'])))]));
+  const [early, late] = waits.map(wait => inTotal(pooled(wait.unverified, 'incorrect-seal', ['calm', 'events-only'])));
+  s.fill`happened in ${early} runs with the short wait, and in ${late} with`;
   s.claim('a missed bug can be sealed', !waits[0].unverified.never('incorrect-seal'));
-  s.fill`on ${common(waits.map(wait => wait.unverified.seeds))} seeds`;
   s.fill`probability of ${percent(chanceToFind(0.001, 4000))}%`;
   s.claim('No run sealed an incorrect result, and no run without a bug halted',
     [short, long].every(one => one.never('incorrect-seal') && one.never('halted', { condition: 'calm' })));
   s.fill`runs last ${minutes(most(short.values('run-length')))} min`;
   s.fill`long wait last ${tenths(long.fact('window').untilSeconds / 3600)} h`;
-  s.table(['Share of chunks with the bug', 'Chunks to wait for', 'Wait per node at 1.25 chunks per second',
-    'At 2.5 chunks per second'], () => [0.001, 0.0001, 0.00001].map(waitRow));
+  s.fill`1.25 chunks per second. A bug in 0.01% of chunks would need a wait of ${tenths(4 / 0.0001 / 1.25 / 3600)} h`;
   s.given('4/p', 'least 5 min', 'after 1,000 blocks', 'wait of 5 min');
-}
-
-/** @param {number} share */
-function waitRow(share) {
-  const chunks = 4 / share;
-  const times = [1.25, 2.5].map(rate => chunks / rate)
-    .map(seconds => seconds < 3600 ? `${minutes(seconds)} min` : `${significant(2)(seconds / 3600)} h`);
-  return [`${significant(1, 100)(share)}%`, whole(chunks), ...times];
 }
 
 /** @param {Section} s */

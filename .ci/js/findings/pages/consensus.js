@@ -58,18 +58,10 @@ function tunedAlternatives(s) {
   /** @param {string} set
    * @param {string} network */
   const timeouts = (set, network) => tuned.estimate('local-timeouts', set, network).value;
-  s.table(['Settings', 'Median finality latency', 'p99', 'Timeouts, healthy', 'Timeouts, 10% offline'], () => [
-    ['shipped', "flow-go's defaults"],
-    ['gain-alone', '`KI` 0.06'],
-    ['flags-alone', "Tuned flags: the timeout, and the limits on a view's length"],
-    ['flags-and-gains', "Tuned together: the timeout, the longest view and five of the controller's constants"],
-  ].map(([set, label]) => [label, ...[MEDIAN, TAIL].map(metric => `${hundredths(tuned.estimate(metric, set).value)} s`),
-    ...['calm', 'tenth-away'].map(network => whole(timeouts(set, network)))]));
   s.fill`in ${tuned.seeds} runs of 94 nodes`;
   s.claim('gains a little more at p99, but causes more timeouts',
     tuned.estimate(TAIL, 'flags-and-gains').value < tuned.estimate(TAIL, 'gain-alone').value
     && timeouts('flags-and-gains', 'tenth-away') > timeouts('shipped', 'tenth-away'));
-  s.given('per 1,000 views');
 }
 
 /** @param {Study} one
@@ -89,8 +81,9 @@ function limits(s) {
     ...lengths.map(length => ['10% of consensus nodes are offline', `${length} ms`, epochEnd(offline, `${length}ms`)]),
     ...lengths.map(length => ['Every link loses 1% of its packets', `${length} ms`, epochEnd(lossy, `${length}ms`)]),
   ]);
-  s.table(['Consensus nodes', 'Time per view to propose and vote (90% CI)'], () => ['94', '200', '500'].map(nodes =>
-    [nodes, threeDigits.withInterval(study(`more-nodes/nodes-${nodes}`).estimate('protocol-runtime'), ' s')]));
+  const [today, more, largest] = ['94', '200', '500']
+    .map(nodes => threeDigits(study(`more-nodes/nodes-${nodes}`).estimate('protocol-runtime')));
+  s.fill`take ${today} s with 94 nodes, ${more} s with 200, and ${largest} s with 500`;
   s.claim('350 ms views barely stayed on schedule', offline.symptom('off-schedule', '350ms').value === 0);
   s.claim('as short as 300 ms', online.symptom('off-schedule', 'tau0-300').value === 0);
   s.claim('With 1% packet loss, they need 350 ms',

@@ -48,21 +48,16 @@ function threeFlags(s) {
   longOutages(s);
   s.fill`finalized ${percent(gainOf(stress, 'three-flags'))}% sooner, and sealed
     ${percent(gainOf(stress, 'three-flags', 'calm', SEALED))}% sooner`;
-  s.claim('the epoch ends late if 21%',
-    study('latency/region-offline').symptom('off-schedule', 'views-600ms').value > 0);
-  s.claim('does not always prevent that',
-    study('latency/region-offline').symptom('off-schedule', 'shorter-limits').value > 0);
   s.fill`from ${stress.seeds} runs of ${whole(most(stress.values('run-length')))} s`;
   certainty(s);
+  const [slow, slower] = ['build-250ms', 'build-700ms'].map(network => percent(gainOf(stress, 'three-flags', network)));
+  s.fill`600 ms views gain ${slow}% if building takes 250 ms, and ${slower}% at 700 ms. Beyond 250 ms`;
   const alone = study('no-new-software/flags-alone');
   s.fill`alone gain about ${percent(gainOf(alone, 'three-flags'))}%`;
-  s.table(['Settings', 'Median time to finality', 'Runs'],
-    () => [["flow-go's defaults", 'shipped'], ['Three flags alone', 'three-flags']]
-      .map(([label, set]) => [label, `${hundredths(alone.estimate(FINAL, set))} s`, whole(alone.seeds)]));
   const [usual, faster] = ['shipped', 'two-flags']
     .map(set => mean(study('latency/ranking').values('messages-cluster-proposal', { set, condition: 'calm' })));
   s.fill`builds ${percent(faster / usual - 1)}% more collections`;
-  s.given('800 to 600 ms', '33% more', 'need 10 ms', '99th', '25 collection nodes', '800 ms views', 'default 250 ms',
+  s.given('800 to 600 ms', '33% more', 'need 10 ms', '99th', '25 collection nodes', 'default 250 ms',
     'default 1 s');
 }
 
@@ -82,12 +77,7 @@ function certainty(s) {
 function longOutages(s) {
   const studies = OUTAGES.map(([name]) => study(`no-new-software/${name}`));
   const sets = ['shipped', 'three-flags'];
-  s.table(['Network', 'Length of a run', 'Median', 'p99', 'Paired change of p99 (90% CI)'], () =>
-    studies.map((one, i) => [OUTAGES[i][1], `${minutes(most(one.values('run-length')))} min`,
-      `${sets.map(set => hundredths(one.estimate(FINAL, set))).join(' → ')} s`,
-      `${sets.map(set => tenths(one.estimate(TAIL, set))).join(' → ')} s`,
-      tenths.withInterval(one.change(TAIL, 'three-flags'), ' s')]));
-  s.fill`in ${common(studies.map(one => one.seeds))} longer runs`;
+  s.fill`In ${common(studies.map(one => one.seeds))} longer runs`;
   const [consensus, collectors] = studies;
   s.claim('Both medians are significantly lower, and so is p99 with consensus nodes offline',
     [...studies.map(one => one.change(FINAL, 'three-flags')), consensus.change(TAIL, 'three-flags')]
@@ -103,14 +93,6 @@ function overloadsAtPeak(set) {
   const peak = study('latency/peak-load');
   const counts = peak.fact('overloads').filter(one => one.set === set).map(one => one.runs);
   return `${counts.length === 0 ? 0 : common(counts)} of ${peak.seeds}`;
-}
-
-/** @param {Study} one
- * @param {string} set */
-function lateRuns(one, set) {
-  const late = one.symptom('off-schedule', set);
-  if (late.value === 0) return outOf(late);
-  return `${outOf(late)}, by up to ${percent(most(one.values('schedule-drift', { set })))}%`;
 }
 
 /** The share by which each run took longer than its views' target.
@@ -135,10 +117,7 @@ const VIEW_SETTINGS = [
 /** @param {Section} s */
 function largeProposals(s) {
   const large = study('latency/packet-loss-large'), latency = 'wait-to-finality-p50';
-  s.table(['Settings', 'Median finality latency', 'Lost views per 1,000', 'Runs that fell behind schedule'],
-    () => VIEW_SETTINGS.map(([set, label]) => [label, `${hundredths(large.estimate(latency, set))} s`,
-      whole(large.estimate('lost-views', set)), lateRuns(large, set)]));
-  s.claim('Every setting then falls behind schedule',
+  s.claim('every setting falls behind schedule',
     VIEW_SETTINGS.every(([set]) => large.symptom('off-schedule', set).value === large.seeds));
   s.claim('shorter views gain nothing',
     ['views-600ms', 'shorter-limits'].every(set => gainOf(large, set, 'calm', latency) < 0.01));
@@ -188,8 +167,7 @@ function shorterViews(s) {
     ['The same, with the two consensus flags', 'Median finality latency', '–', latencyWithLoss('shorter-limits')],
   ]);
   largeProposals(s);
-  s.table(['Length of a view', 'Views per epoch', 'In the staking phase', 'In each phase of the DKG'],
-    () => [['800 ms, as today', '756,000', '720,000', '3,000'], ['600 ms', '1,008,000', '960,000', '4,000']]);
+  s.given('756,000 views, with 720,000 in the staking phase and 3,000', '600 ms need 1,008,000, 960,000 and 4,000');
   s.claim('Otherwise keep the 800 ms views', study('latency/peak-load').estimate(SEALED, 'shipped').bound === ''
     && slow.symptom('overload', 'shipped', 'slow-execution').value === 0);
   fifthOffline(s);
@@ -198,40 +176,6 @@ function shorterViews(s) {
     lossy.never('lost-views') && lossy.rows('symptoms.csv').length === 0);
   largerOutage(s);
   s.given('For 600 ms', 'views of 800 ms', 'shrinks by 25%');
-}
-
-/** @param {string} time
- * @param {Study} one
- * @param {string} network
- * @param {'two-flags' | 'three-flags' | 'proposed'} set */
-function buildingRow(time, one, network, set) {
-  const label = { 'two-flags': 'Two flags', 'three-flags': 'Three flags', proposed: 'New-software set' }[set];
-  /** @param {string} metric */
-  const change = (metric, digits = hundredths) =>
-    `${digits(one.estimate(metric, 'shipped', network))} → ${digits(one.estimate(metric, set, network))} s`;
-  return [time, label, change(FINAL), `${percent(gainOf(one, set, network))}%`,
-    one === stress ? change(TAIL, tenths) : '–', whole(one.seeds)];
-}
-
-/** @param {Section} s */
-function slowCollections(s) {
-  const software = study('latency/slow-clusters');
-  /** @param {string} time
-   * @param {string} network */
-  const withFlags = (time, network) =>
-    [buildingRow(time, stress, network, 'two-flags'), buildingRow(time, stress, network, 'three-flags')];
-  s.table(['Time to build a collection', 'Settings', 'Median', 'Gain', 'p99', 'Runs'], () => [
-    ...withFlags('10 ms', 'calm'),
-    buildingRow('10 ms', software, 'calm', 'proposed'),
-    ...withFlags('250 ms', 'build-250ms'),
-    ...withFlags('700 ms', 'build-700ms'),
-    buildingRow('700 ms', software, 'build-700ms', 'proposed'),
-    buildingRow('As needed for 20 transactions per second', study('latency/stress'), 'busy', 'proposed'),
-    buildingRow('As needed for 62 transactions per second', study('latency/peak-load'), 'deduplication', 'proposed'),
-  ]);
-  const lost = 1 - gainOf(stress, 'two-flags', 'build-250ms') / gainOf(stress, 'two-flags');
-  s.claim('at 250 ms, the combined gain of two flags and 600 ms views falls by almost half', lost > 0.4 && lost < 0.5);
-  s.given('takes 10 ms', 'over 250 ms', '1.6 transactions', '600 ms views');
 }
 
 /** @param {Section} s */
@@ -270,15 +214,10 @@ function rollout(s) {
     ['rollout', 'after', 'After restarts with the three flags'],
     ['half-done', 'after', 'No restarts, and half of the collection nodes have the flags'],
   ];
-  /** @param {Study} from
-   * @param {string[]} row */
-  const cells = (from, [set, period, label]) => [label, ...networks.map(network => quantilesOf(set, period, network)
-    .map(metric => significant(3)(from.estimate(`${metric}:${period}`, set, network))).join(' / '))];
-  const columns = ['Healthy', '3 collection nodes stay offline'];
-  s.table(['Case', ...columns], () => cases.map(row => cells(one, row)));
-  s.table(['Without the wait', ...columns, 'Of the latter, runs in which collection stalled'], () =>
-    [cases[1], ['with-flags', ...cases[2].slice(1)]].map(row =>
-      [...cells(hurried, row), outOf(hurried.symptom('collection-stall', row[0], 'three-offline'))]));
+  s.table(['Case', 'Healthy', '3 collection nodes stay offline'], () => cases.map(([set, period, label]) =>
+    [label, ...networks.map(network => quantilesOf(set, period, network)
+      .map(metric => significant(3)(one.estimate(`${metric}:${period}`, set, network))).join(' / '))]));
+  s.fill`without the wait, in ${outOf(hurried.symptom('collection-stall', 'with-flags', 'three-offline'))} runs`;
   s.fill`from ${one.seeds} runs of ${minutes(most(one.values('run-length')))} min`;
   s.claim('No run halted', one.never('halted'));
   s.claim('It stalled only without the wait', cases.every(([set]) =>
@@ -313,7 +252,6 @@ function catchingUp(s) {
 export const flags = {
   'How can transactions get faster?': threeFlags,
   'What do shorter views cost?': shorterViews,
-  'What if collections are slow to build?': slowCollections,
   'How many collection nodes should get a transaction?': redundancy,
   'How should the flags be rolled out?': rollout,
   'Why must a collection node catch up?': catchingUp,

@@ -1,10 +1,13 @@
-// The halt risks of an HCU, in the page on the model.
-import { common, outOf, percent } from '../figures.js';
+// The figures of the page of evidence.
+import { common, minutes, most, outOf, percent, tenths } from '../figures.js';
 import { read } from '../files.js';
 import { study } from '../studies.js';
 import { riskOfGuide } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
+
+export const small = study('scenarios/upgrade-strategies'), large = study('hundreds/at-520');
+export const PLANS = ['hcu', 'hcu-mistake', 'protocol-version', 'rolling'];
 
 /** The groups of a pattern in the report that `flowsim validate` writes.
  * @param {RegExp} pattern */
@@ -43,8 +46,23 @@ function haltRisks(s) {
       'Not compared'],
   ]);
   s.fill`With such a node, ${common(['emergency', 'no-approvals'].map(haltsOf))} runs halted`;
+  const [real, simulated] = validation(/\| outage-length .*? \| (\d+) \| (\d+) ±/);
+  s.fill`for ${real} min, vs a simulated ${simulated}`;
   s.given('19 verifiers and 1.6 transactions per second, vs 12 and 0.5', 'with 0.1% of chunks', 'with 1% if',
     'only 3 comparable');
 }
 
-export const model = { 'How often does an HCU halt?': haltRisks };
+/** @param {Section} s */
+function twoSizes(s) {
+  const [few, many] = [small, large].map(size => size.estimate('halted', 'rolling'));
+  s.fill`are ${percent(few.low)} to ${percent(few.high)}% and ${percent(many.low)} to ${percent(many.high)}%`;
+  const [shorter, longer] = [small, large].map(size => size.fact('window'))
+    .map(window => minutes(window.untilSeconds - window.fromSeconds));
+  s.fill`observed for ${longer} min instead of ${shorter}`;
+  const stalls = PLANS.map(set => large.symptom('collection-stall', set));
+  s.fill`for up to ${tenths(most(stalls.map(stall => stall.size)) / 60)} min, in ${common(stalls.map(outOf))} runs`;
+  s.claim('Only in the large network', PLANS.every(set => small.symptom('collection-stall', set).value === 0));
+  s.given('19 and 520 nodes', '3 min instead of 2', '95% CIs');
+}
+
+export const model = { 'How often does an HCU halt?': haltRisks, 'The tour at two sizes': twoSizes };

@@ -24,9 +24,9 @@ function lateNodes(s) {
   wholeDays(s);
   wholeUpgrades(s);
   keys(s);
-  s.fill`from ${common(['phases', 'unhealthy', 'keys', 'all-roles'].map(name => late(name).seeds))} runs per case`;
+  s.fill`have ${common(['phases', 'unhealthy', 'keys', 'all-roles'].map(name => late(name).seeds))} runs per case`;
   s.given('about 8 h', 'most 15%', 'only 15%', 'default 6', 'under 6 h', '94 consensus nodes', 'only 7 nodes',
-    'needs 10 s', 'most 25%', 'for 20 nodes');
+    'needs 10 s', 'most 25%');
 }
 
 /** @param {Section} s */
@@ -44,26 +44,13 @@ function wholeDays(s) {
   s.claim('at most 10% if even a short stall', late('whole-day').symptom(STALL).value === 0);
 }
 
-/** @param {string} scenario
- * @param {string} [set]
- * @param {string} [condition] */
-function outcomeCells(scenario, set, condition) {
-  const [stalls, fallbacks] = [STALL, EFM].map(kind => late(scenario).symptom(kind, set, condition));
-  return [outOf(stalls), stalls.value === 0 ? '–' : longestOf(stalls), outOf(fallbacks)];
-}
-
 /** @param {Section} s */
 function wholeUpgrades(s) {
-  s.table(['Late nodes', 'Late by', 'Other nodes offline', 'Runs with a stall', 'Longest stall',
-    'Runs with EFM'], () => [
-    ...['25%', '32%'].map(share => [share, '10 min', 'none', ...outcomeCells('unhealthy', `late=${share}`)]),
-    ...['10%', '20%', '25%', '32%']
-      .map(share => [share, '10 min', '9 of 94', ...outcomeCells('unhealthy', `late=${share}`, 'offline')]),
-    ['15% of every role', '1 h', 'none', ...outcomeCells('all-roles')],
-    ['40%', '1 day', 'none', ...outcomeCells('phases', 'version+phase=staking+late=40%')],
-    ['40%, with a compatible release', '1 day', 'none', ...outcomeCells('phases', 'compatible+phase=staking+late=40%')],
-  ]);
   const one = late('unhealthy');
+  const [stalls, fallbacks] = [STALL, EFM].map(kind => one.symptom(kind, 'late=20%', 'offline'));
+  s.fill`with 9 offline, 20% that were 10 min late stalled finalization for up to
+    ${significant(2)(stalls.size.value / 60)} min, and ${outOf(fallbacks)} runs entered`;
+  s.claim('If 15% of every role were an hour late, finalization did not', late('all-roles').symptom(STALL).value === 0);
   s.fill`25% of the nodes were late by only 10 min, finalization paused for up to
     ${whole(most(one.values(GAP, { set: 'late=25%', condition: 'calm' })))} s`;
   s.claim('With 40% late, or with 32% late and others offline, the quorum is lost',
@@ -75,12 +62,11 @@ function wholeUpgrades(s) {
 /** @param {Section} s */
 function keys(s) {
   const one = late('keys');
-  s.table(['Nodes that restart during the DKG, of 94', 'Runs with EFM', 'The same, with 9 nodes offline'],
-    () => ['late=85%', 'late=75%', 'late=65%'].map(set => [whole(94 - one.fact('lateNodes')[set]),
-      ...['calm', 'offline'].map(condition => outOf(one.symptom(EFM, set, condition)))]));
+  s.claim("If more than 28 of mainnet's 94 nodes drop out", ['late=85%', 'late=75%', 'late=65%']
+    .every(set => one.symptom(EFM, set).value === (94 - one.fact('lateNodes')[set] > 28 ? one.seeds : 0)));
+  s.claim('Offline nodes count too', one.symptom(EFM, 'late=75%', 'offline').value > 0);
   s.claim('The committed phase after the DKG is safe',
     late('phases').rows('symptoms.csv', { kind: EFM }).every(row => row.set.includes('phase=dkg')));
-  s.given("28 of mainnet's 94");
 }
 
 /** Where runs stall, longer ones have longer stalls, so the row has no p99.

@@ -1,7 +1,7 @@
 // The findings on plans that we do not recommend.
 import { common, inTotal, mean, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
 import { study } from '../studies.js';
-import { HARM_NAMES, STATE_BUGS, pooled } from './bugs.js';
+import { STATE_BUGS, pooled } from './bugs.js';
 import { HARM, HARMS, UNVERIFIED } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
@@ -9,12 +9,15 @@ import { HARM, HARMS, UNVERIFIED } from './upgrades.js';
 
 const compared = study('bug-plans/plans'), fresh = study('bug-plans/fresh-seeds');
 const BUGS = Object.keys(STATE_BUGS);
+const HARM_NAMES = ['Runs that halted', 'Runs with an incorrect seal'];
 
 /** Both harms of a plan under a bug, from the largest sample.
  * @param {string} set
  * @param {string} bug */
 function countsOf(set, bug) {
-  if (set === 'guide' && bug === 'unintended-change') return harmCells(fresh, set).join(', ');
+  if (set === 'guide' && bug === 'unintended-change') {
+    return HARMS.map(harm => outOf(fresh.count(harm, set))).join(', ');
+  }
   return HARMS.map(harm => whole(compared.count(harm, set, bug))).join(', ');
 }
 
@@ -40,20 +43,9 @@ function comparison(s) {
   s.given('only 4 min', "mainnet's 260 nodes", '7 execution nodes', '6 verifiers');
 }
 
-/** @param {Study} one
- * @param {string} set
- * @param {string} [bug] */
-const harmCells = (one, set, bug) => HARMS.map(harm => outOf(one.count(harm, set, bug)));
-
 /** @param {Section} s */
 function moreSeeds(s) {
-  const short = study('unverified-sealing/hcu-with-bug');
-  s.table(["Study of Flow's guide", 'Seeds', ...HARM_NAMES], () => [
-    ['The first table', fresh.seedRange, ...harmCells(fresh, 'guide')],
-    ["The same upgrade, on the other plans' seeds", compared.seedRange,
-      ...harmCells(compared, 'guide', 'unintended-change')],
-    ['An upgrade at a lower height, where the bug strikes other chunks', short.seedRange, ...harmCells(short, 'guide')],
-  ]);
+  s.fill`plans' seeds, ${outOf(compared.count('halted', 'guide', 'unintended-change'))} runs halted`;
   const risk = mean(fresh.values('halted'));
   s.claim('halts about half of the runs', Math.abs(risk - 0.5) <= 0.1);
 }
@@ -61,34 +53,17 @@ function moreSeeds(s) {
 /** @param {Section} s */
 function unverifiedSealing(s) {
   const hcus = study('unverified-sealing/hcu-with-bug'), canaries = study('unverified-sealing/canaries');
-  /** @param {Study} one
-   * @param {string} [set] */
-  const cells = (one, set) => HARMS.map(harm => inTotal(pooled(one, harm, UNVERIFIED, set)));
-  s.table(['Plan', 'Bug', ...HARM_NAMES], () => [
-    ["HCU by Flow's guide", 'Unintended change', ...cells(hcus, 'guide')],
-    ['HCU with a drain', 'Unintended change', ...cells(hcus, 'drain')],
-    ['Canaries, then a wait of 5 min', 'Platform bug', ...cells(canaries)],
-  ]);
+  const sealed = ['guide', 'drain'].map(set => pooled(hcus, 'incorrect-seal', UNVERIFIED, set));
+  s.claim('sealed the unintended change in every run', sealed.every(runs => runs.value === runs.total));
+  s.fill`wait of 5 min halted ${inTotal(pooled(canaries, 'halted', UNVERIFIED))} runs`;
   s.claim('HCUs and canaries also fail', [hcus, canaries].every(one => pooled(one, HARM, UNVERIFIED).value > 0));
-  s.fill`both settings, on ${common([hcus.seeds, canaries.seeds])} seeds`;
 }
 
 /** @param {Section} s */
 function fullSize(s) {
   const start = study('bug-plans/full-start'), change = study('bug-plans/full-change');
-  /** @param {string} label
-   * @param {string} set
-   * @param {keyof typeof STATE_BUGS} bug
-   * @param {Study} full */
-  const row = (label, set, bug, full) =>
-    [label, STATE_BUGS[bug], ...harmCells(compared, set, bug), ...harmCells(full, set)];
-  s.table(['Plan', 'Bug', 'Small network: halted', 'Small network: incorrect seal', '260 nodes: halted',
-    '260 nodes: incorrect seal'], () => [
-    row("HCU by Flow's guide", 'guide', 'start-up-bug', start),
-    row('HCU with a drain', 'drain', 'start-up-bug', start),
-    row('HCU with a drain', 'drain', 'unintended-change', change),
-    row('Combined', 'combined', 'unintended-change', change),
-  ]);
+  const [guide, drain] = ['guide', 'drain'].map(set => outOf(start.count('incorrect-seal', set)));
+  s.fill`guide sealed in ${guide} runs, and a drain in ${drain}`;
   s.claim('two of four cases are worse',
     ['drain', 'guide'].every(set => start.count(HARM, set).value > compared.count(HARM, set, 'start-up-bug').value));
   s.claim('both networks gave the same outcomes', ['drain', 'combined'].every(set => {
@@ -121,21 +96,14 @@ function otherSizes(s) {
     ['Unintended change in 0.1% of chunks', 'rare', 'change-0.1'],
     ['Non-determinism in 0.1% of chunks', 'rare', 'chance-0.1'],
     ['Stale cache in 0.1% of chunks', 'rare', 'cache-0.1'],
-    ['Unintended change in 10% of chunks', 'other-sizes', 'change-10'],
-    ['Non-determinism in 10% of chunks', 'other-sizes', 'chance-10'],
-    ['Stale cache in 10% of chunks', 'other-sizes', 'cache-10'],
-    ['Stale cache after 10 blocks', 'other-sizes', 'cache-short'],
     ['Stale cache after 1,000 blocks', 'long-memory', 'cache-long'],
-    ['Start-up bug in 0.2% of chunks', 'rare', 'start-0.2'],
     ['Start-up bug in 20% of chunks', 'other-sizes', 'start-20'],
-    ['Start-up bug for 2 blocks', 'other-sizes', 'start-short'],
-    ['Start-up bug for 200 blocks', 'long-memory', 'start-long'],
   ];
   s.table(['Bug', "HCU by Flow's guide", 'HCU with a drain', 'Combined', 'One by one, with a wait of 5 min'],
     () => rows.map(([label, scenario, condition]) => [
       label,
       ...['guide', 'drain', 'combined'].map(set => whole(study(`bug-plans/${scenario}`).count(HARM, set, condition))),
-      oneByOne.rows('runs.csv', { condition }).length > 0 ? whole(oneByOne.count(HARM, 'one-by-one', condition)) : '–',
+      whole(oneByOne.count(HARM, 'one-by-one', condition)),
     ]));
   s.fill`out of ${common([oneByOne.seeds, ...rows.map(row => study(`bug-plans/${row[1]}`).seeds)])}, that halted`;
   s.fill`its runs last ${minutes(most(oneByOne.values('run-length')))} min`;

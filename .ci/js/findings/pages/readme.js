@@ -1,16 +1,13 @@
 // The README's figures. .ci/readme checks the output that it quotes.
 import { BASE_CASE } from '../extract.js';
-import { common, minutes, most, outOf, percent, tenths, whole } from '../figures.js';
+import { common, outOf, percent, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { gainOf } from './flags.js';
-import { haltsOf, validation } from './model.js';
+import { PLANS, haltsOf, large, small, validation } from './model.js';
 
 /** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
-
-const small = study('scenarios/upgrade-strategies'), large = study('hundreds/at-520');
-const PLANS = ['hcu', 'hcu-mistake', 'protocol-version', 'rolling'];
 
 /** The rows of the table of both sizes. */
 const RATES = [
@@ -33,16 +30,7 @@ function divergence(s) {
   s.table(['Plan', '19 nodes', '520 nodes'], () =>
     RATES.map(rate => [`\`${rate.set}\`: ${rate.label}`, countOf(small, rate), countOf(large, rate)]));
   s.claim('seeds 1 to 16', common([small.seedRange, large.seedRange]) === '1 to 16');
-  const [few, many] = [small, large].map(size => size.estimate('halted', 'rolling'));
-  s.fill`are ${percent(few.low)} to ${percent(few.high)}% and ${percent(many.low)} to ${percent(many.high)}%`;
-  const [shorter, longer] = [small, large].map(size => size.fact('window'))
-    .map(window => minutes(window.untilSeconds - window.fromSeconds));
-  s.fill`observed for ${longer} min instead of ${shorter}`;
-  const stalls = PLANS.map(set => large.symptom('collection-stall', set));
-  s.fill`for up to ${tenths(most(stalls.map(stall => stall.size)) / 60)} min, in ${common(stalls.map(outOf))} runs`;
-  s.claim('Only in the large network', PLANS.every(set => small.symptom('collection-stall', set).value === 0));
   s.given('19 nodes, of which 7', '0.5% of', '520 nodes', 'at least 100 nodes', 'offline for the 2 min');
-  s.given('3 min instead of 2', '95% confidence', 'about 6 min');
 }
 
 /** @param {Section} s */
@@ -56,9 +44,8 @@ function findings(s) {
 function limits(s) {
   const [error] = validation(/mainnet without client timeouts \| time to seal \|.*? p50 \+(\S+) %/);
   s.fill`is ${whole(Number(error))}% longer than mainnet's in 2025`;
-  s.fill`${haltsOf('spread')} halted, vs ${validation(/halts-planned .*? mainnet, (\d+ of \d+)/)[0]} real ones`;
-  const [real, simulated] = validation(/\| outage-length .*? \| (\d+) \| (\d+) ±/);
-  s.fill`for ${real} min, vs a simulated ${simulated}`;
+  const [real] = validation(/halts-planned .*? mainnet, (\d+ of \d+)/);
+  s.fill`${haltsOf('spread')} halted, vs ${real} comparable real ones`;
   s.given('1% of chunks');
 }
 

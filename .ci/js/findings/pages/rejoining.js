@@ -21,19 +21,20 @@ function formulaRisk(risk) {
 }
 
 /** @param {Section} s */
-function riskTables(s) {
+function riskTable(s) {
   const curves = [0.000001, 0.00001, 0.0001].map(riskCurveOf);
   const shares = curves.map(curve => `${significant(1, 100)(curve.share)}%`);
   s.table(['Changed chunks', 'Data ends 1 min before the height', '10 min', '1 h', '1 day'],
     () => curves.map((curve, i) => [shares[i], ...curve.risks.map(risk => `${formulaRisk(risk)}%`)]));
-  s.table(['Changed chunks', 'Simulated starts that diverged', 'Expected by the formula'],
-    () => curves.map((curve, i) => [shares[i],
-      `${curve.censored > 0 ? 'at least ' : ''}${curve.diverged} of ${curve.starts}`, tenths(curve.expected)]));
+  const diverged = sum(curves.map(curve => curve.diverged)), expected = sum(curves.map(curve => curve.expected));
+  s.fill`row, ${whole(diverged)} starts diverged, and the formula expects ${whole(expected)}`;
+  s.claim('up to a day old agree', curves.every(curve =>
+    curve.censored === 0 && Math.abs(curve.diverged - curve.expected) < 2 * Math.sqrt(curve.expected)));
 }
 
 /** @param {Section} s */
 function exposedStarts(s) {
-  riskTables(s);
+  riskTable(s);
   s.fill`about ${chunkRate()} chunks per second`;
   s.fill`in ${starts.seeds} runs per row`;
   s.fill`md) ${starts.fact('compression')} times`;
@@ -83,43 +84,30 @@ function twoDays(s) {
 /** @param {Section} s */
 function causes(s) {
   const { kinds: { restore, join, restart }, otherDiverged } = common(today.fact('exposure'));
-  /** @param {{ starts: number, diverged: number }} [kind] */
-  const perUpgrade = kind => [kind?.starts ?? 0, kind?.diverged ?? 0].map(decimals(2, 1 / today.seeds));
-  s.table(['What operators do', 'Exposed starts per upgrade', 'Diverged nodes per upgrade'], () => [
-    ['Each node restarts every 10 days on average', ...perUpgrade(restart)],
-    ['Each execution node restores a day-old backup every 30 days on average', ...perUpgrade(restore)],
-    ['One new execution node joins during each upgrade', ...perUpgrade(join)],
-  ]);
+  const [restored, joined] = [restore, join].map(kind => decimals(2, 1 / today.seeds)(kind.diverged));
+  s.fill`restores cause ${restored} diverged nodes per upgrade, and joins ${joined}`;
+  s.given('every 10 days', 'every 30 days');
   s.claim('routine restarts are never exposed', !restart && otherDiverged === 0);
   s.fill`In ${join.starts} of ${today.seeds} runs, the joining node starts with the new software`;
 }
 
 /** @param {Section} s */
 function differences(s) {
-  /** @param {string} kind */
-  const runsWith = kind => [today.symptom(kind), other.symptom(kind, 'hcu')].map(outOf);
-  s.table(['', 'HCU, as in flow-go', 'HCU in which verifiers also stop'], () => [
-    ['Collection nodes', '5', '2'],
-    ['A restart takes', '10 s', '2 min'],
-    ['Verifiers get the new software', 'within 10 s of the height', '5 min after they stop'],
-    ['Runs in which collection stalled', ...runsWith('collection-stall')],
-    ['Runs in which sealing stalled', ...runsWith('sealing-stall')],
-  ]);
+  const [collection, sealing] = ['collection-stall', 'sealing-stall'].map(kind => outOf(other.symptom(kind, 'hcu')));
+  s.fill`collection stalled in ${collection} runs`;
+  s.fill`Sealing stalled in ${sealing}`;
+  s.given('2 min instead of 10 s');
   s.claim('access nodes were offline', other.fact('collectionOutageCause') === 'unavailable-access-nodes');
-  s.claim('sealing resumed after each stall', other.never('halted', { set: 'hcu' }));
+  s.claim('resumed each time', other.never('halted', { set: 'hcu' }));
 }
 
 /** @param {Section} s */
 function rareHalts(s) {
   const halts = study('mainnet-upgrade/two-days-halts').fact('screenedHalts');
   const risky = halts.strata.filter(one => one.fewestLost >= 3);
-  /** @param {typeof risky} strata */
-  const halted = strata => `${sum(strata.map(one => one.events))} of ${sum(strata.map(one => one.runs))}`;
-  s.table(['Upgrades', 'Predicted share', 'Runs that halted', 'Upper confidence limit on their halts'], () => [
-    ['Those that lose three or more execution nodes', `${significant(2, 100)(sum(risky.map(one => one.weight)))}%`,
-      halted(risky), `under ${Math.ceil(10_000 * sum(risky.map(one => one.high)))} per 10,000 upgrades`],
-    ['All', '100%', halted(halts.strata), `under ${Math.ceil(100 * halts.high)} per 100 upgrades`],
-  ]);
+  s.claim('Its runs had no halt', halts.strata.every(stratum => stratum.events === 0));
+  s.fill`under ${Math.ceil(10_000 * sum(risky.map(stratum => stratum.high)))} per 10,000 upgrades`;
+  s.fill`all halts is ${Math.ceil(100 * halts.high)} per 100 upgrades`;
 }
 
 export const rejoining = {

@@ -78,8 +78,8 @@ function verifyingEarlier(s) {
   s.claim('The gains at p99 are inconclusive', tails.every(isInconclusive));
   const unverified = study('latency-budget/early-without-approvals');
   const saved = ['calm', 'all-nodes'].map(nodes => -unverified.change(SEALED, 'early', nodes).value);
-  s.table(['Consensus nodes that require no approvals', 'Median time saved', 'Runs'],
-    () => ['30%', 'All'].map((share, i) => [share, `${tenths(saved[i])} s`, whole(unverified.seeds)]));
+  s.fill`In ${unverified.seeds} runs, it saved ${tenths(saved[0])} s if 30% of them require none, and
+    ${tenths(saved[1])} s if all do`;
   s.claim('The switch saves less', most(saved) < -early.change(SEALED, 'early').value);
 }
 
@@ -120,14 +120,9 @@ function throttle(s) {
 /** @param {Section} s */
 function longOverload(s) {
   const long = study('burst/long-overload');
-  s.table(['Reference block', 'Throttle', 'Recovery after the overload', 'Expired transactions'], () => [
-    ['shipped', 'calm', 'Latest sealed', 'Default, or none'],
-    ['shipped', FINALIZED, 'Latest finalized', 'Default'],
-    ['no-throttle', FINALIZED, 'Latest finalized', 'None'],
-  ].map(([set, references, ...labels]) => [...labels, `${whole(long.estimate('load-recovery', set, references))} s`,
-    whole(long.estimate('tx-expired', set, references).value)]));
-  s.fill`with about ${whole(12.5 * 1800)} transactions`;
   const [free, throttled] = ['no-throttle', 'shipped'].map(set => long.estimate('load-recovery', set, FINALIZED));
+  const expired = long.estimate('tx-expired', 'shipped', FINALIZED).value;
+  s.fill`recovery from ${whole(free)} s to ${whole(throttled)} s, but ${whole(expired)} of about ${whole(12.5 * 1800)}`;
   s.claim('does limit a longer overload', throttled.value < free.value);
   s.claim('has nothing left to hold back',
     LOAD.every(([metric]) => long.estimate(metric, 'shipped').value === long.estimate(metric, 'no-throttle').value));

@@ -1,6 +1,6 @@
 // The findings on latency with new software.
 import {
-  common, hundredths, inTotal, least, most, outOf, percent, significant, tenths, unseenRisk, whole,
+  common, hundredths, inTotal, least, most, percent, significant, tenths, unseenRisk, whole,
 } from '../figures.js';
 import { study } from '../studies.js';
 import { FINAL, SEALED, gainOf, isInconclusive } from './flags.js';
@@ -72,16 +72,9 @@ function limits(s) {
   const usual = study('rules/ordinary-outages').change('wait-to-finality-p50', 'reputation');
   const disputes = study('rules/ship-reputation').count('leader-disputes', 'rolling+all+0');
   const failed = slow.estimate('lost-views', 'early-finality');
-  s.table(['Rule', 'Situation', 'Result'], () => [
-    ['`build-late`', '20 consensus nodes adopt it one by one',
-      `Nodes diverged in ${inTotal(late.count('diverged-run'))} runs, and ${late.count('halted').value} halted`],
-    ['Early finality', 'Views take 300 ms',
-      `The wait for a finalized block is only ${hundredths(-early.value)} s shorter`],
-    ['Early finality', "40 consensus nodes have flow-go's default timeout, and some have slow links",
-      `${whole(failed.value)} of 1,000 views fail`],
-    ['Reputation', 'Nodes adopt it one by one', `They disagreed about the leader in ${inTotal(disputes)} runs`],
-    ['Reputation', "Nodes fail at mainnet's usual rate", `The median latency changes by ${tenths(usual.value)} s`],
-  ]);
+  s.fill`gains only ${hundredths(-early.value)} s with views of 300 ms`;
+  s.fill`makes ${whole(failed.value)} of 1,000 views fail`;
+  s.fill`about the leader in ${inTotal(disputes)} runs`;
   s.claim('did no harm', late.never('diverged-run') && late.never('halted'));
   s.fill`with only ${late.seeds} runs, the true risk could still be up to ${percent(unseenRisk(late.seeds))}%`;
   s.claim('does not lower the median latency', tenths(usual) === '0.0');
@@ -91,16 +84,16 @@ function limits(s) {
 /** @param {Section} s */
 function otherConditions(s) {
   const fresh = study('latency/confirmation');
-  s.table(['Median time', 'Paired change (90% CI)'], () => [
-    ['To finality', hundredths.withInterval(fresh.change(FINAL, 'proposed'), ' s')],
-    ['To a seal', tenths.withInterval(fresh.change(SEALED, 'proposed'), ' s')],
-  ]);
-  s.fill`network, in ${fresh.seeds} runs`;
+  const [toFinality, toSeal] = [FINAL, SEALED].map(metric => -fresh.change(metric, 'proposed').value);
+  s.fill`In ${fresh.seeds} runs of a healthy network, finality came ${hundredths(toFinality)} s sooner`;
+  s.fill`the seal ${tenths(toSeal)} s sooner`;
   s.claim('did not make more views fail',
     fresh.rows('changes.csv', { metric: 'lost-views' }).every(change => Number(change.value) <= 0));
   s.table(['Condition', 'Finality comes sooner by', 'Runs per case'], () => [...variantRows(), ...stressRows()]);
   s.claim('speed up finality under most kinds of stress',
     stress.rows('changes.csv', { metric: FINAL }).every(change => Number(change.value) < 0));
+  s.fill`It is ${percent(gainOf(study('latency/slow-clusters'), 'proposed', 'build-700ms'))}% at 700 ms, and
+    ${percent(gainOf(study('latency/peak-load'), 'proposed', 'deduplication'))}% with the building time of 62`;
   longOutage(s);
   lostQuorum(s);
   evenShorterViews(s);
@@ -109,14 +102,11 @@ function otherConditions(s) {
 /** @param {Section} s */
 function longOutage(s) {
   const one = study('latency/long-outage'), change = one.change(FINAL, 'proposed');
-  s.table(['Settings', 'Median time to finality (90% CI)', 'Runs with a stall',
-    'Runs that ended over 3 min into a stall'],
-    () => [["flow-go's defaults", 'shipped'], ['The new-software set', 'proposed']].map(([label, set]) => [
-      label, hundredths.withInterval(one.estimate(FINAL, set), ' s'),
-      ...['finalization-stall', 'halt'].map(kind => outOf(one.symptom(kind, set)))]));
+  s.claim('every run stalled with either setting',
+    ['shipped', 'proposed'].every(set => one.symptom('finalization-stall', set).value === one.seeds));
   s.claim('While 25% of the consensus nodes stay offline, stalls dominate and the gain is inconclusive',
     isInconclusive(change) && one.symptom('finalization-stall', 'proposed').value === one.seeds);
-  s.fill`The paired change is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
+  s.fill`change of the median is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
   s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
   s.claim('both of which ended in a stall', one.symptom('halt', 'proposed').value === change.pairs - change.lower);
   const [usual, changed] = ['shipped', 'proposed'].map(set => one.values('longest-finality-gap', { set }));
@@ -160,10 +150,6 @@ function evenShorterViews(s) {
   const shorter = study('latency/views-500ms');
   const [software, views] = ['proposed', 'views-500ms']
     .map(set => [FINAL, SEALED].map(metric => gainOf(shorter, set, 'calm', metric)));
-  s.table(['Settings', 'Gain in the time to finality', 'Gain in the time to a seal'], () => [
-    ['The new-software set', ...software.map(share => `${percent(share)}%`)],
-    ['Two flags and 500 ms views', ...views.map(share => `${percent(share)}%`)],
-  ]);
   s.claim(`In ${shorter.seeds} runs, the two flags with 500 ms views gained almost as much`,
     views.every((share, i) => share > 0.8 * software[i]));
   s.given('500 ms views');

@@ -1,5 +1,5 @@
 // The findings on releases that change results.
-import { common, decimals, inTotal, mean, minutes, outOf, percent, significant, tenths, whole } from '../figures.js';
+import { common, decimals, mean, minutes, outOf, percent, significant, tenths, whole } from '../figures.js';
 import { study } from '../studies.js';
 
 /** @import { Section } from '../section.js' */
@@ -8,7 +8,6 @@ import { study } from '../studies.js';
 /** The names of the two kinds of unverified sealing, as scenarios, sets or conditions. */
 export const UNVERIFIED = ['emergency', 'no-approvals'];
 export const HARM = 'halt-or-incorrect-seal', HARMS = ['halted', 'incorrect-seal'];
-const SEALING_NAMES = ['Approvals required', 'Emergency sealing', 'No approvals'];
 const PROCEDURE_NAMES = ["Flow's guide (`guide`)", 'Fast restarts (`at-height`)', 'Drain (`drain`)'];
 const PROCEDURES = ['guide', 'at-height', 'drain'];
 const SHARES = [['0.01%', '0.0001'], ['1%', '0.01'], ['100%', '1']];
@@ -29,20 +28,6 @@ export const riskOfGuide = () =>
  * @param {string} share */
 const downtime = (one, procedure, share) => one.estimate('sealing-lost', `${procedure}+chunks-affected=${share}`);
 
-/** @param {Study} one
- * @param {string} procedure
- * @param {string} share */
-function downtimeCell(one, procedure, share) {
-  const lost = downtime(one, procedure, share), stalls = one.symptom('sealing-stall', lost.set);
-  const digits = lost.value === 0 ? whole : tenths;
-  return digits.withInterval(lost, ' s') + (stalls.value > 0 ? `; ${outOf(stalls)} runs stall` : '');
-}
-
-/** @param {string} sealing
- * @param {Study} one */
-const downtimeRows = (sealing, one) => SHARES.map(([share]) =>
-  [sealing, share, ...PROCEDURES.map(procedure => downtimeCell(one, procedure, share))]);
-
 /** The share of changed chunks from which a drain loses less time than fast restarts. */
 export const drainThreshold = () =>
   common(required.fact('breakEvens').filter(one => one.above === 'drain' && one.below === 'at-height')).share;
@@ -57,7 +42,7 @@ function breakEven() {
 }
 
 /** @param {Section} s */
-function downtimeTables(s) {
+function downtimeTable(s) {
   const backlog = study('procedures/backlog');
   /** @param {string} set
    * @param {string} share */
@@ -71,13 +56,11 @@ function downtimeTables(s) {
       cell('drain', '0.01', backlog)],
   ]);
   s.fill`from ${required.seeds} runs per procedure, or ${backlog.seeds} in the last row`;
-  s.table(['Sealing', 'Changed chunks', ...PROCEDURE_NAMES],
-    () => [...downtimeRows('Emergency sealing', emergency), ...downtimeRows('No approvals', noApprovals)]);
 }
 
 /** @param {Section} s */
 function procedures(s) {
-  downtimeTables(s);
+  downtimeTable(s);
   /** @param {Study} one */
   const savings = one => SHARES.flatMap(([share]) => ['guide', 'at-height']
     .map(other => downtime(one, other, share).value - downtime(one, 'drain', share).value));
@@ -88,8 +71,8 @@ function procedures(s) {
   s.claim('never paused for over 10 s',
     ['guide', 'at-height'].every(set => required.never('execution-paused', { set })));
   s.fill`CI reaches ${tenths(expectedDowntime('drain', '1').high / 60)} min`;
-  s.fill`medians of ${common([emergency.seeds, noApprovals.seeds])} runs with 90% CIs`;
-  s.claim('No run in this table halted or sealed', emergency.never(HARM) && noApprovals.never(HARM));
+  s.claim(`none of ${common([emergency.seeds, noApprovals.seeds])} runs per case halted or sealed`,
+    emergency.never(HARM) && noApprovals.never(HARM));
   const [guide, fast, drain] = PROCEDURES
     .map(set => whole(mean(emergency.values('emergency-seals', { set: `${set}+chunks-affected=100%` }))));
   s.fill`left ${guide} seals unverified on average. Fast restarts left ${fast} seals unverified, and a drain left
@@ -109,17 +92,9 @@ function procedures(s) {
 
 /** @param {Section} s */
 function mistakes(s) {
-  s.table(['During the drain', 'Median downtime', 'Unverified seals, on average', 'Runs that halted'], () => [
-    ['All verifiers restart within 10 s', 'windows', 'within-10s'],
-    ['Verifiers need 5 min to restart', 'windows', 'within-5m'],
-    ['Three verifiers restart 20 min late', 'absent', 'drain'],
-    ['One execution node fails to stop', 'hazards', 'lost-stop'],
-    ['One execution node resumes without waiting for the verifiers', 'hazards', 'auto-upgrade'],
-  ].map(([label, scenario, set]) => {
-    const one = study(`procedures/${scenario}`);
-    return [label, `${whole(one.estimate('sealing-lost', set).value)} s`,
-      whole(mean(one.values('emergency-seals', { set }))), inTotal(one.count('halted', set))];
-  }));
+  const late = study('procedures/absent').estimate('sealing-lost', 'drain');
+  s.fill`20 min late raised the median downtime to ${whole(late)} s`;
+  s.fill`left ${whole(mean(study('procedures/hazards').values('emergency-seals', { set: 'auto-upgrade' })))} seals`;
   s.claim('No drain halted', ['hazards', 'absent'].every(name => study(`procedures/${name}`).never('halted')));
   earlyNodes(s);
 }
@@ -163,8 +138,7 @@ function mechanisms(s) {
   s.table(['', "Today's HCU", 'HCU in which verifiers also stop', 'The same, with a maximum version',
     '`protocol-version`'], mechanismRows);
   const early = study('unverified-sealing/early-nodes');
-  s.table(['Mechanism', ...SEALING_NAMES], () => [["Today's HCU", 'hcu'], ['With a maximum version', 'max-version']]
-    .map(([label, set]) => [label, ...['calm', ...UNVERIFIED].map(sealing => outOf(early.count(HARM, set, sealing)))]));
+  s.fill`nodes, ${outOf(early.count(HARM, 'hcu'))} runs of today's HCU`;
   s.claim('also protects against nodes', early.never(HARM, { set: 'max-version' }));
   const { unsafe, total } = common(study('late-stop/late-stop-orderings').fact('mechanisms')).execution;
   s.fill`${unsafe} of an execution node's ${total} orderings`;
@@ -184,10 +158,7 @@ function liveApprovals(s) {
   s.claim('never on all consensus nodes', live.symptom('halt', 'all-at-once').value > 0);
   s.claim('Seals are unverified after', !live.never('unverified-seals', { set: 'one-node', condition: 'calm' }));
   const lagging = study('live-approvals/verifiers-lag');
-  s.table(['Nodes set to zero', 'Runs in which sealing halted'], () => [
-    ['None', 'no-change'], ['All but one', 'all-but-one'], ['All in turn', 'all-in-turn'],
-    ['All in turn, and later set back', 'restored'],
-  ].map(([label, set]) => [`${label} (\`${set}\`)`, outOf(lagging.symptom('halt', set))]));
+  s.fill`it then halted sealing in ${outOf(lagging.symptom('halt', 'all-in-turn'))} runs`;
   s.claim('Taking turns is not enough', lagging.symptom('halt', 'all-in-turn').value > 0);
   s.claim('keep at least one unchanged',
     ['no-change', 'all-but-one'].every(set => lagging.symptom('halt', set).value === 0));
@@ -223,10 +194,7 @@ function otherFailures(s) {
       .map(migration => mean(migrations.values('execution-lost', { set: `${strategy}+${migration}+1` })));
     return whole(migrating - usual);
   });
-  s.table(['If', 'Then'], () => [
-    ['Each execution node needs 40 s to migrate its database at the height', `Execution pauses ${atHeight} s longer`],
-    ['Under a rolling upgrade instead, nodes migrate two at a time', `Execution pauses only ${beforehand} s longer`],
-  ]);
+  s.fill`A migration of 40 s adds ${atHeight} s, vs ${beforehand} s`;
   s.claim('cannot execute blocks from before', !study('later-processing/history-at-height').never('history-wrong'));
   s.claim('can give clients incorrect answers', !study('scripts/before-the-beacon').never('scripts-wrong'));
   s.claim("any upgrade before the HCU's height", !study('scripts/own-version-passed-over').never('scripts-wrong'));
