@@ -27,7 +27,7 @@ internal static class FilesPage
             """);
         page.Heading("The files of a scenario");
         page.Line("In `results/FILE/SCENARIO/`, a command writes those of its files that apply to the study, and "
-            + "removes the others. [It replaces or removes only what FlowSim wrote](reports.md#your-own-files).");
+            + "[removes the others](reports.md#outdated-reports).");
         page.Table(["command", "its files"],
         [
             .. from command in (ReportingCommands[])[ReportingCommands.Run, ReportingCommands.Compare,
@@ -37,7 +37,7 @@ internal static class FilesPage
         ]);
         page.Line("Each PNG file comes with an SVG file.");
         SharedRows shared = new(page, "Shared columns", minUses: 5);
-        shared.Section("column or field", "These mean the same in every table that links here.");
+        shared.Section("column or field", "A file has these if the line below its own table names them.");
         Write(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
             seconds and in shares from 0 to 1. A column that is empty in every row is left out. Under time compression,
@@ -111,8 +111,8 @@ internal static class FilesPage
             + "seal.",
             LatencyStagesCsv.Columns);
         page.Line("Each stage begins where the previous one ends:");
-        page.Table(["stage", "in reports", "kind", "its end"], [.. StageText.All.Select(stage => (string[])
-            [$"`{stage.Name}`", stage.Label, stage.KindName, stage.End])]);
+        page.Table(["stage", "kind", "its end"], [.. StageText.All.Select(stage => (string[])
+            [$"`{stage.Name}`", stage.KindName, stage.End])]);
         Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
         Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);

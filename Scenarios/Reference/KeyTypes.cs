@@ -17,6 +17,8 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
         ("period", "a period such as"),
         ("blocks", "a number of blocks, or"),
         ("bound", "a number in the metric's unit"),
+        ("time", "a duration, 0s to 8784h"),
+        ("relative time", "a duration, 0s to 24h, or a relative"),
         ("short time", "a duration such as 5ms, or one of"),
         ("long time", "a duration such as 5m, or one of"),
         ("factor or short time", "a factor such as"),

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -5,18 +6,29 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Reference;
 
 /// <summary>The reference page of scenario keys: a table per section, in format order.</summary>
-internal sealed class KeysPage
+internal sealed partial class KeysPage
 {
     private const string DefaultMark = "Default ";
 
+    /// <summary>A nested section with at most this many keys is listed in its parent's table.</summary>
+    private const int MaxInlineKeys = 3;
+
     private readonly Page page = new("Scenario keys", """
-        Every key of a scenario file. Keys in **bold** are required. *Profile* in the default column means that the
-        value comes from the scenario's `profile`: see the files under [Built-in profiles](#built-in-profiles). A key
-        marked "Only if" has no effect otherwise. For an introduction, see [Describe a network](../write-a-scenario.md).
+        Every key of a scenario file. Keys in **bold** are required in their section. `spike.chance` is the key `chance`
+        under `spike`, or in each entry of a list. *Profile* in the default column means that the value comes from the
+        scenario's [`profile`](#built-in-profiles). For an introduction, see
+        [Describe a network](../write-a-scenario.md).
+
+        A key has no effect if no node gets a new value from it, or if the run lacks the strategy, step or event that it
+        describes. "Only if" gives any further condition. `flowsim plan`
+        [names such keys](input-rules.md#keys-without-effect), and says why.
         """);
 
     private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).Model;
     private readonly Dictionary<YamlShape, string> headings = [];
+    private readonly HashSet<YamlShape> reused = [];
+
+    /// <summary>A link to where each key is defined.</summary>
     private readonly Dictionary<Field, string> told = [];
     private readonly HashSet<YamlShape> written = [];
 
@@ -38,6 +50,7 @@ internal sealed class KeysPage
         keys.page.Heading(KeyTypes.Heading);
         keys.page.DeferredTable(["type", "value"], () => keys.Types.Rows);
         keys.Write(ScenarioFormat.File, null);
+        keys.WriteShortNames();
         keys.WriteUnestimatedKeys();
         keys.page.Heading("Built-in profiles");
         keys.page.Line("Node counts by role. Each profile's file gives the sources of its values.");
@@ -46,14 +59,28 @@ internal sealed class KeysPage
         return keys.page.ToString();
     }
 
+    private void WriteShortNames()
+    {
+        page.Heading("Short names in a study");
+        ILookup<bool, (string Name, string Path)> names = InputList.All
+            .Where(input => input is { BelongsToStudy: true, Refusal: null })
+            .SelectMany(input => input.Names.SkipLast(1)
+                .Select(name => (Name: name, Path: input.Path.Replace("upgrade-study.", ""))))
+            .ToLookup(alias => alias.Path.Split('.')[^1] == alias.Name);
+        page.Line("In an upgrade study, the last part of each of these paths is its "
+            + $"[short name](sets.md#vary-any-input): {Listed(names[true].Select(alias => alias.Path))}.");
+        page.Line("The other short names are "
+            + $"{string.Join(", ", names[false].Select(alias => $"`{alias.Name}` (`{alias.Path}`)"))}.");
+    }
+
     private void WriteUnestimatedKeys()
     {
         page.Heading("Keys that rule out the estimate");
-        page.Line("An arm of an upgrade study that uses one of these keys has no "
-            + "[estimate from the schedule](../rare-causes.md#the-estimate-from-the-schedule).");
         IEnumerable<InputPath> inputs = InputList.InStudies
             .Where(input => input.BelongsToStudy && input.Field.CanPreventEstimate);
-        page.Line(string.Join('\n', inputs.Select(input => $"- `{input.Path}`")));
+        page.Line("An arm of an upgrade study that uses one of these keys has no "
+            + "[estimate from the schedule](../rare-causes.md#the-estimate-from-the-schedule): "
+            + $"{Listed(inputs.Select(input => input.Path))}.");
     }
 
     private static string[] ProfileRow(string profile)
@@ -76,6 +103,7 @@ internal sealed class KeysPage
         string own = Capital(section.Expected);
         if (!headings.TryAdd(section, path.Length == 0 ? own : path))
         {
+            reused.Add(section);
             if (!headings.ContainsValue(own)) headings[section] = own;
             return;
         }
@@ -94,22 +122,37 @@ internal sealed class KeysPage
     {
         string heading = headings[section];
         page.Heading(heading);
-        Field[] known = [.. section.Fields.Where(told.ContainsKey)];
-        Field[] fresh = [.. section.Fields.Except(known)];
-        if (fresh.Length > 0)
-            page.DeferredTable(["key", "value", "default", "meaning"], () => Rows(fresh, profile));
-        foreach (IGrouping<string, Field> same in known.GroupBy(field => told[field]))
-            page.Line($"Also, as in {Link(same.Key)}: {string.Join(", ", same.Select(field => $"`{field.Key}`"))}.");
-        foreach (Field field in fresh) told[field] = heading;
-        foreach (Field field in fresh.Where(field => IsHome(section, field)))
+        List<Key> fresh = [], known = [];
+        foreach (Key key in KeysOf(section, profile, ""))
+            (told.TryAdd(key.Field, $"[{headings[key.Section]}]({Page.Anchor(heading)})") ? fresh : known).Add(key);
+        if (section == ImageCosts.Section)
         {
-            foreach (YamlShape inner in Sections(field.Shape))
+            page.Line($"The keys of {Link(headings[ProcessingFormat.Section])}, except `cores`. Each takes a "
+                + $"[factor or short time]({Page.Anchor(KeyTypes.Heading)}).");
+            return;
+        }
+
+        if (fresh.Count > 0) page.DeferredTable(["key", "value", "default", "meaning"], () => Rows(fresh));
+        IEnumerable<string> repeated = known.GroupBy(key => told[key.Field])
+            .Select(same => $"As in {same.Key}: {Listed(same.Select(key => key.Path))}.");
+        if (known.Count > 0) page.Line(string.Join(' ', repeated));
+        foreach (Key key in fresh.Where(key => IsHome(key.Section, key.Field)))
+        {
+            foreach (YamlShape inner in Sections(key.Field.Shape).Where(inner => !IsInline(inner)))
             {
-                if (written.Add(inner))
-                    Write(inner, section == ScenarioFormat.File ? sections : Under(profile, field));
+                if (written.Add(inner)) Write(inner, section == ScenarioFormat.File ? sections : key.ProfileValue);
             }
         }
     }
+
+    /// <summary>A section's keys, each followed by those of its inline sections.</summary>
+    private IEnumerable<Key> KeysOf(YamlShape section, YamlNode? profile, string prefix) =>
+        section.Fields.Select(field => new Key(section, field, prefix, Under(profile, field)))
+            .SelectMany(key => Sections(key.Field.Shape).Where(IsInline)
+                .SelectMany(inner => KeysOf(inner, key.ProfileValue, $"{key.Path}.")).Prepend(key));
+
+    private bool IsInline(YamlShape section) =>
+        section.Fields.Count <= MaxInlineKeys && !reused.Contains(section) && headings[section].Contains('.');
 
     /// <summary>
     /// Whether to document a key's nested keys under this section. Some keys that a set or condition overrides are
@@ -120,14 +163,16 @@ internal sealed class KeysPage
         || field.Key is not ("state" or "upgrade" or "upgrade-study" or "outages" or "faults" or "liars");
 
     /// <summary>Keys that differ only in their names, such as one for each role, share a row.</summary>
-    private IEnumerable<string[]> Rows(Field[] fields, YamlNode? profile) => fields
-        .Select(field => Row(field, profile))
-        .GroupBy(row => string.Join('|', row[1..]))
+    private IEnumerable<string[]> Rows(IEnumerable<Key> keys) => keys
+        .GroupBy(key => key.Prefix + string.Join('|', Row(key)[1..]), Row)
         .Select(string[] (same) => [string.Join(", ", same.Select(row => row[0])), .. same.First()[1..]]);
 
-    private string[] Row(Field field, YamlNode? profile)
+    private string[] Row(Key key)
     {
+        Field field = key.Field;
         string meaning = field.Description;
+        if (NodesFormat.Roles.Any(role => field.Key == role.Name || field.Key == $"{role.Name}-nodes"))
+            meaning = meaning.Replace($"of {field.Key.Split('-')[0]} nodes", "of this role's nodes");
         string usual = "";
         int mark = meaning.IndexOf(DefaultMark, StringComparison.Ordinal);
         if (mark >= 0)
@@ -135,23 +180,22 @@ internal sealed class KeysPage
             int end = meaning.IndexOf(". ", mark, StringComparison.Ordinal);
             if (end < 0) end = meaning.Length - 1;
             usual = meaning[(mark + DefaultMark.Length)..end];
-            if (Under(profile, field) is not null) usual = $"*profile*, else {usual}";
+            if (key.ProfileValue is not null) usual = $"*profile*, else {usual}";
             meaning = (meaning[..mark] + meaning[(end + 1)..].TrimStart()).TrimEnd();
         }
-        else if (Under(profile, field) is not null)
+        else if (key.ProfileValue is not null)
         {
             usual = "*profile*";
         }
 
-        if (field.Condition?.OnlyIf is { } condition) meaning += $" Only if {condition}.";
-        if (InputList.All.FirstOrDefault(input => input.Field == field && input.Refusal is null) is
-            { BelongsToStudy: true, Names: [.. { Length: > 0 } names, _] })
-            meaning += $" Short name in a study: {string.Join(" or ", names)}.";
+        string[] conditions = [.. (field.Condition?.OnlyIf?.Split(", and ") ?? [])
+            .Where(condition => !GeneralCondition().IsMatch(condition))];
+        if (conditions.Length > 0) meaning += $" Only if {string.Join(", and ", conditions)}.";
         bool isRequired = field.IsRequired && usual.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? other))
             usual = usual.Length == 0 ? other : $"{usual}; {other}";
-        string key = isRequired ? $"**`{field.Key}`**" : $"`{field.Key}`";
-        return [key, Types.Shortened(Value(field.Shape)), usual, meaning];
+        string name = isRequired ? $"**`{key.Path}`**" : $"`{key.Path}`";
+        return [name, Types.Shortened(Value(field.Shape)), usual, meaning];
     }
 
     private string Value(YamlShape shape)
@@ -159,9 +203,13 @@ internal sealed class KeysPage
         YamlShape[] sections = [.. Sections(shape)];
         if (sections.Length == 0)
             return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
-        string links = string.Join(", ", sections.Select(section => Link(headings[section])));
         bool isOnly = sections is [{ } only] && only.Expected == shape.Expected;
-        return isOnly ? links : $"{shape.Allowed}: {links}";
+        // The section's own keys make an example of it unnecessary.
+        string allowed = MappingExample().Replace(shape.Allowed, "a mapping");
+        if (sections.All(IsInline)) return isOnly ? "a mapping" : allowed;
+        string links = string.Join(", ",
+            sections.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
+        return isOnly ? links : $"{allowed}: {links}";
     }
 
     private static YamlNode? Under(YamlNode? profile, Field field) => (profile as YamlMapping)?.Find(field.Key);
@@ -173,4 +221,23 @@ internal sealed class KeysPage
     private static string Link(string heading) => $"[{heading}]({Page.Anchor(heading)})";
 
     private static string Capital(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+
+    private static string Listed(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
+
+    /// <summary>The conditions that the page's introduction states for all keys.</summary>
+    [GeneratedRegex("^(there (is|are) .*|.* get this value|a consensus node has it.*|a node may have another value"
+        + "|clients .*|governance .*|operators (may restart|replace) .*|an execution node may restart|a node joins"
+        + "|a node (that executes|with the image|is in) .*|the release reaches .*|the run may reach a DKG"
+        + "|some (node|chunk) is .*|a selected procedure .*|the upgrade has a rollout|broadcasts use gossip"
+        + "|the strategy is .*|execution nodes go one by one)$", RegexOptions.ExplicitCapture)]
+    private static partial Regex GeneralCondition();
+
+    [GeneratedRegex(@"a mapping (such as \{[^}]*\}|with '[^']*'((,| and) '[^']*')*)", RegexOptions.ExplicitCapture)]
+    private static partial Regex MappingExample();
+
+    /// <param name="Prefix">The path from the table's section to the key's own.</param>
+    private sealed record Key(YamlShape Section, Field Field, string Prefix, YamlNode? ProfileValue)
+    {
+        public string Path => Prefix + Field.Key;
+    }
 }

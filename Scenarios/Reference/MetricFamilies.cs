@@ -50,6 +50,13 @@ internal static partial class MetricFamilies
         if (family is [var only]) return Row(NameOf(only), only);
         if (IsPercentile(family[0])) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
+        if (CaseKinds().IsMatch(family[0].Meaning))
+        {
+            string cases = string.Join("; ", family.Select(metric => CaseKinds().Match(metric.Meaning).Value));
+            return Row(string.Join(", ", family.Select(NameOf)),
+                pattern with { Meaning = $"{pattern.Meaning} In turn, they count these kinds: {cases}." });
+        }
+
         if (!IsPerMessageKind(family[0])) return Row(NameOf(pattern), pattern);
         string kinds = string.Join(", ", family.Select(metric => $"`{KindOf(metric)}`"));
         return Row(NameOf(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
@@ -83,6 +90,8 @@ internal static partial class MetricFamilies
             };
         }
 
+        if (CaseKinds().Match(metric.Meaning) is { Success: true } kinds)
+            return Replaced(metric, metric.Name, "", $"{kinds.Value} ", "");
         if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
         foreach (RejoinClass rejoin in Enum.GetValues<RejoinClass>())
         {
@@ -113,16 +122,32 @@ internal static partial class MetricFamilies
 
     private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
 
-    private static string MarginOf(MetricDefinition metric) =>
-        $"{metric.Criterion.Margin.Text(metric.Unit)} ({metric.Criterion.Why})";
+    /// <summary>Empty for the margin that the page's introduction gives.</summary>
+    private static string MarginOf(MetricDefinition metric) => metric.Criterion.Margin == new Margin(0.01, false)
+        && (metric.Criterion.Why is MarginReasons.OneInHundred || metric.Criterion.Why == Criterion.NoneIsBest.Why)
+            ? ""
+            : $"{metric.Criterion.Margin.Text("").TrimEnd()} ({metric.Criterion.Why})";
 
-    private static string[] Row(string names, MetricDefinition metric, string? margins = null) =>
-    [
-        names, metric.Unit, metric.Meaning,
-        metric.CensoringPolicy == CensoringPolicy.Nothing ? "" : UnfinishedWords[metric.CensoringPolicy],
-        metric.Criterion.Preferred is PreferredDirection.Zero ? "nearer 0" : Strings.NameOf(metric.Criterion.Preferred),
-        margins ?? MarginOf(metric), metric.FlowGo is { } flowGo ? $"`{flowGo}`" : "",
-    ];
+    private static string[] Row(string names, MetricDefinition metric, string? margins = null)
+    {
+        string direction = metric.Criterion.Preferred switch
+        {
+            PreferredDirection.Lower => "",
+            PreferredDirection.Zero => "nearer 0",
+            var other => Strings.NameOf(other),
+        };
+        string[] comparison =
+            [UnfinishedWords.GetValueOrDefault(metric.CensoringPolicy, ""), direction, margins ?? MarginOf(metric)];
+        return
+        [
+            names, metric.Unit,
+            metric.FlowGo is { } flowGo ? $"{metric.Meaning} In flow-go: `{flowGo}`." : metric.Meaning,
+            string.Join(", ", comparison.Where(part => part.Length > 0)),
+        ];
+    }
+
+    [GeneratedRegex("(?<=^The share of the execution nodes' )`.*`(?= cases)")]
+    private static partial Regex CaseKinds();
 
     [GeneratedRegex("^[^.:]*")]
     private static partial Regex FirstClause();

@@ -12,15 +12,15 @@ internal static class MetricsPage
             The metrics of a run. Use these names in `expect`, `margins` and `compare --metrics`; they are also the
             columns of `all-runs.csv`. The terminal shows the metrics in **bold**; the files have all of them.
             Capitals in a name are a placeholder: `CLASS-exposed` stands for names such as `restored-backup-exposed`.
+            "In flow-go" names the corresponding Prometheus metric.
 
-            Two sets are equivalent in a metric if they differ by less than its *equivalence margin*. A percentage is
-            relative to the baseline set's median (for a count of failures, its mean), and `margins` overrides the
-            default. The margin's reason follows it, or is in a footnote. If neither higher nor lower is better,
-            `compare` says `differs` instead of `better` or `worse`. The last column names the corresponding Prometheus
-            metric of flow-go.
+            Two sets are equivalent in a metric if they differ by less than its *equivalence margin*, which `margins`
+            overrides. Unless the last column says otherwise, lower is better, and the margin is 0.01 in the metric's
+            unit: one case in 100 runs, or one percentage point. A margin in percent is relative to the baseline set's
+            median (for a count of failures, its mean). If neither direction is better, `compare` says `differs`.
             """);
-        page.Line("The column `unfinished` says how a metric treats work that is still under way when the run ends:");
-        page.Table(["unfinished", "such work is"], MetricFamilies.UnfinishedRows);
+        page.Line("That column also says how a metric treats work that is still under way when the run ends:");
+        page.Table(["word", "such work is"], MetricFamilies.UnfinishedRows);
         List<MetricDefinition> others = [.. MetricCatalogue.Known.Except(RateMetrics.All)];
         foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)
         {
@@ -66,7 +66,6 @@ internal static class MetricsPage
     private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
     {
         page.Heading(heading);
-        page.Table(["metric", "unit", "meaning", "unfinished", "better", "equivalence margin", "in flow-go"],
-            MetricFamilies.Rows(metrics));
+        page.Table(["metric", "unit", "meaning", "comparison"], MetricFamilies.Rows(metrics));
     }
 }

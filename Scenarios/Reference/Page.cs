@@ -33,12 +33,21 @@ internal sealed class Page
         blocks.Add(() => text);
     }
 
-    /// <summary>Appends a table whose rows are known only when the page is complete.</summary>
-    public void DeferredTable(IReadOnlyList<string> heads, Func<IEnumerable<IReadOnlyList<string>>> rows) =>
-        blocks.Add(() => TableText(heads, rows()));
+    /// <summary>Appends a paragraph that is known only when the page is complete; null leaves it out.</summary>
+    public void DeferredLine(Func<string?> paragraph) => blocks.Add(() => paragraph() is { } text ? $"{text}\n\n" : "");
 
-    private static string TableText(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows) =>
-        Row(heads) + Row(heads.Select(_ => "---")) + string.Concat(rows.Select(row => Row(row.Select(Cell)))) + "\n";
+    /// <summary>Appends a table whose rows are known only when the page is complete, if it has any.</summary>
+    public void DeferredTable(IReadOnlyList<string> heads, Func<IEnumerable<IReadOnlyList<string>>> rows) =>
+        blocks.Add(() => rows().ToArray() is [_, ..] known ? TableText(heads, known) : "");
+
+    /// <summary>Leaves out a column that is empty in every row.</summary>
+    private static string TableText(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows)
+    {
+        IReadOnlyList<string>[] all = [.. rows];
+        int[] columns = [.. Enumerable.Range(0, heads.Count).Where(column => all.Any(row => row[column].Length > 0))];
+        return Row(columns.Select(column => heads[column])) + Row(columns.Select(_ => "---"))
+            + string.Concat(all.Select(row => Row(columns.Select(column => Cell(row[column]))))) + "\n";
+    }
 
     private static string Cell(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);
 

@@ -1,7 +1,7 @@
 namespace FlowSim.Scenarios.Reference;
 
-/// <summary>Defines once the options or columns that several tables of a page have with the same meaning. Each table
-/// still names them, in their order.</summary>
+/// <summary>Defines once the options or columns that several tables of a page have with the same meaning. A line below
+/// each table names those that it has.</summary>
 /// <param name="page">The page.</param>
 /// <param name="heading">The heading of the shared definitions.</param>
 /// <param name="minUses">The number of tables from which a definition is shared.</param>
@@ -22,34 +22,26 @@ internal sealed class SharedRows(Page page, string heading, int minUses)
     {
         page.Heading(heading);
         page.Line(introduction);
-        page.DeferredTable([head, "meaning"], () => Shared.Select(string[] (row) => [$"`{row.Name}`", row.Meaning]));
+        page.DeferredTable([head, "meaning"], () => Shared.Select(CellsOf));
     }
 
-    /// <summary>Appends a table, in which consecutive shared names have one row.</summary>
+    /// <summary>Appends a table of the definitions that are not shared, and the names of the others.</summary>
     /// <param name="head">What a row defines.</param>
     /// <param name="rows">The names in order, with their meanings.</param>
     public void Table(string head, IEnumerable<(string Name, string Meaning)> rows)
     {
         (string Name, string Meaning)[] entries = [.. rows];
         all.AddRange(entries);
-        page.DeferredTable([head, "meaning"], () => Merged(entries));
+        page.DeferredTable([head, "meaning"], () => entries.Where(row => !IsShared(row)).Select(CellsOf));
+        page.DeferredLine(() => entries.Where(IsShared).Select(row => $"`{row.Name}`").ToArray() is [_, ..] names
+            ? $"[Shared]({Page.Anchor(heading)}): {string.Join(", ", names)}."
+            : null);
     }
 
-    private List<string[]> Merged((string Name, string Meaning)[] rows)
-    {
-        string link = $"[Shared]({Page.Anchor(heading)})";
-        List<string[]> merged = [];
-        foreach ((string name, string meaning) in rows)
-        {
-            if (!IsShared(name, meaning)) merged.Add([$"`{name}`", meaning]);
-            else if (merged is [.., var last] && last[1] == link) last[0] += $", `{name}`";
-            else merged.Add([$"`{name}`", link]);
-        }
-
-        return merged;
-    }
+    private static string[] CellsOf((string Name, string Meaning) row) => [$"`{row.Name}`", row.Meaning];
 
     /// <summary>The shared meaning may add a special case after a semicolon.</summary>
-    private bool IsShared(string name, string meaning) => Shared.Any(row => row.Name == name
-        && (row.Meaning == meaning || row.Meaning.StartsWith($"{meaning.TrimEnd('.')};", StringComparison.Ordinal)));
+    private bool IsShared((string Name, string Meaning) own) => Shared.Any(row => row == own
+        || (row.Name == own.Name
+            && row.Meaning.StartsWith($"{own.Meaning.TrimEnd('.')};", StringComparison.Ordinal)));
 }

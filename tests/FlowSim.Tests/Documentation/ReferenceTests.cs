@@ -34,7 +34,7 @@ public sealed class ReferenceTests
     {
         string[] row = MetricFamilies.Rows([FinalityTimes.P50, FinalityTimes.P99]).Single();
         Assert.That(row, Has.One.EndsWith(" For p99: censored at 120 s.")
-            .And.One.Match(@"^p50 ±0.02 s \(.+\); p99 ±0.05 s \(.+\)$"));
+            .And.One.Match(@"^censored, p50 ±0.02 \(.+\); p99 ±0.05 \(.+\)$"));
     }
 
     [Test]
@@ -46,7 +46,7 @@ public sealed class ReferenceTests
     }
 
     [Test]
-    public void Shared_columns_keep_their_place_and_another_meaning_is_not_shared()
+    public void A_shared_column_is_defined_once_and_another_meaning_is_not_shared()
     {
         FlowSim.Scenarios.Reference.Page page = new("Title", "Text.");
         SharedRows shared = new(page, "All", minUses: 2);
@@ -54,8 +54,8 @@ public sealed class ReferenceTests
         shared.Table("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
         shared.Table("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);
         Assert.That(page.ToString(), Does.Contain("| `a` | A. |\n| `b` | B. |\n\n")
-            .And.Contain("| `a`, `b` | [Shared](#all) |\n| `c` | C. |\n")
-            .And.Contain("| `a` | [Shared](#all) |\n| `c` | Other. |\n| `b` | [Shared](#all) |\n"));
+            .And.Contain("--- |\n| `c` | C. |\n\n[Shared](#all): `a`, `b`.\n")
+            .And.Contain("--- |\n| `c` | Other. |\n\n[Shared](#all): `a`, `b`.\n"));
     }
 
     private static IEnumerable<string> NamesIn(string[] row) => Quoted(row[0]).SelectMany(name => name.Split('-') switch

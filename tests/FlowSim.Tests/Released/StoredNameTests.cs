@@ -33,7 +33,7 @@ public sealed class StoredNameTests
         string path = Path.Combine(Repository.Root, Snapshot);
         if (Environment.GetEnvironmentVariable(Wording.UpdateVariable) is "1")
             File.WriteAllText(path, string.Concat(lines.Select(line => line + "\n")));
-        string[] listed = File.ReadAllLines(path);
+        string[] listed = [.. File.ReadAllLines(path).SelectMany(SplitColumns)];
         Assert.That(listed.Except(lines).Select(line => $"- {line}")
             .Concat(lines.Except(listed).Select(line => $"+ {line}")), Is.Empty, $"""
             Keep a renamed name with [StoredAs] or [JsonPropertyName]. For a new one, update {Snapshot}:
@@ -86,8 +86,13 @@ public sealed class StoredNameTests
         .. MetricCatalogue.All.Select(metric => $"metric {metric.Name}"),
         .. Repository.Text("docs/reference/files.md").Split('\n')
             .Where(row => row.StartsWith("| `", StringComparison.Ordinal))
-            .Select(row => $"column {row.Split('|')[1].Trim().Replace("`", "")}"),
+            .SelectMany(row => SplitColumns($"column {row.Split('|')[1].Trim().Replace("`", "")}")),
     ];
+
+    /// <summary>Which columns share a row is only the page's layout.</summary>
+    private static IEnumerable<string> SplitColumns(string line) => line.StartsWith("column ", StringComparison.Ordinal)
+        ? line.Replace(", ", "\ncolumn ").Split('\n')
+        : [line];
 
     private static bool IsWritten(Type type) => !type.Name.StartsWith('<');
 
