@@ -6,24 +6,25 @@ using FlowSim.Scenarios.Format;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Applies a scenario's expectations and limits to all its cached runs.</summary>
-/// <remarks>These are the runs of what the command selected, and of the conditions that it simulates with that.
+/// <summary>Judges a scenario's bounds: its expectations (<c>expect</c>), which can fail the command, and its
+/// <c>limits</c>, which exclude sets from the ranking.</summary>
+/// <remarks>The result shows the verdicts over all cached runs. Only the runs that the command selected can fail it.
 /// </remarks>
 internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. ForDisplay, .. InOrder(Limits)];
+    public IReadOnlyList<BoundResult> All => [.. OverAllRuns, .. JudgeInEachCondition(Limits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> FailureMessages => StatusOfMiss is ResultStatus.Ok ? [] :
-        [.. Selected.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound), (_, line) => line.Text)];
+        [.. OverSelectedRuns.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound), (_, line) => line.Text)];
 
     /// <summary>Each expectation, summed over its sets and conditions.</summary>
     public IEnumerable<ExpectationResult> Tallies
     {
         get
         {
-            ILookup<int, SetCheck> checks = ForDisplay.ToLookup(bound => bound.Entry, bound => bound.Check);
+            ILookup<int, SetCheck> checks = OverAllRuns.ToLookup(bound => bound.Entry, bound => bound.Check);
             return scenarioRuns.Scenario.Expectations.Select(
                 (expectation, i) => new ExpectationResult(expectation.Metric, expectation.Set, expectation.Min,
                 expectation.Max, checks[i].Sum(set => set.Runs.Count), checks[i].Sum(set => set.Failing.Count))
@@ -35,9 +36,10 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     private ResultStatus StatusOfMiss =>
         scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
-    private BoundResult[] ForDisplay => field ??= InOrder(Expectations);
+    private BoundResult[] OverAllRuns => field ??= JudgeInEachCondition(Expectations);
 
-    private BoundResult[] Selected => field ??= InOrder(variant => Expectations(variant.OnlyRequested));
+    private BoundResult[] OverSelectedRuns =>
+        field ??= JudgeInEachCondition(variant => Expectations(variant.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
     /// <param name="paired">The runs that an expectation with <c>than</c> pairs; null for the same.</param>
@@ -46,15 +48,15 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         from entry in scenario.Expectations.Index()
         let bound = entry.Item.AsSetLimit
         from set in SetsJudgedBy(bound, variant)
-        let runs = bound.ReferenceOf(set) is { } than && paired is not null ? paired(than) : variant
+        let runs = bound.ReferenceOf(set) is { } reference && paired is not null ? paired(reference) : variant
         let check = Expected.JudgeOf(scenario, set).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
 
     /// <summary>A problem for each expectation, set and condition that is not met.</summary>
     public IEnumerable<ResultProblem> Problems()
     {
-        var failing = Selected.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
-        foreach (BoundResult shown in ForDisplay)
+        var failing = OverSelectedRuns.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
+        foreach (BoundResult shown in OverAllRuns)
         {
             // A few selected pairs can miss a bound that the median of all pairs meets.
             BoundResult? unmet = shown.Verdict is BoundVerdict.Met ? failing.GetValueOrDefault(KeyOf(shown)) : shown;
@@ -69,12 +71,14 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         .Select(run => run.Key).Concat(variant.Violations).Select(run => run.Set).Distinct()
         .Where(set => bound.Judges(set, variant.Condition));
 
-    private BoundResult[] InOrder(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
+    private BoundResult[] JudgeInEachCondition(Func<ScenarioRuns, IEnumerable<BoundResult>> judge) =>
     [
-        .. scenarioRuns.In(scenarioRuns.Scenario.Conditions).Prepend(scenarioRuns).SelectMany(judge, WithRequirement)
+        .. scenarioRuns.SelectVariants(scenarioRuns.Scenario.Conditions).Prepend(scenarioRuns)
+            .SelectMany(judge, WithRequirement)
             .OrderBy(bound => bound.Entry),
     ];
 
+    /// <summary>Adds what a run would need in order to measure a bound's metric, if it could not.</summary>
     private static BoundResult WithRequirement(ScenarioRuns variant, BoundResult bound)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
@@ -85,7 +89,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     }
 
     private IEnumerable<BoundResult> Expectations(ScenarioRuns variant) =>
-        Expectations(variant.Scenario, variant.AsRuns(variant.Measured), than => variant.WithReference(than).Paired);
+        Expectations(variant.Scenario, variant.AsRuns(variant.Measured), reference =>
+            variant.WithReference(reference).Paired);
 
     private IEnumerable<BoundResult> Limits(ScenarioRuns variant)
     {
@@ -100,11 +105,11 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     private ResultProblem ProblemOf(BoundResult bound)
     {
         RunKey[] runs = [.. bound.Check.Failing.Select(run => run.Key)];
-        bool isMain = bound.Condition == scenarioRuns.Scenario.Condition;
+        bool isBaseCase = bound.Condition == scenarioRuns.Scenario.Condition;
         return new ResultProblem(ProblemKind.ExpectationMissed, runs.Length, bound.Runs)
         {
             Set = bound.Set,
-            Condition = isMain ? null : bound.Condition,
+            Condition = isBaseCase ? null : bound.Condition,
             Status = StatusOfMiss,
             Example = runs is [var first, ..] ? first : null,
             Affected = runs,

@@ -6,7 +6,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Computes a scenario's divergence result from its runs.</summary>
+/// <summary>Computes a scenario's divergence result from its runs: how often nodes diverged during an upgrade. Each
+/// parameter set in each model variant is one arm of the result.</summary>
 internal static class DivergenceEvaluation
 {
     /// <summary>The divergence result of the runs; null if no run has an upgrade.</summary>
@@ -16,18 +17,20 @@ internal static class DivergenceEvaluation
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<CompletedRun> runs)
     {
         var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
-            .GroupBy(run => run.Run.Set.Name + VariantOf(run.Run, planned[0].Scenario))
+            .GroupBy(run => run.Run.Set.Name + VariantSuffixOf(run.Run, planned[0].Scenario))
             .ToArray();
         if (bySet.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
         // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
         var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key
             : $"{CellOf(set.First().Run)[0]} {string.Join(' ', set.Select(run => run.Run.Id))}").ToArray();
-        int[] parts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
+        // A grid cell is a strategy (part 0), a case and a sensitivity. An arm's name has the strategy, and each other
+        // part that varies.
+        int[] namingParts = scenario.Grid is null ? [] : [0, .. Enumerable.Range(1, 2).Where(part => sets.Select(set =>
             CellOf(set.First().Run)[part]).Distinct().Skip(1).Any())];
         ArmRuns[] arms =
         [
-            .. sets.Select(set => new ArmRuns(NameOf(set.First().Run) + VariantOf(set.First().Run, scenario),
+            .. sets.Select(set => new ArmRuns(NameOf(set.First().Run) + VariantSuffixOf(set.First().Run, scenario),
                 [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(set.First().Run))
             {
                 OwnName = NameOf(set.First().Run),
@@ -40,7 +43,7 @@ internal static class DivergenceEvaluation
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Compute(planned), scenario.Nodes, arms) with
         {
             MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
-            ComparesStrategies = parts is [0],
+            ComparesStrategies = namingParts is [0],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
                 : AssumptionsOf([.. sets.Select(set => set.First().Run)], "Assumes"),
@@ -50,9 +53,10 @@ internal static class DivergenceEvaluation
         return scenario.Compression?.InRealTime(result) ?? result;
 
         string NameOf(PlannedRun run) =>
-            scenario.Grid is null ? run.Set.Name : string.Join('+', parts.Select(i => run.Set.Cell[i]));
+            scenario.Grid is null ? run.Set.Name : string.Join('+', namingParts.Select(i => run.Set.Cell[i]));
 
-        string[] CellOf(PlannedRun run) => [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantOf(run, scenario)];
+        string[] CellOf(PlannedRun run) =>
+            [.. run.Set.Cell.SkipLast(1), run.Set.Cell[^1] + VariantSuffixOf(run, scenario)];
     }
 
     /// <summary>A run's images, with the shares of chunks that they affect in real time.</summary>
@@ -60,7 +64,8 @@ internal static class DivergenceEvaluation
         ? run.Spec.Upgrade!.Images
         : run.EffectiveScenario.Upgrade!.ImageTexts.Select(text => text.Image);
 
-    /// <summary>Null unless the run has one height-coordinated upgrade, whose new image lacks the old rules.</summary>
+    /// <summary>The change of rules at its real scale. Null unless the run has one height-coordinated upgrade whose new
+    /// image lacks the old rules.</summary>
     private static RealChange? ChangeOf(PlannedRun run)
     {
         if (run.Spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade) return null;
@@ -76,11 +81,11 @@ internal static class DivergenceEvaluation
             ? string.Join('+', studyArm.Factors.Select(level => level.Text))
             : SweepFormat.NameOf(run.Set.Swept);
 
-    private static string VariantOf(PlannedRun run, Scenario scenario) =>
+    private static string VariantSuffixOf(PlannedRun run, Scenario scenario) =>
         run.Scenario == scenario ? "" : $"@{run.Scenario.Variant}";
 
     /// <summary>A sentence on each bug that has conditions.</summary>
-    private static IEnumerable<string> ConditionsOf(PlannedRun run) =>
+    private static IEnumerable<string> DescribeBugConditions(PlannedRun run) =>
         from bug in run.EffectiveScenario.Upgrade?.ImageTexts.SelectMany(image => image.Bugs) ?? []
         where bug.Conditions is { Spec: not null }
         select $" Bug '{bug.Name.Text}' strikes{bug.Conditions!.Text.TrimStart(',')}; "
@@ -93,29 +98,29 @@ internal static class DivergenceEvaluation
     public static string[] AssumptionsOf(PlannedRun[] runs, string opening)
     {
         Image[] images = [.. runs.SelectMany(RealImages)];
-        IEnumerable<string> conditions = runs.SelectMany(ConditionsOf).Distinct();
-        string? rules = Shares(images.SelectMany(image => image.Behaviours)
+        IEnumerable<string> conditions = runs.SelectMany(DescribeBugConditions).Distinct();
+        string? rules = FormatShares(images.SelectMany(image => image.Behaviours)
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
         if (images.SelectMany(image => image.Behaviours).Any(entry => entry.Behaviour.ChangesSystemChunk))
             rules += ", and every system chunk where 'system-chunk' is set";
         string[] bugs = [.. images.SelectMany(image => image.Bugs)
             .GroupBy(BugFormat.EffectText, bug => (bug.ChancePerBillion, bug.Difference))
-            .Select(effect => $"a bug that {effect.Key} on {Shares(effect)}")];
+            .Select(effect => $"a bug that {effect.Key} on {FormatShares(effect)}")];
         return rules is null && bugs is []
             ? ["No image has other rules or a bug."]
             : [(rules is null ? $"{opening} unchanged rules" : $"{opening} rules that change {rules}")
                 + $", and {string.Join(", and ", bugs.DefaultIfEmpty("no bug"))}." + string.Concat(conditions)];
 
-        static string? Shares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
+        static string? FormatShares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
             ? string.Join(" or ", all.GroupBy(entry => entry.Kind, entry => entry.PerBillion).OrderBy(kind => kind.Key)
-                .Select(kind => $"{Percents(kind)} of chunks{DifferenceFormat.Text(kind.Key)}"))
+                .Select(kind => $"{FormatPercents(kind)} of chunks{DifferenceFormat.Text(kind.Key)}"))
             : null;
 
-        static string Percents(IEnumerable<long> perBillion) => string.Join(" or ", perBillion.Distinct()
+        static string FormatPercents(IEnumerable<long> perBillion) => string.Join(" or ", perBillion.Distinct()
             .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
-    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (name, lack)
-        ? $"Drawback of {name.Split(": ")[^1]}: it is not implemented in flow-go, {lack}."
+    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (name, missingFeature)
+        ? $"Drawback of {name.Split(": ")[^1]}: it is not implemented in flow-go, {missingFeature}."
         : null;
 }

@@ -8,11 +8,12 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>What the plan of a whole scenario decides about each of its runs.</summary>
+/// <summary>The settings for evaluating a run that follow from its scenario's whole plan, such as the divergence
+/// window.</summary>
 /// <remarks>It never sees a record, so neither the cache nor a command's selection can change it.</remarks>
 internal sealed record EvaluationPlan
 {
-    private static readonly ConditionalWeakTable<Scenario, EvaluationPlan> Known = [];
+    private static readonly ConditionalWeakTable<Scenario, EvaluationPlan> ByScenario = [];
 
     private readonly Lazy<DivergenceWindow> window;
     private readonly Lazy<bool> hasControls;
@@ -45,7 +46,7 @@ internal sealed record EvaluationPlan
 
     /// <summary>The plan for a caller that has only some of a scenario's planned runs.</summary>
     public static EvaluationPlan For(Scenario scenario) =>
-        Known.GetValue(scenario, key => new EvaluationPlan(key, () => Plan.OnePerSet(key)));
+        ByScenario.GetValue(scenario, key => new EvaluationPlan(key, () => Plan.OnePerSet(key)));
 
     /// <summary>Whether a run is the control of another set's change, and so has nothing to recover from.</summary>
     public bool IsControl(PlannedRun run) => hasControls.Value && !PlansChange(run.Spec);
@@ -67,8 +68,12 @@ internal sealed record EvaluationPlan
     }
 
     /// <summary>After a temporary fault, only the sets with such a fault have a recovery time.</summary>
-    private static bool RecoversFromChange(PlannedRun run) =>
-        PlansChange(run.Spec) && !(Recovery.StartOf(run.Spec) < run.End);
+    private static bool RecoversFromChange(PlannedRun run)
+    {
+        if (!PlansChange(run.Spec)) return false;
+        bool recoversFromFault = Recovery.StartOf(run.Spec) < run.End;
+        return !recoversFromFault;
+    }
 
     /// <summary>A scripted repair is no change by itself, as it waits for a halt.</summary>
     private static bool PlansChange(RunSpec spec) => PlannedDisturbances.MayChangeConsensus(

@@ -8,7 +8,11 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Computes a scenario's outcome from its runs, without any I/O.</summary>
+/// <summary>Step 4: computes a scenario's outcome from its runs, without any I/O. The outcome consists of the result,
+/// which has the estimates and verdicts, and of the data from which its tables and plots are made.</summary>
+/// <remarks>A scenario compares parameter sets, or is a map (one outcome over two swept inputs) or a grid (upgrade
+/// strategies by case). Its variants repeat it with changed inputs: a condition is a situation in which the sets are
+/// also ranked, and a challenge is another assumption under which the verdict must hold.</remarks>
 internal static class Evaluator
 {
     /// <summary>Evaluates any scenario except a <c>tune</c> search.</summary>
@@ -21,7 +25,7 @@ internal static class Evaluator
             case { Map: { } map }:
                 return Evaluate(runs, MapReport.Evaluate(runs, map));
             case { ComparesSets: true }:
-                ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Judged);
+                ScenarioOutcome sets = evaluateSets?.Invoke(runs) ?? EvaluateSets(runs, runs.Comparison);
                 // An upgrade study that expands to a grid also gets the grid reports.
                 return runs.Scenario.Grid is null
                     ? sets : sets with { Grid = GridReport.Evaluate(runs, runs.Scenario.Grid) };
@@ -37,41 +41,44 @@ internal static class Evaluator
     public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison comparison,
         IEnumerable<string>? metrics = null)
     {
-        string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.Price(runs)];
+        string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.ListExtraMetrics(runs)];
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
-        string[] added = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(named)] : [];
+        string[] latencyMetrics = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(namedMetrics)] : [];
         ScenarioOutcome common = CommonOutcome(runs);
         ResultProblem[] reversals = [.. FindReversals(runs, comparison)];
-        ScenarioResult result = SetEvaluation.AddedTo(common.Result, comparison, [.. named, .. added]);
+        ScenarioResult result = SetEvaluation.AddedTo(common.Result, comparison, [.. namedMetrics, .. latencyMetrics]);
         result = result with
         {
             HasStudyDefaults = runs.Scenario.HasStudyDefaults,
             Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(comparison)],
         };
         if (runs.Scenario.ReportedArms is not [])
+        {
             result = SetEvaluation.WithArms(result, comparison,
                 [.. runs.Scenario.ReportedArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
+        }
         else if (result.Subject.IsUpgrade())
-            result = result with
-            {
-                BestInFlowGo = SetEvaluation.BestAmong(
-                [.. result.Sets.Where(IsInFlowGo)], result.Decision, comparison)
-            };
+        {
+            string[] implemented = [.. result.Sets.Where(IsInFlowGo)];
+            result = result with { BestInFlowGo = SetEvaluation.BestAmong(implemented, result.Decision, comparison) };
+        }
         result = result with
         {
             HaltRisk = HaltRiskResult.Of(result, comparison),
             DivergedRuns = DivergedRuns.Of(result, comparison),
         };
         result = SweepEvaluation.AddedTo(result, runs, comparison);
-        if (runs.IsStudy) common = common with { Rates = (result, common.Runs) };
+        // An upgrade study's main report is divergence.md, so that report gets the whole result.
+        if (runs.IsStudy) common = common with { DivergenceReport = (result, common.Runs) };
         return common with
         {
             Result = result,
-            Judged = comparison,
+            Comparison = comparison,
             Costs = runs.Costs,
             FailureMessages = [.. common.FailureMessages, .. reversals.Select(problem => problem.Detail!)],
         };
 
+        // Flow-go implements a set unless it has experimental rules, or a strategy that flow-go lacks.
         bool IsInFlowGo(string set) => !common.Result.SetsWithRules.Contains(set)
             && runs.Divergence?.Arms.FirstOrDefault(arm => arm.Set == set)?.Drawback is null;
     }
@@ -90,7 +97,7 @@ internal static class Evaluator
         }
 
         sets = sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] };
-        return new ScenarioOutcome(sets, runs) { Judged = comparison };
+        return new ScenarioOutcome(sets, runs) { Comparison = comparison };
     }
 
     public static ScenarioOutcome Evaluate(ScenarioRuns runs, MapStudy map)
@@ -108,12 +115,12 @@ internal static class Evaluator
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
         if (runs.Scenario.OrderingArms.Count > 0)
         {
-            LimitationsResult table = LimitationsEvaluation.Evaluate(runs, grid);
-            RunExample? example = table.Mechanisms.First(mechanism => mechanism.Name == table.Subject)
+            LimitationsResult limitations = LimitationsEvaluation.Evaluate(runs, grid);
+            RunExample? example = limitations.Mechanisms.First(mechanism => mechanism.Name == limitations.Subject)
                 .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
             return common with
             {
-                Result = common.Result with { Scoreboard = scores, Limitations = table },
+                Result = common.Result with { Scoreboard = scores, Limitations = limitations },
                 Example = example is null ? common.Example : new RunKey(runs.Scenario.Name, example.Set, example.Seed),
             };
         }
@@ -129,8 +136,9 @@ internal static class Evaluator
         Measurement[] measured = runs.Measured;
         return new ScenarioOutcome(result, measured)
         {
-            On = runs,
-            Rates = (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
+            Source = runs,
+            DivergenceReport =
+                (runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk }, measured),
             FailureMessages = bounds.FailureMessages,
             Example = (result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs))
                 ?? measured.FirstOrDefault()?.Key,
@@ -141,9 +149,9 @@ internal static class Evaluator
     private static ScenarioResult CreateCommonResult(ScenarioRuns runs, BoundEvaluation bounds)
     {
         Scenario scenario = runs.Scenario;
-        ScenarioRuns[] byCondition = [runs, .. runs.In(scenario.Conditions)];
+        ScenarioRuns[] byCondition = [runs, .. runs.SelectVariants(scenario.Conditions)];
         string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.Variant!)];
-        return RareCauseEvaluation.Over(runs, new ScenarioResult
+        return RareCauseEvaluation.AddStrata(runs, new ScenarioResult
         {
             Scenario = scenario.Name,
             Question = scenario.Question,
@@ -171,17 +179,17 @@ internal static class Evaluator
             Problems = ProblemSearch.FindAll(runs, bounds),
             Samples = [.. runs.Samples],
             Control = runs.Control is { } control ? EvaluateControl(control) : null,
-            OverriddenConditions = [.. runs.Cancelled],
+            OverriddenConditions = [.. runs.OverriddenConditions],
             Unchanged = UnchangedSearch.Detect(runs),
-            Caveats = PlanCaveats.FindAll(byCondition.Concat(runs.In(scenario.Challenge))
+            Caveats = PlanCaveats.FindAll(byCondition.Concat(runs.SelectVariants(scenario.Challenge))
                 .Select(variant => variant.Completed.Select(run => run.Run))),
             IdleKeys = scenario.IdleKeys?.Value ?? [],
-            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Others.SelectMany(
+            IgnoredFlags = [.. scenario.IgnoredFlags.Concat(runs.Variants.SelectMany(
                 variant => variant.Scenario.IgnoredFlags.Except(scenario.IgnoredFlags),
                 (variant, flag) => $"Under '{variant.Scenario.Variant}': {flag}"))],
-            SetsWithRules = RuleEvaluation.Sets(runs),
-            SetsWithLeaderOnlyFinality = RuleEvaluation.LeaderOnlyFinality(scenario),
-            RuleRollouts = RuleEvaluation.Rollouts(runs),
+            SetsWithRules = RuleEvaluation.FindSetsWithRules(runs),
+            SetsWithLeaderOnlyFinality = RuleEvaluation.FindSetsWithLeaderOnlyFinality(scenario),
+            RuleRollouts = RuleEvaluation.FindRollouts(runs),
             Expectations = [.. bounds.Tallies],
             Bounds = bounds.All,
             Divergence = runs.Divergence,
@@ -193,7 +201,8 @@ internal static class Evaluator
         });
     }
 
-    /// <summary>What happened in a control. It fails nothing, and has none of the faults that it might miss.</summary>
+    /// <summary>Evaluates the control: the same seeds without the scenario's faults. Its problems never fail the
+    /// command. It cannot end before a fault or a late action, as those were removed.</summary>
     private static ControlResult EvaluateControl(ScenarioRuns runs)
     {
         (Scenario scenario, int count) = (runs.Scenario, runs.Completed.Count);
@@ -212,7 +221,8 @@ internal static class Evaluator
                 .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
                 .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
         };
-        return new([.. runs.Completed.SelectMany(run => run.Run.Without!).Distinct().Order()]) { Result = result };
+        Mishap[] removed = [.. runs.Completed.SelectMany(run => run.Run.RemovedMishaps!).Distinct().Order()];
+        return new(removed) { Result = result };
     }
 
     /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>
@@ -229,7 +239,8 @@ internal static class Evaluator
     private static IReadOnlyList<AssumptionRow> ListAssumptions(ScenarioRuns runs)
     {
         if (runs.Scenario.Inputs is null) return [];
-        IEnumerable<ScenarioRuns> variants = runs.In(runs.Scenario.Conditions).Concat(runs.In(runs.Scenario.Challenge)
+        IEnumerable<ScenarioRuns> variants = runs.SelectVariants(runs.Scenario.Conditions)
+            .Concat(runs.SelectVariants(runs.Scenario.Challenge)
             .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null)));
         PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
@@ -249,13 +260,14 @@ internal static class Evaluator
     private static RunKey? FindTroubledRun(ScenarioRuns runs)
     {
         IEnumerable<WindowedCase> cases = runs.Divergence?.Arms.SelectMany(arm => arm.Cases) ?? [];
-        IEnumerable<Measurement> allVariants = runs.Others.Prepend(runs).SelectMany(variant => variant.Measured);
+        IEnumerable<Measurement> allVariants = runs.Variants.Prepend(runs).SelectMany(variant => variant.Measured);
         return cases.FirstOrDefault(found => found.Case.Divergence is not null)?.Run
             ?? allVariants.FirstOrDefault(run => Symptoms.Detect(run).Count > 0)?.Key
             ?? cases.FirstOrDefault(found => found.Case.IsStuck)?.Run
             ?? runs.Measured.FirstOrDefault(run => run[SkippedActions.Count.Name] > 0)?.Key;
     }
 
+    /// <summary>A problem for each verdict that a challenge reverses.</summary>
     private static IEnumerable<ResultProblem> FindReversals(ScenarioRuns runs, StudyComparison comparison) =>
         from answer in comparison.Challenged
         where answer.IsReversed || IsReversedAsRun(runs, answer)
@@ -268,9 +280,11 @@ internal static class Evaluator
             Detail = SensitivityText.Change(runs.Scenario.Name, challenged).Text,
         };
 
-    /// <summary>A challenge that misses a set supports no claim, but must not pass if the verdict changes.</summary>
+    /// <summary>Whether the verdict reverses in a challenge whose value some set overrides. That set is untested, so
+    /// its runs are normally left out. The command must still fail if the runs as simulated reverse the verdict.
+    /// </summary>
     private static bool IsReversedAsRun(ScenarioRuns runs, VariedAnswer answer) =>
         answer.Others.Any(other => other.IsUntested)
-        && runs.Challenged(run => run with { EscapesVariant = false })
+        && runs.JudgeChallenges(run => run with { EscapesVariant = false })
             .Any(asRun => asRun.Question == answer.Question && asRun.IsReversed);
 }

@@ -18,7 +18,7 @@ internal static class ProblemSearch
     /// <summary>The problems in the base case and all model variants, most severe kind first.</summary>
     public static IReadOnlyList<ResultProblem> FindAll(ScenarioRuns runs, BoundEvaluation? bounds = null) =>
     [
-        .. runs.Others.Prepend(runs).SelectMany(variant => In(variant, runs.Divergence).Select(problem =>
+        .. runs.Variants.Prepend(runs).SelectMany(variant => FindInVariant(variant, runs.Divergence).Select(problem =>
                 ReferenceEquals(variant, runs) ? problem : problem with { Condition = variant.Scenario.Variant }))
             .Concat((bounds ?? new BoundEvaluation(runs)).Problems()).OrderBy(problem => problem.Kind),
     ];
@@ -30,45 +30,46 @@ internal static class ProblemSearch
     public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
         IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> requested)
     {
-        HashSet<RunKey> keys = [.. requested.Select(run => run.Key)];
+        HashSet<RunKey> requestedKeys = [.. requested.Select(run => run.Key)];
         var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set));
         foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name))
             .Distinct())
         {
-            string[] ended = [.. broken.Where(run => GroupOf(scenario, run.Set) == set).Select(run => run.What)];
-            int all = bySet[set].Count() + ended.Length;
-            if (ended.Length > 0)
+            string[] violations = [.. broken.Where(run => GroupOf(scenario, run.Set) == set).Select(run => run.What)];
+            int runCount = bySet[set].Count() + violations.Length;
+            if (violations.Length > 0)
             {
-                yield return new ResultProblem(ProblemKind.ProtocolViolation, ended.Length, all)
+                yield return new ResultProblem(ProblemKind.ProtocolViolation, violations.Length, runCount)
                 {
                     Set = set,
                     Status = ResultStatus.CheckFailed,
-                    Detail = ended[0],
+                    Detail = violations[0],
                 };
             }
 
-            foreach (var kind in bySet[set].SelectMany(HaltsOf).GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
+            foreach (var kind in bySet[set].SelectMany(FindHalts).GroupBy(halt => halt.Kind).OrderBy(same => same.Key))
             {
                 Measurement[] halted = [.. kind.Select(halt => halt.Run)];
-                yield return Timed(kind.Key, [.. kind.Select(halt => halt.Since)], all) with
+                yield return CreateTimedProblem(kind.Key, [.. kind.Select(halt => halt.Since)], runCount) with
                 {
                     Set = set,
                     Status = StatusOf(BrokenChains.FailByHalt(scenario, halted)),
                     IsUnselected =
-                        !BrokenChains.FailByHalt(scenario, [.. halted.Where(run => keys.Contains(run.Key))]),
+                        !BrokenChains.FailByHalt(scenario, [.. halted.Where(run => requestedKeys.Contains(run.Key))]),
                     Detail = DetailOf(scenario, kind.Key, halted),
-                    UnreadableMessages = kind.Key is ProblemKind.Fork ? null : Any(halted.Sum(RunHalt.UnreadableIn)),
+                    UnreadableMessages = kind.Key is ProblemKind.Fork ? null
+                        : NullIfZero(halted.Sum(RunHalt.UnreadableIn)),
                 };
             }
 
             RunKey[] incorrect =
                 [.. bySet[set].Where(run => BrokenChains.FailsBySeal(scenario, run)).Select(run => run.Key)];
             if (incorrect is []) continue;
-            yield return new ResultProblem(ProblemKind.IncorrectSeal, incorrect.Length, all)
+            yield return new ResultProblem(ProblemKind.IncorrectSeal, incorrect.Length, runCount)
             {
                 Set = set,
                 Status = ResultStatus.CheckFailed,
-                IsUnselected = !incorrect.Any(keys.Contains),
+                IsUnselected = !incorrect.Any(requestedKeys.Contains),
             };
         }
     }
@@ -76,35 +77,36 @@ internal static class ProblemSearch
     /// <summary>Forks and halts by set, of runs whose scenario is unknown.</summary>
     public static IEnumerable<ResultProblem> OfUnplanned(IReadOnlyList<Measurement> runs) =>
         from set in runs.GroupBy(run => run.Key.Set)
-        from kind in set.SelectMany(HaltsOf).GroupBy(halt => halt.Kind)
+        from kind in set.SelectMany(FindHalts).GroupBy(halt => halt.Kind)
         orderby kind.Key
-        select Timed(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
+        select CreateTimedProblem(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
 
     /// <summary>Runs that exhausted their epochs or ended before a scheduled fault.</summary>
     public static IEnumerable<ResultProblem> OfEarlyEnds(ScenarioRuns runs)
     {
-        IEnumerable<ResultProblem> found = Where(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
+        IEnumerable<ResultProblem> found = FindEarlyEnds(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
         // A map repeats one fault in several cells, so deduplicate by its position in the file.
         foreach (WrittenFault fault in runs.Completed.SelectMany(run => CutShort.Missed(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
             string detail =
                 $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
-            found = found.Concat(Where(ProblemKind.FaultNotReached, run => run.EffectiveScenario.Faults.Any(IsIt),
-                    (run, record) => CutShort.Missed(run, record).Any(IsIt))
+            found = found.Concat(FindEarlyEnds(ProblemKind.FaultNotReached,
+                    run => run.EffectiveScenario.Faults.Any(IsThisFault),
+                    (run, record) => CutShort.Missed(run, record).Any(IsThisFault))
                 .Select(problem =>
                     problem with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 
-            bool IsIt(WrittenFault other) => other.At == fault.At;
+            bool IsThisFault(WrittenFault other) => other.At == fault.At;
         }
 
         return found;
 
-        IEnumerable<ResultProblem> Where(
-            ProblemKind kind, Predicate<PlannedRun> counts, Func<PlannedRun, RunRecord, bool> isSo) =>
-            from set in runs.Completed.Where(run => counts(run.Run))
+        IEnumerable<ResultProblem> FindEarlyEnds(
+            ProblemKind kind, Predicate<PlannedRun> applies, Func<PlannedRun, RunRecord, bool> endsEarly) =>
+            from set in runs.Completed.Where(run => applies(run.Run))
                 .GroupBy(run => GroupOf(runs.Scenario, run.Run.Set.Name))
-            let early = set.Where(run => isSo(run.Run, run.Record)).ToArray()
+            let early = set.Where(run => endsEarly(run.Run, run.Record)).ToArray()
             where early.Length > 0
             select new ResultProblem(kind, early.Length, set.Count())
             {
@@ -116,36 +118,40 @@ internal static class ProblemSearch
             };
     }
 
-    private static IEnumerable<ResultProblem> In(ScenarioRuns runs, DivergenceResult? divergence)
+    private static IEnumerable<ResultProblem> FindInVariant(ScenarioRuns runs, DivergenceResult? divergence)
     {
-        ILookup<string?, RunKey> violated = runs.Failures.Where(done => done.Failure!.IsResult)
-            .Select(done => done.Run.Key).ToLookup(run => GroupOf(runs.Scenario, run.Set));
-        ResultProblem[] chains = [.. OfChains(runs.Scenario, runs.Measured,
-            [.. runs.Failures.Where(done => done.Failure!.IsResult)
-                .Select(done => (done.Run.Set.Name, done.Failure!.Line))],
-            runs.OnlyRequested.Measured)
-                .Select(problem => problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
-            {
-                Example = violated[problem.Set].First(),
-                Affected = [.. violated[problem.Set]],
-                IsUnselected = !violated[problem.Set].Any(run => IsRequested(runs, run)),
-            })];
+        ILookup<string?, RunKey> violated = runs.Failures.Where(failed => failed.Failure!.IsResult)
+            .Select(failed => failed.Run.Key).ToLookup(run => GroupOf(runs.Scenario, run.Set));
+        (string, string)[] violations = [.. runs.Failures.Where(failed => failed.Failure!.IsResult)
+            .Select(failed => (failed.Run.Set.Name, failed.Failure!.Line))];
+        ResultProblem[] chains =
+            [.. OfChains(runs.Scenario, runs.Measured, violations, runs.OnlyRequested.Measured)
+                .Select(AddViolatingRuns)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == runs.Scenario.Name) ?? []];
         // If a parameter set has a divergence result, report that result's halts. It detects more halts, such as a
         // stall that began during a rollout.
         return
         [
-            .. OfFailures(runs), .. OfEarlyEnds(runs), .. arms.SelectMany(arm => OfArm(runs, arm)),
-            .. OfGossip(runs), .. OfDivergence(runs), .. new UnfinishedSearch(runs, divergence).Problems(),
+            .. FindFailedRuns(runs), .. OfEarlyEnds(runs), .. arms.SelectMany(arm => FindHaltsOfArm(runs, arm)),
+            .. FindGossipProblems(runs), .. FindDivergedExecution(runs),
+            .. new UnfinishedSearch(runs, divergence).Problems(),
             .. OverloadSearch.FindAll(runs, arms), .. LiveChangeSearch.FindAll(runs),
             .. chains.Where(problem => problem.Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork
                 or ProblemKind.IncorrectSeal || !arms.Any(arm => problem.Set is null || arm.Set == problem.Set)),
         ];
+
+        ResultProblem AddViolatingRuns(ResultProblem problem) =>
+            problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
+            {
+                Example = violated[problem.Set].First(),
+                Affected = [.. violated[problem.Set]],
+                IsUnselected = !violated[problem.Set].Any(run => IsRequested(runs, run)),
+            };
     }
 
     /// <summary>Oversized messages and split gossip meshes. These explain a result but do not affect the exit code.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfGossip(ScenarioRuns runs)
+    private static IEnumerable<ResultProblem> FindGossipProblems(ScenarioRuns runs)
     {
         Scenario scenario = runs.Scenario;
         return
@@ -163,7 +169,7 @@ internal static class ProblemSearch
             let times = set.Where(run => since(run) is not null)
                 .Select(run => RunClock.RealTime(run, since(run)!.Value)).ToArray()
             where times.Length > 0
-            select Timed(kind, times, set.Count()) with
+            select CreateTimedProblem(kind, times, set.Count()) with
             {
                 Set = set.Key,
                 Detail = detail(set.First(run => since(run) is not null)),
@@ -173,7 +179,7 @@ internal static class ProblemSearch
     /// <summary>
     /// Finds diverged execution in runs without an upgrade. Runs with an upgrade report divergence rates instead.
     /// </summary>
-    private static IEnumerable<ResultProblem> OfDivergence(ScenarioRuns runs) =>
+    private static IEnumerable<ResultProblem> FindDivergedExecution(ScenarioRuns runs) =>
         from set in runs.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
             .GroupBy(run => GroupOf(runs.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
@@ -186,21 +192,21 @@ internal static class ProblemSearch
             Affected = [.. diverged.Select(run => run.Key)],
         };
 
-    private static IEnumerable<ResultProblem> OfArm(ScenarioRuns runs, DivergenceArm arm) =>
+    private static IEnumerable<ResultProblem> FindHaltsOfArm(ScenarioRuns runs, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
         let failing = runs.Measured.Where(run => run.Key.Set == arm.Set
             && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(runs.Scenario, [run]))
             .ToArray()
-        select Timed(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
+        select CreateTimedProblem(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
             Set = arm.Set,
             Status = StatusOf(failing.Length > 0),
             IsUnselected = !failing.Any(run => IsRequested(runs, run.Key)),
-            UnreadableMessages = Any(halts.Sum(halt => halt.UnreadableMessages)),
+            UnreadableMessages = NullIfZero(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
 
-    private static long? Any(long count) => count > 0 ? count : null;
+    private static long? NullIfZero(long count) => count > 0 ? count : null;
 
     private static ProblemKind KindOf(HaltKind kind) => kind switch
     {
@@ -211,18 +217,18 @@ internal static class ProblemSearch
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    private static IEnumerable<ResultProblem> OfFailures(ScenarioRuns runs) =>
-        from failed in runs.Failures.Where(done => !done.Failure!.IsResult).GroupBy(done => done.Failure!.IsLost)
-        select new ResultProblem(failed.Key ? ProblemKind.RunLost : ProblemKind.InternalError,
-            failed.Count(), runs.Planned)
+    private static IEnumerable<ResultProblem> FindFailedRuns(ScenarioRuns runs) =>
+        from alike in runs.Failures.Where(failed => !failed.Failure!.IsResult).GroupBy(failed => failed.Failure!.IsLost)
+        let isLost = alike.Key
+        select new ResultProblem(isLost ? ProblemKind.RunLost : ProblemKind.InternalError, alike.Count(), runs.Planned)
         {
-            Status = failed.Key ? ResultStatus.Incomplete : ResultStatus.InternalError,
-            IsUnselected = failed.All(done => done.IsReused && !IsRequested(runs, done.Run.Key)),
-            Detail = failed.First().Failure!.Line,
+            Status = isLost ? ResultStatus.Incomplete : ResultStatus.InternalError,
+            IsUnselected = alike.All(failed => failed.IsReused && !IsRequested(runs, failed.Run.Key)),
+            Detail = alike.First().Failure!.Line,
         };
 
     /// <summary>A run's fork, or else the halt that censors its metrics, with its real time.</summary>
-    private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> HaltsOf(Measurement run)
+    private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> FindHalts(Measurement run)
     {
         if (run.ForkedSince is { } forked) return [(ProblemKind.Fork, RunClock.RealTime(run, forked), run)];
         return RunStalls.FindAll(run).Where(RunStalls.CensorsMetrics)
@@ -246,7 +252,8 @@ internal static class ProblemSearch
             : $"it may resume after a timeout of {TimeRange.Text(timeouts)}";
     }
 
-    private static ResultProblem Timed(ProblemKind kind, SimTime[] times, int runs) => new(kind, times.Length, runs)
+    private static ResultProblem CreateTimedProblem(ProblemKind kind, SimTime[] times, int runs) =>
+        new(kind, times.Length, runs)
     {
         FirstSeconds = times.Min().TotalSeconds,
         LastSeconds = times.Max().TotalSeconds,
@@ -257,7 +264,8 @@ internal static class ProblemSearch
     /// </summary>
     public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
 
-    private static bool IsRequested(ScenarioRuns runs, RunKey run) => runs.Requested?.Contains(run) ?? true;
+    private static bool IsRequested(ScenarioRuns runs, RunKey run) =>
+        runs.Requested is null || runs.Requested.Contains(run);
 
     private static ResultStatus StatusOf(bool fails) => fails ? ResultStatus.CheckFailed : ResultStatus.Ok;
 }

@@ -15,23 +15,23 @@ internal static class RareCauseEvaluation
     /// <summary>
     /// Adds each stratum's risks and problems to the result, if the scenario has a <c>rare-cause</c>.
     /// </summary>
-    public static ScenarioResult Over(ScenarioRuns on, ScenarioResult frame)
+    public static ScenarioResult AddStrata(ScenarioRuns runs, ScenarioResult result)
     {
-        if (on.Scenario.Strata is not { Cause: var cause } strata) return frame;
+        if (runs.Scenario.Strata is not { Cause: var cause } strata) return result;
         (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] parts =
         [
-            .. strata.All.Select(entry => (entry.Stratum, entry.LostNodes, on.SelectSeeds(seed =>
+            .. strata.All.Select(entry => (entry.Stratum, entry.LostNodes, runs.SelectSeeds(seed =>
                 strata.Find(seed) == entry.Stratum && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes))),
         ];
         StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
             new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])
             { LostNodes = part.Lost })];
         DivergenceResult? ordinary =
-            strata.Ordinary.Count == 0 ? null : on.SelectSeeds(strata.Ordinary.Contains).Divergence;
+            strata.Ordinary.Count == 0 ? null : runs.SelectSeeds(strata.Ordinary.Contains).Divergence;
         RareCauseResult? risks = samples.Length == 0 ? null
             : strata.Screening is { } screening ? RareCauseResult.Of(screening, samples, ordinary)
             : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
-        return frame with
+        return result with
         {
             Problems = [.. parts.SelectMany(part => ProblemSearch.FindAll(part.Runs)
                 .Select(problem => problem with { Stratum = part.Stratum, LostNodes = part.Lost }))
@@ -40,7 +40,7 @@ internal static class RareCauseEvaluation
                 sample with { Scope = sample.Scope with { Stratum = part.Stratum, LostNodes = part.Lost } }))],
             RareCause = risks is null ? null : risks with
             {
-                IsTruncated = on.Completed.DistinctBy(run => run.Run.Set.Name)
+                IsTruncated = runs.Completed.DistinctBy(run => run.Run.Set.Name)
                     .Any(run => ExceedsWindow(cause, run.Run)),
             },
         };

@@ -18,24 +18,24 @@ internal static class RuleEvaluation
     /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
-    public static string[] Price(ScenarioRuns runs) => !Compares(runs.Scenario) || runs.IsStudy ? [] :
+    public static string[] ListExtraMetrics(ScenarioRuns runs) => !Compares(runs.Scenario) || runs.IsStudy ? [] :
     [
         PipelineMetrics.MessagesPerBlock.Name,
         .. runs.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true })
             && runs.Completed.Any(run => run.Record.Measurement[BlockShares.Min.Name] is not null)
             ? (string[])[BlockShares.Min.Name] : [],
-        .. LeaderOnlyFinality(runs.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
+        .. FindSetsWithLeaderOnlyFinality(runs.Scenario).Length > 0 ? (string[])[FinalityTimes.P50.Name] : [],
     ];
 
     /// <inheritdoc cref="ScenarioResult.SetsWithLeaderOnlyFinality"/>
-    public static string[] LeaderOnlyFinality(Scenario scenario) =>
+    public static string[] FindSetsWithLeaderOnlyFinality(Scenario scenario) =>
     [
         .. scenario.Sets.Where(set => set.Parameters.Rules is { FinalizesOnQc: true, BroadcastsQc: false })
             .Select(set => set.Name),
     ];
 
     /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
-    public static string[] Sets(ScenarioRuns runs) =>
+    public static string[] FindSetsWithRules(ScenarioRuns runs) =>
     [
         .. runs.Completed.Select(completed => completed.Run).DistinctBy(run => run.Set.Name)
             .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
@@ -46,7 +46,7 @@ internal static class RuleEvaluation
     /// <summary>The sets whose software images differ in their consensus rules; null for none.</summary>
     /// <remarks>Seeds screened for a rare cause are not a random sample, so their runs are excluded. A spork changes
     /// all nodes at once, so it is not a rollout.</remarks>
-    public static RuleRollout[]? Rollouts(ScenarioRuns scenarioRuns)
+    public static RuleRollout[]? FindRollouts(ScenarioRuns scenarioRuns)
     {
         RuleRollout[] all =
         [

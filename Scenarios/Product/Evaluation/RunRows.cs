@@ -13,35 +13,37 @@ internal static class RunRows
 {
     /// <summary>Every run behind an outcome, and those that failed.</summary>
     public static IReadOnlyList<RunRow> List(ScenarioOutcome outcome) => outcome.Rows
-        ?? (outcome.On is { } on ? List(on, outcome.Result.RareCause, FactorsOf(on.Scenario)) : List(outcome.Runs));
+        ?? (outcome.Source is { } runs ? List(runs, outcome.Result.RareCause, FactorsOf(runs.Scenario))
+            : List(outcome.Runs));
 
     /// <summary>The rows of runs whose plan is not stored.</summary>
     public static RunRow[] List(IEnumerable<Measurement> runs) => [.. runs.Select(run => new RunRow(run.Key, run))];
 
     /// <summary>The rows of a scenario and its conditions and model variants.</summary>
     /// <param name="factors">The levels of each set.</param>
-    public static RunRow[] List(ScenarioRuns on, RareCauseResult? rare,
+    public static RunRow[] List(ScenarioRuns runs, RareCauseResult? rareCause,
         Func<string, IReadOnlyList<FactorLevel>> factors)
     {
         // A run's counts are those of the result that is printed, which covers its conditions too.
-        ILookup<RunKey, CountedRun> counted = on.Others.Prepend(on).Select(variant => variant.Divergence)
-            .Concat(rare?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
+        ILookup<RunKey, CountedRun> counted = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
+            .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []).SelectMany(rates => rates?.Arms ?? [])
             .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
-        var weighted = (rare is null ? [] : RunWeight.AllIn(rare)).ToDictionary(weight => weight.Run);
-        IReadOnlySet<ulong>? ordinary = on.Scenario.Strata?.Ordinary is { Count: > 0 } selectedOrdinary
-            ? selectedOrdinary : null;
+        var weights = (rareCause is null ? [] : RunWeight.AllIn(rareCause)).ToDictionary(weight => weight.Run);
+        IReadOnlySet<ulong>? ordinarySeeds = runs.Scenario.Strata?.Ordinary is { Count: > 0 } seeds
+            ? seeds : null;
         return
         [
-            .. on.Others.Prepend(on).SelectMany(variant => variant.Completed.Select(run => List(run.Run, run.Record))
-                .Concat(
-                    variant.Failures.Select(done => List(done.Run, null) with { IsViolation = done.Failure!.IsResult }))
+            .. runs.Variants.Prepend(runs).SelectMany(variant => variant.Completed
+                .Select(run => List(run.Run, run.Record))
+                .Concat(variant.Failures.Select(run =>
+                    List(run.Run, null) with { IsViolation = run.Failure!.IsResult }))
                 .DistinctBy(row => row.Key).Select(row => row with
                 {
                     Factors = factors(row.Key.Set),
-                    Chance = ChanceOf(on.Scenario.Chances, variant.Scenario.Condition),
+                    Chance = ChanceOf(runs.Scenario.Chances, variant.Scenario.Condition),
                     Counted = counted[row.Key].FirstOrDefault(),
-                    Weighted = weighted.GetValueOrDefault(row.Key),
-                    IsOrdinary = ordinary?.Contains(row.Key.Seed),
+                    Weighted = weights.GetValueOrDefault(row.Key),
+                    IsOrdinary = ordinarySeeds?.Contains(row.Key.Seed),
                 })),
         ];
     }

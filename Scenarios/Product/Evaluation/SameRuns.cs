@@ -8,28 +8,29 @@ using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>One set's runs in one model variant. Tells whether other runs are the same, and whether they must be.
-/// </summary>
+/// <summary>One set's runs in one model variant, for comparison with another set's. It tells whether both gave the same
+/// results, and whether that is so for every possible seed and not only for the simulated ones.</summary>
 internal sealed class SameRuns
 {
-    /// <summary>How many further seeds are planned to see whether equal inputs are a coincidence of the draw.</summary>
-    private const int Probes = 24;
+    /// <summary>How many further seeds are planned, to rule out that two sets' inputs are equal only by chance.
+    /// </summary>
+    private const int ProbeSeeds = 24;
 
     private readonly CompletedRun[] runs;
-    private readonly Lazy<string?> inputs;
+    private readonly Lazy<string?> otherSeedsInputs;
 
     private SameRuns(IEnumerable<CompletedRun> runs)
     {
         this.runs = [.. runs.OrderBy(completed => completed.Run.Spec.Seed)];
         Digests = string.Join(' ', this.runs.Select(run => run.Record.Digest));
-        inputs = new Lazy<string?>(InputsOfOtherSeeds);
+        otherSeedsInputs = new Lazy<string?>(InputsOfOtherSeeds);
     }
 
     public string Set => runs[0].Run.Set.Name;
 
     public int Seeds => runs.Length;
 
-    /// <summary>Equal for the same runs, so that candidates can be looked up.</summary>
+    /// <summary>The digests of all seeds, by which equal sets can be grouped.</summary>
     public string Digests { get; }
 
     /// <inheritdoc cref="Measurement.EscapesVariant"/>
@@ -55,18 +56,18 @@ internal sealed class SameRuns
         && runs.Zip(other.runs).All(pair => pair.First.Run.Spec.Seed == pair.Second.Run.Spec.Seed
             && ValuesOf(pair.First.Record).SequenceEqual(ValuesOf(pair.Second.Record)));
 
-    /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in idle keys.
-    /// </summary>
+    /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in keys that take no
+    /// effect.</summary>
     public bool MustRepeat(SameRuns other) =>
         (runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
-            && inputs.Value is { } drawn && drawn == other.inputs.Value)
+            && otherSeedsInputs.Value is { } hashes && hashes == other.inputs.Value)
         || DiffersInIdleKeys(other);
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
     public string[] KeysVersus(SameRuns other) =>
-        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var ownLookup)
+        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var ours)
         && all.TryGetValue(other.Set, out var theirs)
-            ? [.. ownLookup.Keys.Where(key => ownLookup[key] != theirs[key])]
+            ? [.. ours.Keys.Where(key => ours[key] != theirs[key])]
             : [];
 
     /// <summary>The run's own values. Expected downtime is left out, as it can include other conditions' runs.
@@ -74,13 +75,13 @@ internal sealed class SameRuns
     private static IEnumerable<MetricValue> ValuesOf(RunRecord record) =>
         record.Measurement.Values.Where(value => value.Name != WindowMetrics.Downtime.Name);
 
-    private static string? TroublesOf(PlannedRun run) =>
+    private static string? FormatInjectedFaults(PlannedRun run) =>
         (run.Set.InjectedFaults ?? run.Scenario.InjectedFaults) is { } all ? FlowText.Format(all.Keys) : null;
 
     private bool DiffersInIdleKeys(SameRuns other)
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
-        if (TroublesOf(runs[0].Run) != TroublesOf(other.runs[0].Run)) return false;
+        if (FormatInjectedFaults(runs[0].Run) != FormatInjectedFaults(other.runs[0].Run)) return false;
         if (IneffectiveDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
         if (Set == other.Set || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.
@@ -88,7 +89,8 @@ internal sealed class SameRuns
         return KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
     }
 
-    /// <summary>What a random choice of nodes gives with other seeds; null if one of those cannot be planned.</summary>
+    /// <summary>Hashes the inputs that other seeds would draw. Empty if the seed draws none, and null if such a seed
+    /// cannot be planned.</summary>
     private string? InputsOfOtherSeeds()
     {
         PlannedRun first = runs[0].Run;
@@ -96,11 +98,12 @@ internal sealed class SameRuns
         {
             if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
             Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, checksInvariants: false);
-            // A rare candidate, or a small chance, may decide nothing in any of these seeds.
+            // A rarely drawn node, or a small chance, may show in none of these seeds, so hash all candidates and
+            // chances too.
             return RunId.HashInputs(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)
                 + string.Join(' ',
                     first.EffectiveScenario.Upgrade?.Initial.Select(initial => initial.ChancePerMillion) ?? [])
-                + string.Concat(Enumerable.Range(1, Probes).Select(i => plan(uint.MaxValue - (ulong)i).InputHash));
+                + string.Concat(Enumerable.Range(1, ProbeSeeds).Select(i => plan(uint.MaxValue - (ulong)i).InputHash));
         }
         catch (ScenarioException)
         {

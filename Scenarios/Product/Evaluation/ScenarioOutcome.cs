@@ -19,7 +19,8 @@ internal enum ReportingCommands
     Every = Run | Compare | Sensitivity | Robustness,
 }
 
-/// <summary>The evaluation of one scenario. Exporters only format it.</summary>
+/// <summary>Everything that evaluation yields for one scenario: the result, and the data behind its tables and plots.
+/// Exporters only format it.</summary>
 /// <param name="Result">The typed result.</param>
 /// <param name="Runs">The underlying runs, baseline first.</param>
 internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Measurement> Runs)
@@ -28,13 +29,15 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
 
     public ReportingCommands Command { get; init; } = ReportingCommands.Run;
 
-    /// <summary>The outcome's runs with their plan; null for runs of another build.</summary>
-    public ScenarioRuns? On { get; init; }
+    /// <summary>The runs from which the outcome was computed, with their plan; null for runs of another build.
+    /// </summary>
+    public ScenarioRuns? Source { get; init; }
 
-    /// <summary>The rows of all-runs.csv; null if <see cref="On"/> or <see cref="Runs"/> has all of them.</summary>
+    /// <summary>The rows of all-runs.csv; null if <see cref="Source"/> or <see cref="Runs"/> has all of them.</summary>
     public IReadOnlyList<RunRow>? Rows { get; init; }
 
-    public StudyComparison? Judged { get; init; }
+    /// <summary>The statistical comparison of the sets; null if none were compared.</summary>
+    public StudyComparison? Comparison { get; init; }
 
     public MapStudy? Map { get; init; }
 
@@ -48,7 +51,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     public IReadOnlyList<CostStudy> Costs { get; init; } = [];
 
     /// <summary>The inputs of divergence.md: its result (null without an upgrade) and the runs of all sets.</summary>
-    public (ScenarioResult? Result, IReadOnlyList<Measurement> Runs) Rates { get; init; } = (null, Runs);
+    public (ScenarioResult? Result, IReadOnlyList<Measurement> Runs) DivergenceReport { get; init; } = (null, Runs);
 
     /// <summary>The metrics that the user chose for the terminal and the plot; null for the usual ones.</summary>
     public Predicate<MetricDefinition>? SelectedMetrics { get; init; }
@@ -72,7 +75,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     {
         get
         {
-            var specs = (On?.Completed ?? []).ToDictionary(completed => completed.Run.Key,
+            var specs = (Source?.Completed ?? []).ToDictionary(completed => completed.Run.Key,
                 completed => completed.Run.Spec);
             return Runs.Select(run => (run, specs.GetValueOrDefault(run.Key)));
         }
@@ -82,9 +85,9 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
     public string ReportFile => this switch
     {
         { Command: not ReportingCommands.Run } => $"{Command.ToString().ToLowerInvariant()}.md",
-        { On.Scenario.Map: not null } => "map.md",
-        { On.Scenario.OrderingArms: [_, ..] } => "limitations.md",
-        { On.Scenario.Grid: not null, Result.RareCause: null } => "grid.md",
+        { Source.Scenario.Map: not null } => "map.md",
+        { Source.Scenario.OrderingArms: [_, ..] } => "limitations.md",
+        { Source.Scenario.Grid: not null, Result.RareCause: null } => "grid.md",
         _ => Result.IsStudy ? "divergence.md" : SummaryFile,
     };
 

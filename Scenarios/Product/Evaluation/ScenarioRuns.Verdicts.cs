@@ -7,30 +7,31 @@ namespace FlowSim.Scenarios.Evaluation;
 /// <content>The comparisons of the sets.</content>
 internal sealed partial record ScenarioRuns
 {
-    /// <summary>The verdicts in the variants under <c>challenge</c>, from a view of their runs.</summary>
-    internal IReadOnlyList<VariedAnswer> Challenged(Func<Measurement, Measurement> view) =>
+    /// <summary>The verdicts in the variants under <c>challenge</c>.</summary>
+    /// <param name="adjust">Is applied to each run of those variants first.</param>
+    internal IReadOnlyList<VariedAnswer> JudgeChallenges(Func<Measurement, Measurement> adjust) =>
         Scenario.Challenge.Count == 0 ? [] : SensitivityStudy.Of(Comparable,
-            [.. In(Scenario.Challenge).Select(variant =>
-                new OtherRuns(variant.Scenario.Variant!, "", [.. variant.Comparable.Select(view)]))],
+            [.. SelectVariants(Scenario.Challenge).Select(variant =>
+                new OtherRuns(variant.Scenario.Variant!, "", [.. variant.Comparable.Select(adjust)]))],
             Scenario.Criteria).Answers;
 
     /// <summary>The verdicts on the sets, and whether they hold in the variants listed under <c>challenge</c>.
     /// </summary>
-    public StudyComparison Judged => JudgedWith([]);
+    public StudyComparison Comparison => CompareWith([]);
 
     /// <summary>The same, with verdicts on the periods of some further metrics.</summary>
-    internal StudyComparison JudgedWith(IEnumerable<string> metrics) =>
+    internal StudyComparison CompareWith(IEnumerable<string> metrics) =>
         Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
 
     private StudyComparison Judge(Criteria criteria) => StudyComparison.Of(Comparable, criteria) with
     {
         Condition = Condition,
         Violated = Violated,
-        Challenged = Challenged(run => run),
+        Challenged = JudgeChallenges(run => run),
         Assumed = [.. Scenario.Assumed.Select(assumption => assumption.Name.Text)],
         Conditions =
         [
-            .. from variant in In(Scenario.Conditions)
+            .. from variant in SelectVariants(Scenario.Conditions)
                where variant.Completed.Count > 0
                select new VariantComparison(variant.Scenario.Variant!,
                    StudyComparison.Of(variant.AsCondition, criteria.Deciding) with { Violated = variant.Violated }),
@@ -39,16 +40,17 @@ internal sealed partial record ScenarioRuns
     };
 
     /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
-    public IReadOnlyList<CostStudy> Costs => UnderConditions.Count == 0 && Limits.Count == 0 ? []
+    public IReadOnlyList<CostStudy> Costs => RunsByCondition.Count == 0 && Limits.Count == 0 ? []
         : CostsOf([.. PrimaryMetrics, .. PrimaryMetrics.SelectMany(RankingPeriods)]);
 
     private IEnumerable<MetricDefinition> PrimaryMetrics =>
         Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named);
 
-    /// <summary>A primary latency after the recovery and during the disturbance, as far as runs have those.</summary>
+    /// <summary>The periods of a primary latency by which sets are ranked: after the recovery and during the
+    /// disturbance, each only if some run has it.</summary>
     private IEnumerable<MetricDefinition> RankingPeriods(MetricDefinition metric)
     {
-        Measurement[] runs = [.. Others.Prepend(this).SelectMany(variant => variant.Measured)];
+        Measurement[] runs = [.. Variants.Prepend(this).SelectMany(variant => variant.Measured)];
         if (!Scenario.Criteria.Deciding.RanksByPeriod(metric.Name)) yield break;
         if (runs.Any(run => run.IsDisturbed)) yield return PeriodMetrics.In(metric.Name, Period.After);
         if (runs.Any(run => run.Periods?.HasDuring is true)) yield return PeriodMetrics.In(metric.Name, Period.During);
@@ -61,36 +63,36 @@ internal sealed partial record ScenarioRuns
         // which a median downtime would hide.
         .. metrics
             .Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
-            .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), UnderConditions, metric)),
+            .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), RunsByCondition, metric)),
     ];
 
     /// <summary>The comparison of sets in the base case and every simulated model variant.</summary>
     public RobustnessStudy Robustness => RobustnessStudy.Of(
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
         [
-            .. from variant in Others.Prepend(this)
+            .. from variant in Variants.Prepend(this)
                where variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0
                orderby Scenario.Conditions.ToList().IndexOf(variant.Condition)
-               select variant.Sets,
+               select variant.SetComparison,
         ]);
 
     /// <summary>
     /// The criteria for comparing parameter sets within this model variant. Downtime is not a primary metric if the
     /// variant's condition has a probability (<c>chance</c>).
     /// </summary>
-    private Criteria OwnCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
+    private Criteria VariantCriteria => !Scenario.HasChance ? Scenario.Criteria.Deciding : Scenario.Criteria with
     {
         Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])],
     };
 
     /// <summary>The comparison of sets in this model variant alone.</summary>
-    private VariantComparison Sets
+    private VariantComparison SetComparison
     {
         get
         {
-            VariantRuns runs = AsRuns(AsCondition);
+            VariantRuns runs = AsRuns(ConditionRuns);
             return new VariantComparison(Condition,
-                StudyComparison.Of(runs.Runs, OwnCriteria) with { Violated = Violated })
+                StudyComparison.Of(runs.Runs, VariantCriteria) with { Violated = Violated })
             {
                 Instead = string.Join(", ", Scenario.Origin.Alternatives),
                 Out = [.. Scenario.Sets.Select(set => set.Name).Where(set => Limits.Any(limit =>
@@ -100,18 +102,20 @@ internal sealed partial record ScenarioRuns
     }
 
     /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
-    private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(Limits, [Paired, .. UnderConditions]);
+    private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(Limits, [Paired, .. RunsByCondition]);
 
     private string Condition => Scenario.Condition;
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
     private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
-        .Where(limit => limit.HoldsIn(Condition) || UnderConditions.Any(runs => limit.HoldsIn(runs.Condition)))];
+        .Where(limit => limit.HoldsIn(Condition) || RunsByCondition.Any(runs => limit.HoldsIn(runs.Condition)))];
 
+    /// <summary>All of the scenario's <c>limits</c>. One on downtime skips the conditions with a probability, as the
+    /// expected downtime includes those.</summary>
     internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
             : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
 
-    private IReadOnlyList<VariantRuns> UnderConditions =>
-        [.. In(Scenario.Conditions).Select(variant => variant.Paired)];
+    private IReadOnlyList<VariantRuns> RunsByCondition =>
+        [.. SelectVariants(Scenario.Conditions).Select(variant => variant.Paired)];
 }

@@ -11,12 +11,14 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>The cached runs of one scenario, from this command and earlier ones.</summary>
+/// <summary>The input of evaluation: the cached runs of one scenario, from this command and earlier ones. The base case
+/// holds one more instance for each of its model variants.</summary>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="Completed">The cached runs: the baseline's, and then the others in plan order.</param>
 internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IReadOnlyList<CompletedRun> Completed)
 {
-    /// <summary>A larger plan drops its runs' timelines from memory, and reads those that it shows again.</summary>
+    /// <summary>The number of planned runs above which timelines are dropped from memory. A report then reads those
+    /// that it shows from the cache again.</summary>
     private const int TimelineLimit = 1_000;
 
     internal EvaluationPlan EvaluationPlan
@@ -49,15 +51,15 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         IReadOnlySet<RunKey>? requested)
     {
         string baseline = SweepRules.BaselineOf(scenario);
-        ScenarioRuns[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isWhole: false))];
-        ScenarioRuns baseCase = LoadWithFailures(scenario, isWhole: true).AddExpectedDowntime(variants) with
+        ScenarioRuns[] variants = [.. variantScenarios.Select(other => LoadWithFailures(other, isBaseCase: false))];
+        ScenarioRuns baseCase = LoadWithFailures(scenario, isBaseCase: true).AddExpectedDowntime(variants) with
         {
-            Others = [.. variants.Select(variant => variant.AddExpectedDowntime(variants))],
+            Variants = [.. variants.Select(variant => variant.AddExpectedDowntime(variants))],
         };
         return baseCase.AddVariantDivergence(plan);
 
-        ScenarioRuns LoadWithFailures(Scenario variant, bool isWhole) => Load(variant,
-            baseline, plan, find, isWhole) with
+        ScenarioRuns LoadWithFailures(Scenario variant, bool isBaseCase) => Load(variant,
+            baseline, plan, find, isBaseCase) with
         {
             Requested = requested,
             Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
@@ -66,10 +68,10 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     }
 
     private static ScenarioRuns Load(Scenario scenario, string baseline, IReadOnlyList<PlannedRun> plan,
-        Func<PlannedRun, RunRecord?> find, bool isWhole)
+        Func<PlannedRun, RunRecord?> find, bool isBaseCase)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
-        bool keepsViews = isWhole && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
+        bool keepsViews = isBaseCase && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
         List<(PlannedRun Run, RunRecord Record)> found = [];
         foreach (PlannedRun run in planned.OrderBy(run => run.Set.Name != baseline))
         {
@@ -98,10 +100,11 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
             .AddExpectedDowntime(Completed, variants.SelectMany(variant => variant.Completed)),
     };
 
-    /// <summary>A lone set's runs without its faults and mishaps; null for none.</summary>
+    /// <summary>The runs of a scenario's only set without its faults and mishaps; null for none.</summary>
     internal ScenarioRuns? Control { get; private init; }
 
-    /// <summary>Adds the control, if every run has one. Other seeds would differ by chance too.</summary>
+    /// <summary>Adds the control, but only if every seed has one. Otherwise, the two would also differ by chance.
+    /// </summary>
     internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
     {
         List<(PlannedRun Run, RunRecord Record)> found = [];
@@ -113,7 +116,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
 
         if (found is []) return this;
         CompletedRun[] runs = new RunCompletion(EvaluationPlan).Complete(found);
-        // The set's plan gives both the same window.
+        // The set's planned runs are passed, so that the set and its control have the same divergence window.
         DivergenceResult? divergence = DivergenceEvaluation.Evaluate([.. Completed.Select(run => run.Run)], runs);
         return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
     }
@@ -141,7 +144,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         ScenarioRuns selected = SelectRuns(key => sets.Contains(key.Set));
         selected = selected with
         {
-            Others = [.. Others.Select(variant => variant.SelectSets(sets, plan))],
+            Variants = [.. Variants.Select(variant => variant.SelectSets(sets, plan))],
             Divergence = Divergence is null ? null
                 : DivergenceEvaluation.Evaluate([.. plan.Where(run => run.Scenario == Scenario)],
                     [.. selected.Completed]),
@@ -161,7 +164,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <param name="plan">All runs of its file.</param>
     private ScenarioRuns AddVariantDivergence(IReadOnlyList<PlannedRun> plan)
     {
-        ScenarioRuns[] all = [this, .. In([.. Scenario.Conditions, .. Scenario.Challenge])];
+        ScenarioRuns[] all = [this, .. SelectVariants([.. Scenario.Conditions, .. Scenario.Challenge])];
         if (all.Length == 1 || Divergence is null) return this;
         return this with
         {
@@ -176,11 +179,12 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     internal bool IsStudy => Scenario.IsStudy;
 
     /// <summary>The scenario's runs in its model variants.</summary>
-    public IReadOnlyList<ScenarioRuns> Others { get; init; } = [];
+    public IReadOnlyList<ScenarioRuns> Variants { get; init; } = [];
 
-    /// <summary>The simulated sets that a simulated condition or variant does not reach.</summary>
-    internal IEnumerable<CancelledOverride> Cancelled =>
-        (from variant in Others.Prepend(this)
+    /// <summary>The simulated sets that override a value of a simulated condition or variant, which therefore does not
+    /// apply to them.</summary>
+    internal IEnumerable<CancelledOverride> OverriddenConditions =>
+        (from variant in Variants.Prepend(this)
          from cancelled in variant.Scenario.Variant is null ? [] : variant.Scenario.Cancelled
          where variant.Completed.Any(run => run.Run.Set.Name == cancelled.Set)
          select cancelled with
@@ -205,24 +209,24 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>Only the requested runs, so that other cached runs cannot affect the exit code.</summary>
     public ScenarioRuns OnlyRequested => Requested is null ? this : SelectRuns(Requested.Contains);
 
-    /// <summary>The runs from which these were selected; null if they are all.</summary>
-    private ScenarioRuns? Whole { get; init; }
+    /// <summary>All runs, if this instance is a selection of them; otherwise null.</summary>
+    private ScenarioRuns? Unfiltered { get; init; }
 
     /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
     internal ScenarioRuns WithReference(string set)
     {
         HashSet<RunKey> keys = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];
-        return Whole?.SelectRuns(run => keys.Contains(run) || run.Set == set) ?? this;
+        return Unfiltered?.SelectRuns(run => keys.Contains(run) || run.Set == set) ?? this;
     }
 
     private ScenarioRuns SelectRuns(Func<RunKey, bool> isWanted) => this with
     {
-        Whole = Whole ?? this,
+        Unfiltered = Unfiltered ?? this,
         Completed = [.. Completed.Where(run => isWanted(run.Run.Key))],
         Failures = [.. Failures.Where(result => isWanted(result.Run.Key))],
     };
 
-    /// <summary>The comparable runs, as bounds judge them.</summary>
+    /// <summary>The <see cref="Comparable"/> runs with the violations, as expectations and limits judge them.</summary>
     internal VariantRuns Paired => AsRuns(Comparable);
 
     internal VariantRuns AsRuns(Measurement[] measured) => new(Condition, measured)
@@ -244,25 +248,25 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// downtime.
     /// </summary>
     internal IEnumerable<Measurement> RunsWithChance =>
-        In([.. Scenario.Chances.VariantsUnder(Scenario.Variant)]).SelectMany(variant => variant.Measured);
+        SelectVariants([.. Scenario.Chances.VariantsUnder(Scenario.Variant)]).SelectMany(variant => variant.Measured);
 
     /// <summary>The measurements of the base case and all variants, by set.</summary>
-    internal IEnumerable<ScopedRuns> Samples => Others.Prepend(this).SelectMany((variant, i) => ScopedRuns.Group(
+    internal IEnumerable<ScopedRuns> Samples => Variants.Prepend(this).SelectMany((variant, i) => ScopedRuns.Group(
         variant.Measured, i == 0 ? null : variant.Scenario.Variant));
 
     /// <summary>The measurements for paired comparisons. A run's values are dropped if it ended before a fault that
     /// another set reached with the same seed, because the pair is not comparable.</summary>
     public Measurement[] Comparable =>
-        [.. Completed.Select(run => MissedFault(run) ? run.Measurement with { Values = [] } : run.Measurement)];
+        [.. Completed.Select(run => MissedSharedFault(run) ? run.Measurement with { Values = [] } : run.Measurement)];
 
-    private bool MissedFault(CompletedRun run) => CutShort.Missed(run.Run, run.Record).Any(fault =>
+    private bool MissedSharedFault(CompletedRun run) => CutShort.Missed(run.Run, run.Record).Any(fault =>
         Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)));
 
     /// <summary>
     /// This variant's measurements. If its condition has a probability (<c>chance</c>), downtime is removed, because
     /// the base case's expected downtime already includes it.
     /// </summary>
-    private Measurement[] AsCondition =>
+    private Measurement[] ConditionRuns =>
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 
     /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
@@ -276,6 +280,6 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return table with { Notes = [.. table.Notes, note] };
     }
 
-    internal IEnumerable<ScenarioRuns> In(IReadOnlyList<string> variants) =>
-        Others.Where(variant => variants.Contains(variant.Scenario.Variant));
+    internal IEnumerable<ScenarioRuns> SelectVariants(IReadOnlyList<string> variants) =>
+        Variants.Where(variant => variants.Contains(variant.Scenario.Variant));
 }

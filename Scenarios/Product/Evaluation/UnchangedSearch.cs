@@ -5,8 +5,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds the sets, levels, conditions and model variants that have the runs of their baseline in every seed.
-/// </summary>
+/// <summary>Finds the inputs that changed nothing: the sets, sweep levels, conditions and model variants whose runs
+/// equal those of their baseline in every seed.</summary>
 internal sealed class UnchangedSearch
 {
     private readonly Scenario scenario;
@@ -19,13 +19,13 @@ internal sealed class UnchangedSearch
 
     private readonly Dictionary<string, FactorLevel[]> levels;
 
-    private UnchangedSearch(ScenarioRuns on)
+    private UnchangedSearch(ScenarioRuns baseCase)
     {
-        scenario = on.Scenario;
-        sets = [.. on.Completed.Select(completed => completed.Run.Set.Name).Distinct()];
+        scenario = baseCase.Scenario;
+        sets = [.. baseCase.Completed.Select(completed => completed.Run.Set.Name).Distinct()];
         variantRuns =
         [
-            .. on.Others.Where(variant => variant.Completed.Count > 0).Prepend(on)
+            .. baseCase.Variants.Where(variant => variant.Completed.Count > 0).Prepend(baseCase)
                 .Select(variant => (variant.Scenario.Origin.Parts,
                     SameRuns.FindAll(variant.Completed).ToDictionary(set => set.Set))),
         ];
@@ -35,38 +35,40 @@ internal sealed class UnchangedSearch
             .ToDictionary();
     }
 
-    public static UnchangedRuns Detect(ScenarioRuns on)
+    public static UnchangedRuns Detect(ScenarioRuns baseCase)
     {
         // The cells of 'orderings' are generated, and many of them coincide.
-        if (on.Completed.Count == 0 || on.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
-        UnchangedSearch search = new(on);
-        bool isOfCells = on.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
-        VariantPart[] parts = [.. search.variantRuns.SelectMany(runs => runs.Parts).Except(on.Scenario.Origin.Parts)];
-        UnchangedInput[] variants = [.. parts.Select(search.Variant).OfType<UnchangedInput>()];
-        return new UnchangedRuns([.. isOfCells ? search.Levels() : search.Sets(), .. variants])
+        if (baseCase.Completed.Count == 0 || baseCase.Scenario.OrderingArms.Count > 0) return UnchangedRuns.None;
+        UnchangedSearch search = new(baseCase);
+        bool hasCells = baseCase.Scenario is { Map: not null } or { Grid: not null, Arms.Count: 0 };
+        VariantPart[] parts =
+            [.. search.variantRuns.SelectMany(runs => runs.Parts).Except(baseCase.Scenario.Origin.Parts)];
+        UnchangedInput[] variants = [.. parts.Select(search.FindUnchangedVariant).OfType<UnchangedInput>()];
+        IEnumerable<UnchangedInput> sets = hasCells ? search.FindUnchangedLevels() : search.FindUnchangedSets();
+        return new UnchangedRuns([.. sets, .. variants])
         {
             NoSetDiffers = search.sets.Length > 1
-                && search.sets.Skip(1).All(set => Repeat(search.Pairs(set, search.sets[0]))),
+                && search.sets.Skip(1).All(set => AreAllEqual(search.PairRuns(set, search.sets[0]))),
             NoVariantDiffers = parts.Length > 0 && variants.Length == parts.Length,
-            IdleVariants = [.. on.Others.Select(variant => variant.Scenario.Origin)
+            IdleVariants = [.. baseCase.Variants.Select(variant => variant.Scenario.Origin)
                 .Where(name => name.Parts.All(part => variants.Any(input => input.Name == part.Text)))
                 .Select(name => name.Variant!)],
         };
     }
 
-    private static bool Repeat((SameRuns Own, SameRuns Reference)[] pairs) =>
+    private static bool AreAllEqual((SameRuns Own, SameRuns Reference)[] pairs) =>
         pairs.Length > 0 && pairs.All(pair => pair.Own.Repeats(pair.Reference));
 
-    private static UnchangedInput? Found(
+    private static UnchangedInput? DescribeIfUnchanged(
         VariedKind kind, string name, string? reference, (SameRuns Own, SameRuns Reference)[] pairs) =>
-        !Repeat(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Min(pair => pair.Own.Seeds))
+        !AreAllEqual(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Min(pair => pair.Own.Seeds))
         {
             CannotApply = pairs.All(pair => pair.Own.MustRepeat(pair.Reference)),
             Keys = kind is VariedKind.Set ? pairs[0].Own.KeysVersus(pairs[0].Reference) : [],
         };
 
     /// <summary>Two sets' runs in every variant that has both.</summary>
-    private (SameRuns Own, SameRuns Reference)[] Pairs(string set, string reference) =>
+    private (SameRuns Own, SameRuns Reference)[] PairRuns(string set, string reference) =>
     [
         .. from variant in variantRuns
            where variant.Sets.ContainsKey(set) && variant.Sets.ContainsKey(reference)
@@ -75,31 +77,32 @@ internal sealed class UnchangedSearch
 
     /// <summary>A set's baseline is the first set, or in a sweep also an earlier one that differs in one factor.
     /// </summary>
-    private IEnumerable<UnchangedInput> Sets()
+    private IEnumerable<UnchangedInput> FindUnchangedSets()
     {
         ILookup<string, string> alike = sets.ToLookup(set => variantRuns[0].Sets[set].Digests);
         return sets.Select(set => alike[variantRuns[0].Sets[set].Digests].TakeWhile(other => other != set)
-            .Where(other => other == sets[0] || (levels[set].Length > 0 && Differing(set, other).Length <= 1))
-            .Select(other => Found(VariedKind.Set, set, other, Pairs(set, other)))
+            .Where(other => other == sets[0] || (levels[set].Length > 0 && DifferingLevels(set, other).Length <= 1))
+            .Select(other => DescribeIfUnchanged(VariedKind.Set, set, other, PairRuns(set, other)))
             .FirstOrDefault(found => found is not null)).OfType<UnchangedInput>();
     }
 
     /// <summary>Single cells often coincide, as at a level of zero. So a level counts only if all its cells equal
     /// those of the factor's first level.</summary>
-    private IEnumerable<UnchangedInput> Levels() =>
+    private IEnumerable<UnchangedInput> FindUnchangedLevels() =>
         from factor in levels[sets[0]].Index()
         let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
         from cells in sets.Except(first).GroupBy(set => levels[set][factor.Index])
-        let pairs = cells.SelectMany(cell => first.Where(other => Differing(cell, other).Length == 1)
-            .SelectMany(other => Pairs(cell, other))).ToArray()
-        select Found(VariedKind.Level, $"{cells.Key.Factor} {cells.Key.Text}", factor.Item.Text, pairs) into found
+        let pairs = cells.SelectMany(cell => first.Where(other => DifferingLevels(cell, other).Length == 1)
+            .SelectMany(other => PairRuns(cell, other))).ToArray()
+        select DescribeIfUnchanged(VariedKind.Level, $"{cells.Key.Factor} {cells.Key.Text}", factor.Item.Text,
+            pairs) into found
         where found is not null
         select found;
 
-    private FactorLevel[] Differing(string set, string other) => [.. levels[set].Except(levels[other])];
+    private FactorLevel[] DifferingLevels(string set, string other) => [.. levels[set].Except(levels[other])];
 
     /// <summary>Compares each case that has a condition or model variant with the same case without it.</summary>
-    private UnchangedInput? Variant(VariantPart part)
+    private UnchangedInput? FindUnchangedVariant(VariantPart part)
     {
         (SameRuns Own, SameRuns Reference)[] pairs =
         [
@@ -113,7 +116,8 @@ internal sealed class UnchangedSearch
         ];
         // A variant that every set overrides has a finding of its own.
         if (pairs.All(pair => pair.Own.EscapesVariant)) return null;
-        return Found(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part.Text, null, pairs);
+        return DescribeIfUnchanged(IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant, part.Text, null,
+            pairs);
     }
 
     private bool IsWritten(VariantPart part) =>

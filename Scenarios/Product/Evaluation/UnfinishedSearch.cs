@@ -7,15 +7,15 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evaluation;
 
-/// <summary>Finds what a scenario's runs ended too early to observe: returning nodes, and late actions. None of these
-/// problems affects the exit code.</summary>
+/// <summary>Finds what a scenario's runs ended too early to observe: the return of offline nodes, and the effect of
+/// late actions. None of these problems affects the exit code.</summary>
 /// <param name="divergence">The divergence result that covers the runs; null for none.</param>
 internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResult? divergence)
 {
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
-    private const ulong Slow = ulong.MaxValue / 100 * 99;
+    private const ulong SlowDraw = ulong.MaxValue / 100 * 99;
 
-    private const ulong Median = 1UL << 63;
+    private const ulong MedianDraw = 1UL << 63;
 
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
 
@@ -28,29 +28,30 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
 
     public IEnumerable<ResultProblem> Problems() => scenarioRuns.Completed
         .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
-        .SelectMany(set => DueBack([.. set]).Concat(TooLate([.. set])),
+        .SelectMany(set => FindNodesDueBack([.. set]).Concat(FindLateActions([.. set])),
             (set, problem) => problem with { Set = set.Key });
 
-    private IEnumerable<ResultProblem> DueBack(CompletedRun[] runs)
+    private IEnumerable<ResultProblem> FindNodesDueBack(CompletedRun[] runs)
     {
-        (PlannedRun Run, UnobservedNode Node)[] all = [.. runs.SelectMany(NodesOf, (run, node) => (run.Run, node))];
-        if (all.Length == 0) yield break;
-        SimDuration needed = Written(all.Max(entry => ObservedBy(entry.Run.Spec, entry.Node)));
-        var byRun = all.ToLookup(entry => entry.Run.Key, entry => entry.Node.Spec.Role);
+        (PlannedRun Run, UnobservedNode Node)[] unobserved =
+            [.. runs.SelectMany(FindUnobservedNodes, (run, node) => (run.Run, node))];
+        if (unobserved.Length == 0) yield break;
+        SimDuration needed = ToWrittenDuration(unobserved.Max(entry => EstimateReturn(entry.Run.Spec, entry.Node)));
+        var byRun = unobserved.ToLookup(entry => entry.Run.Key, entry => entry.Node.Spec.Role);
         string[] roles = [.. byRun.MaxBy(run => run.Count())!.CountBy(role => role).OrderBy(role => role.Key)
             .Select(role => Words.Count(role.Value, $"{NodesFormat.NameOf(role.Key)} node"))];
         yield return new ResultProblem(ProblemKind.NodesDueBack, byRun.Count, runs.Length)
         {
-            Example = all.MaxBy(entry => entry.Node.MayDiverge).Run.Key,
+            Example = unobserved.MaxBy(entry => entry.Node.MayDiverge).Run.Key,
             Affected = [.. byRun.Select(run => run.Key)],
-            Nodes = all.Length,
-            Censors = all.Any(entry => entry.Node.MayDiverge),
+            Nodes = unobserved.Length,
+            Censors = unobserved.Any(entry => entry.Node.MayDiverge),
             Value = needed.TotalSeconds,
             Detail = Words.List(roles) + (byRun.Count > 1 ? " in the worst run" : ""),
         };
     }
 
-    private IEnumerable<UnobservedNode> NodesOf(CompletedRun completed)
+    private IEnumerable<UnobservedNode> FindUnobservedNodes(CompletedRun completed)
     {
         (RunSpec spec, SimTime end) = (completed.Run.Spec, new SimTime(completed.Record.EndedAtNanoseconds));
         if (spec.Upgrade is not null) return UnobservedNode.FindAll(completed.Record.Measurement, spec, end, Window);
@@ -60,14 +61,14 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         // only if most of their ends are missed.
         bool IsNotable(UnobservedNode node) => node.Absence.Cause is StopCause.Fault
             ? node.Absence.Start != end
-            : Length(spec, node, Median).Times(2) > end - SimTime.Zero;
+            : TimeOffline(spec, node, MedianDraw).Times(2) > end - SimTime.Zero;
     }
 
     /// <summary>When a node will have returned and caught up, which takes up to a quarter of its time offline.
     /// </summary>
-    private SimTime ObservedBy(RunSpec spec, UnobservedNode node)
+    private SimTime EstimateReturn(RunSpec spec, UnobservedNode node)
     {
-        SimDuration length = Length(spec, node, Slow);
+        SimDuration length = TimeOffline(spec, node, SlowDraw);
         bool isRandom = node.Absence.Cause is StopCause.Crash or StopCause.Outage;
         if (spec.Upgrade is not { } upgrade)
             return isRandom ? SimTime.Zero + length.Times(2) + Minute : node.Absence.Since + length + Minute;
@@ -76,12 +77,12 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         SimTime since = isRandom ? SimTime.Max(Window.LastEntry, node.Absence.Since) : node.Absence.Since;
         bool awaitsSwap = upgrade.Releases.Count > 0 && node.Case?.Group is not { IsImageNew: true };
         SimDuration swap = !awaitsSwap ? SimDuration.Zero
-            : new SimDuration(upgrade.Operators.SwapDelay.Value(Slow)) + StartUp(spec, node.Spec.Role, Slow);
+            : new SimDuration(upgrade.Operators.SwapDelay.Value(SlowDraw)) + StartUp(spec, node.Spec.Role, SlowDraw);
         return SimTime.Max(Window.ObservedUntil, since + length.Times(5, 4) + swap + DivergenceWindow.FollowUp);
     }
 
     /// <summary>The time from a node's stop until it can process blocks again.</summary>
-    private static SimDuration Length(RunSpec spec, UnobservedNode node, ulong draw) =>
+    private static SimDuration TimeOffline(RunSpec spec, UnobservedNode node, ulong draw) =>
         node.Absence.Start - node.Absence.Since + StartUp(spec, node.Spec.Role, draw,
             spec.MayGetNewDisk(node.Absence.Node) ? StateReload.NewDisk : StateReload.None);
 
@@ -91,26 +92,28 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw, reload) : launch;
     }
 
-    private IEnumerable<ResultProblem> TooLate(CompletedRun[] runs) =>
-        from same in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
+    private IEnumerable<ResultProblem> FindLateActions(CompletedRun[] runs) =>
+        from alike in runs.SelectMany(run => UnsealedActions(run.Run, run.Record)
                 .Concat(UncountedFaults(run.Run, run.Record)).Take(1).Select(sentence => (run.Run.Key, sentence)))
             .GroupBy(entry => entry.sentence, entry => entry.Key)
-        select new ResultProblem(ProblemKind.ActionTooLate, same.Count(), runs.Length)
+        select new ResultProblem(ProblemKind.ActionTooLate, alike.Count(), runs.Length)
         {
-            Example = same.First(),
-            Affected = [.. same],
-            Detail = same.Key.Text,
-            NeededSeconds = same.Key.Needed,
+            Example = alike.First(),
+            Affected = [.. alike],
+            Detail = alike.Key.Text,
+            NeededSeconds = alike.Key.Needed,
         };
 
+    /// <summary>A governance transaction that was still unsealed at the end, with the run length that it needs.
+    /// </summary>
     private IEnumerable<(string Text, double? Needed)> UnsealedActions(PlannedRun run, RunRecord record)
     {
         if (record.Measurement.Health?.UnsealedActions is not [_, ..] times) yield break;
         int[] lines = [.. (run.EffectiveScenario.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
             .Select(act => act.Written.At.Line).Distinct()];
-        string which = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
-        yield return ($"governance's transaction{which}, sent at {PlannedLength.Format(times.Max())}, was not yet "
-            + "sealed", Written(times.Max() + Minute).TotalSeconds);
+        string place = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
+        yield return ($"governance's transaction{place}, sent at {PlannedLength.Format(times.Max())}, was not yet "
+            + "sealed", ToWrittenDuration(times.Max() + Minute).TotalSeconds);
     }
 
     /// <summary>The faults that begin after a study's window has closed.</summary>
@@ -123,16 +126,16 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         if (late.Length == 0) yield break;
         SimTime last = late.Max(fault => fault.During.From);
         yield return ($"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
-            + $"fault, or 'divergence-window: {StudyText.Format(Real(Window.From - SimTime.Zero))}.."
-            + $"{StudyText.Format(Written(last + SimDuration.FromSeconds(1)))}'", null);
+            + $"fault, or 'divergence-window: {StudyText.Format(ToRealTime(Window.From - SimTime.Zero))}.."
+            + $"{StudyText.Format(ToWrittenDuration(last + SimDuration.FromSeconds(1)))}'", null);
     }
 
     /// <summary>A simulated time as the scenario would write it, rounded up to minutes.</summary>
-    private SimDuration Written(SimTime at) =>
-        Minute.Times((Real(at - SimTime.Zero).Nanoseconds + Minute.Nanoseconds - 1) / Minute.Nanoseconds);
+    private SimDuration ToWrittenDuration(SimTime at) =>
+        Minute.Times((ToRealTime(at - SimTime.Zero).Nanoseconds + Minute.Nanoseconds - 1) / Minute.Nanoseconds);
 
     /// <summary>A study's file gives its duration and window in real time.</summary>
-    private SimDuration Real(SimDuration simulated) =>
+    private SimDuration ToRealTime(SimDuration simulated) =>
         simulated.Times(scenarioRuns.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
 
     private static string Number(int line) => line.ToString(CultureInfo.InvariantCulture);

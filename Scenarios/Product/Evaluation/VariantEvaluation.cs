@@ -11,15 +11,15 @@ namespace FlowSim.Scenarios.Evaluation;
 /// I/O.</summary>
 internal static class VariantEvaluation
 {
-    public static ScenarioOutcome Sensitivity(ScenarioRuns on, ModelVariants varied)
+    public static ScenarioOutcome Sensitivity(ScenarioRuns runs, ModelVariants varied)
     {
-        SensitivityStudy study = varied.StudyOf(on);
+        SensitivityStudy study = varied.StudyOf(runs);
         IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
-        ScenarioOutcome assumed = Assumed(on, listed);
-        IEnumerable<VariantComparison> variants = on.Robustness.Variants.Skip(1);
+        ScenarioOutcome baseCase = EvaluateBaseCase(runs, listed);
+        IEnumerable<VariantComparison> variants = runs.Robustness.Variants.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
-            Decisions = assumed.Result.Decision is null ? [] :
+            Decisions = baseCase.Result.Decision is null ? [] :
             [
                 .. from variant in variants
                    let decision = Decision.Of([variant])
@@ -30,13 +30,13 @@ internal static class VariantEvaluation
             Combined = varied.Combined,
             Inputs = varied.Inputs,
         };
-        return assumed with
+        return baseCase with
         {
-            Result = assumed.Result with
+            Result = baseCase.Result with
             {
                 Sensitivity = effects,
-                ScheduleEstimates = StudyEstimates.Of(on.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
-                Problems = [.. assumed.Result.Problems.Select(problem =>
+                ScheduleEstimates = StudyEstimates.Of(runs.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
+                Problems = [.. baseCase.Result.Problems.Select(problem =>
                     problem.Status is ResultStatus.CheckFailed && varied.VariesStudyInput(problem.Condition)
                         ? problem with { Status = ResultStatus.Ok }
                         : problem)],
@@ -48,11 +48,11 @@ internal static class VariantEvaluation
         };
     }
 
-    public static ScenarioOutcome Robustness(ScenarioRuns on, ModelVariants varied)
+    public static ScenarioOutcome Robustness(ScenarioRuns runs, ModelVariants varied)
     {
-        RobustnessStudy study = on.Robustness;
-        ScenarioOutcome assumed = Assumed(on, []);
-        ScenarioResult result = assumed.Result;
+        RobustnessStudy study = runs.Robustness;
+        ScenarioOutcome baseCase = EvaluateBaseCase(runs, []);
+        ScenarioResult result = baseCase.Result;
         RobustnessResult robustness = RobustnessResult.Of(study.Variants, result.Decision) with
         {
             NotVaried = varied.NotVaried,
@@ -66,7 +66,7 @@ internal static class VariantEvaluation
                where robustness.Unbeaten.Count == 0 && result.Decision is not null
                // A variant in which all sets halt does not reverse the verdict; the scenario decides whether halts fail
                // the command.
-               where !robustness.Tested.Any(text => robustness.LossesOf(text).All(lost =>
+               where !robustness.Tested.Any(other => robustness.LossesOf(other).All(lost =>
                    lost.Case.Losses.Count(loss => loss.Place is SetPlace.Halts) == result.Sets.Count))
                select new ResultProblem(ProblemKind.VerdictReversed, 0, 0)
                {
@@ -75,12 +75,12 @@ internal static class VariantEvaluation
                    Detail = RobustnessText.Losses(robustness, set),
                },
         ];
-        return assumed with
+        return baseCase with
         {
             Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
             Command = ReportingCommands.Robustness,
             Robustness = study,
-            Costs = on.CostsOf([MetricCatalogue.Named(on.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
+            Costs = runs.CostsOf([MetricCatalogue.Named(runs.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
             FailureMessages = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
         };
     }
@@ -88,20 +88,20 @@ internal static class VariantEvaluation
     /// <summary>
     /// The outcome with no assumption varied, but with the problems and run counts of all model variants.
     /// </summary>
-    private static ScenarioOutcome Assumed(ScenarioRuns on, IReadOnlyList<VariedAnswer> challenged)
+    private static ScenarioOutcome EvaluateBaseCase(ScenarioRuns runs, IReadOnlyList<VariedAnswer> challenged)
     {
-        StudyComparison comparison = on.Judged;
+        StudyComparison comparison = runs.Comparison;
         ScenarioOutcome outcome =
-            Evaluator.EvaluateSets(on, (comparison with { Challenged = challenged }).WithDefaultMetric());
+            Evaluator.EvaluateSets(runs, (comparison with { Challenged = challenged }).WithDefaultMetric());
         return outcome with
         {
-            Judged = comparison,
+            Comparison = comparison,
             Result = Evaluator.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
             {
                 HasDefaultMetric = comparison.Decisive == 0,
                 Challenges = [],
-                Runs = on.Others.Append(on).Sum(variant => variant.Completed.Count),
-                PlannedRuns = on.Others.Append(on).Sum(variant => variant.Planned),
+                Runs = runs.Variants.Append(runs).Sum(variant => variant.Completed.Count),
+                PlannedRuns = runs.Variants.Append(runs).Sum(variant => variant.Planned),
             },
         };
     }

@@ -55,8 +55,8 @@ internal static class FirstNames
     public static string? MetricNow(string old)
     {
         if (Metrics.TryGetValue(old, out string? now)) return now;
-        int figure = old.LastIndexOf('-');
-        return figure > 0 && ClassNow(old[..figure]) is { } of ? of + old[figure..] : null;
+        int dash = old.LastIndexOf('-');
+        return dash > 0 && ClassNow(old[..dash]) is { } className ? className + old[dash..] : null;
     }
 
     /// <summary>The current name for a legacy category of process start; otherwise null.</summary>

@@ -12,12 +12,13 @@ internal static class FirstRecord
 {
     public static RunRecord Read(JsonObject run)
     {
-        RunKey key = new((string)In(run, "scenario")!, (string)In(run, "set")!, (ulong)In(run, "seed"));
-        run["metrics"] = new JsonObject(In(run, "metrics").AsObject().Select(metric =>
+        RunKey key = new((string)GetMember(run, "scenario")!, (string)GetMember(run, "set")!,
+            (ulong)GetMember(run, "seed"));
+        run["metrics"] = new JsonObject(GetMember(run, "metrics").AsObject().Select(metric =>
             KeyValuePair.Create(FirstNames.MetricNow(metric.Key) ?? metric.Key, metric.Value?.DeepClone())));
-        JsonNode views = In(run, "views");
-        views["leader"] = new JsonArray([.. In(views, "leader").AsArray().Select(Name)]);
-        if (run["starts"] is JsonArray starts) run["starts"] = new JsonArray([.. starts.Select(Start)]);
+        JsonNode views = GetMember(run, "views");
+        views["leader"] = new JsonArray([.. GetMember(views, "leader").AsArray().Select(Name)]);
+        if (run["starts"] is JsonArray starts) run["starts"] = new JsonArray([.. starts.Select(MigrateStart)]);
         RunRecord record = run.Deserialize(RecordJson.Default.RunJson)!.Record(key);
         return record with { IsNamed = true, Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds) };
     }
@@ -45,17 +46,17 @@ internal static class FirstRecord
     /// Converts a process start to the current row layout. The old layout held at most two detections of a divergence:
     /// one by any detector, and one by the node itself.
     /// </summary>
-    private static JsonArray Start(JsonNode? start)
+    private static JsonArray MigrateStart(JsonNode? start)
     {
         JsonNode?[] row = [.. start!.AsArray().Select(cell => cell?.DeepClone())];
-        JsonNode?[] found = row[14] is null ? [] : ["", row[15], row[14]];
-        JsonNode?[] itself = row[16] is null || (double?)row[16] == (double?)row[14] ? []
+        JsonNode?[] firstDetection = row[14] is null ? [] : ["", row[15], row[14]];
+        JsonNode?[] ownDetection = row[16] is null || (double?)row[16] == (double?)row[14] ? []
             : ["", (int)Detector.Checker, row[16]];
         return new JsonArray([Name(row[1]), Name(row[3]), row[0], row[2], .. row[4..8], null, null, null, .. row[8..14],
-            row[17], new JsonArray(), new JsonArray([.. found, .. itself])]);
+            row[17], new JsonArray(), new JsonArray([.. firstDetection, .. ownDetection])]);
     }
 
     private static JsonNode Name(JsonNode? number) => $"{number}";
 
-    private static JsonNode In(JsonNode json, string name) => json[name] ?? throw new KeyNotFoundException(name);
+    private static JsonNode GetMember(JsonNode json, string name) => json[name] ?? throw new KeyNotFoundException(name);
 }

@@ -9,15 +9,16 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>Derives the health of a run of an earlier format from what that stored.</summary>
+/// <summary>Derives the <see cref="Health"/> (stalls, losses and other symptoms) of a run that an earlier release
+/// stored, as far as its record allows, and lists what cannot be derived.</summary>
 internal static class HealthMigration
 {
     /// <summary>Observers that follow different nodes agree on a length within this many seconds.</summary>
-    private const double Agreement = 0.5;
+    private const double ToleranceSeconds = 0.5;
 
     public static Health Migrate(Measurement run, SimTime end)
     {
-        Health health = run.Health ?? Before060(run, end);
+        Health health = run.Health ?? DeriveBefore060(run, end);
         return health with
         {
             Repairs = health.Repairs is [] ? [.. FindRepairs(run with { Health = health })] : health.Repairs,
@@ -79,19 +80,20 @@ internal static class HealthMigration
         };
     }
 
-    /// <summary>The stored two minutes lack the late transactions, and releases before 0.12.0 stored none. But some
-    /// two minutes are at least as bad as the whole run.</summary>
+    /// <summary>The two minutes with the largest share of lost transactions. The stored ones omit late transactions,
+    /// and releases before 0.12.0 stored none. The whole run's share is a lower bound, so it is used if it is a
+    /// symptom.</summary>
     private static LossWindow? FindWorstLoss(Health health) =>
         health.UnsealedShare is > LossSymptom.LargestShare and var share && !LossSymptom.IsIn(health.WorstLoss)
             ? new LossWindow(share)
             : health.WorstLoss;
 
-    /// <summary>Whether some transactions were harmed that the stored two minutes leave out.</summary>
+    /// <summary>Whether some transactions were late or lost that the stored worst two minutes do not include.</summary>
     private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
         && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
-    private static bool IsDelay(Disturbance disturbance,
-        SimTime end) => disturbance is { IsTemporary: true, AffectsConsensus: true }
+    private static bool IsDelay(Disturbance disturbance, SimTime end) =>
+        disturbance is { IsTemporary: true, AffectsConsensus: true }
         && !(disturbance.Kind is DisturbanceKind.Fault
             && new Window(disturbance.From, disturbance.Until).LastsUntil(end));
 
@@ -119,7 +121,7 @@ internal static class HealthMigration
     }
 
     /// <summary>Releases before 0.6.0 stored no health, and only the lengths of the longest stalls.</summary>
-    private static Health Before060(Measurement run, SimTime end)
+    private static Health DeriveBefore060(Measurement run, SimTime end)
     {
         Health health = HealthIndicators.Count(run) with { End = end };
         if (run.Disruptions is null && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } fallback)
@@ -134,7 +136,7 @@ internal static class HealthMigration
         SimTime? FindStart(Stall stall) => stall.Stage is StalledStage.Collection
             ? SimTime.Zero + (run[CollectionWatch.Start.Name] is { } seconds ? DurationOf(seconds) : null)
             : dated.Find(other => (other.Stage, other.IsOpen) == (stall.Stage, stall.IsOpen)
-                && Math.Abs((other.Length - stall.Length).TotalSeconds) < Agreement)?.From;
+                && Math.Abs((other.Length - stall.Length).TotalSeconds) < ToleranceSeconds)?.From;
     }
 
     private static SimDuration DurationOf(double seconds) =>
@@ -143,22 +145,23 @@ internal static class HealthMigration
     private static IEnumerable<Stall> FindLongestStalls(Measurement run)
     {
         if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
-            yield return Lasting(StalledStage.Collection, uncollected.Value,
+            yield return CreateStall(StalledStage.Collection, uncollected.Value,
                 uncollected.Censoring is not CensoringKind.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
         (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
         {
             ({ } stalls, _) => (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds),
-            (null, null) => Before040(run),
+            (null, null) => FindStallsBefore040(run),
             _ => (0, 0),
         };
-        yield return Lasting(StalledStage.Finalization, finalization, isOpen: false);
-        yield return Lasting(StalledStage.Sealing, sealing, isOpen: false);
+        yield return CreateStall(StalledStage.Finalization, finalization, isOpen: false);
+        yield return CreateStall(StalledStage.Sealing, sealing, isOpen: false);
         if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.AtLeast } gap
-            && gap.Value > finalization + 1) yield return Lasting(StalledStage.Finalization, gap.Value, isOpen: true);
+            && gap.Value > finalization + 1)
+            yield return CreateStall(StalledStage.Finalization, gap.Value, isOpen: true);
 
-        static Stall Lasting(StalledStage stage, double seconds, bool isOpen) =>
+        static Stall CreateStall(StalledStage stage, double seconds, bool isOpen) =>
             new(stage, null, DurationOf(seconds), isOpen);
     }
 
@@ -167,14 +170,15 @@ internal static class HealthMigration
     /// record has only the longest finalization gap. Sealing stalls whenever finalization does, so a sealing stall
     /// counts only if it exceeds the finalization outage by the minimum outage length.
     /// </summary>
-    private static (double, double) Before040(Measurement run)
+    private static (double, double) FindStallsBefore040(Measurement run)
     {
         if (run.Upgrade is null)
             return (run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.None } gap ? gap.Value : 0,
                 0);
         (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
         double minute = EndedOutages.Shortest.TotalSeconds;
-        return (finalization, sealing - (finalization < minute ? 0 : finalization) < minute ? 0 : sealing);
+        double finalizationOutage = finalization < minute ? 0 : finalization;
+        return (finalization, sealing - finalizationOutage < minute ? 0 : sealing);
 
         double Longest(string layer) => run.Upgrade.Layers
             .Where(timeline => timeline.Name == layer).SelectMany(timeline => timeline.Standstills)

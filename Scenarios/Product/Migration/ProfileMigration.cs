@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>Gives a profile as the release whose runs are being read had it.</summary>
+/// <summary>Restores a profile's old default of <c>broadcast</c>, for reading the runs of a release before 0.13.0.
+/// Those releases delivered messages directly, but by gossip in upgrade studies and in <c>mainnet-2026</c>.</summary>
 internal static class ProfileMigration
 {
     /// <param name="isOwn">Whether it is a user's file, which is stored with the plan.</param>
@@ -12,17 +13,18 @@ internal static class ProfileMigration
     {
         if (!OldPlanning.BroadcastsDirectly) return profile;
         string[] path = [ModelFormat.Network.Key, NetworkFormat.Broadcast.Key];
-        bool namedMode = isOwn ? KeyPath.Values(profile.Model, string.Join('.', path)).Any()
+        // Of the built-in profiles, only mainnet-2026 set the key itself.
+        bool setsBroadcast = isOwn ? KeyPath.Values(profile.Model, string.Join('.', path)).Any()
             : profile.Name is "mainnet-2026";
-        if (namedMode) return profile;
+        if (setsBroadcast) return profile;
         return profile with
         {
             Model = profile.Model.Put(Yaml.At(profile.Model.At, isForStudy ? "gossip" : "direct"), path),
-            Assumed = isOwn ? profile.Assumed : [.. profile.Assumed.Select(Migrate)],
+            Assumed = isOwn ? profile.Assumed : [.. profile.Assumed.Select(MigrateAssumption)],
         };
 
         // The variants of a profile with direct delivery switched gossip on.
-        Assumption Migrate(Assumption assumption) => assumption.Name.Text switch
+        Assumption MigrateAssumption(Assumption assumption) => assumption.Name.Text switch
         {
             "broadcast" => assumption with
             {

@@ -14,15 +14,15 @@ internal static class RecordMigration
     /// <summary>The formats of shard files with the rows of record formats 3 and 4.</summary>
     public const string FirstShards = "flowsim-shard/1", SecondShards = "flowsim-shard/2";
 
-    private const string First = "flowsim-run/1", UpTo0120 = "flowsim-run/3", Fourth = "flowsim-run/4";
+    private const string Format1 = "flowsim-run/1", Format3 = "flowsim-run/3", Format4 = "flowsim-run/4";
 
     /// <summary>Parses a record file.</summary>
     /// <param name="key">The scenario, set and seed for a record that does not store its own.</param>
     /// <exception cref="InvalidDataException">The bytes are damaged or of an unknown format.</exception>
     public static RunRecord Read(byte[] bytes, RunKey key) => RecordText.Read(bytes, key, format => format switch
     {
-        First => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
-        UpTo0120 or Fourth => Complete(
+        Format1 => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
+        Format3 or Format4 => Complete(
             MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.Record(key)),
         _ => null,
     });
@@ -32,7 +32,7 @@ internal static class RecordMigration
     {
         if (run.Layout is not (FirstShards or SecondShards)) return run.Format.Read(run.Id, run.Packed, key);
         JsonNode json = MigrateRows(
-            JsonNode.Parse(PackedRun.Unpacked(run.Packed))!, run.Layout is FirstShards ? UpTo0120 : Fourth);
+            JsonNode.Parse(PackedRun.Unpacked(run.Packed))!, run.Layout is FirstShards ? Format3 : Format4);
         return Complete(run.Format.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
     }
 
@@ -40,7 +40,7 @@ internal static class RecordMigration
     public static string MigrateText(string record)
     {
         JsonNode json = JsonNode.Parse(record)!;
-        return (string?)json["format"] is (UpTo0120 or Fourth) and var format
+        return (string?)json["format"] is (Format3 or Format4) and var format
             ? MigrateRows(json, format).ToJsonString()
             : record;
     }
@@ -65,37 +65,40 @@ internal static class RecordMigration
 
     private static JsonNode MigrateRows(JsonNode run, string format)
     {
-        if (format is UpTo0120) MigrateToFourth(run);
+        if (format is Format3) MigrateToFormat4(run);
         (run["periods"] as JsonArray)?.Add((JsonNode)new JsonArray());
         if (run["health"] is not JsonObject health || health["worstLoss"] is not JsonArray loss) return run;
 
-        // The worst two minutes were their first second, and their failed and submitted transactions.
+        // These formats stored the worst two minutes as their first second, and their failed and submitted
+        // transactions.
         (long from, long failed, long submitted) = ((long)loss[0]!, (long)loss[1]!, (long)loss[2]!);
         health["worstLoss"] = failed == 0 ? new JsonArray((JsonNode)0.0) : new JsonArray(failed / (double)submitted,
             SimTime.FromSeconds(from).Nanoseconds, SimTime.FromSeconds(from + SecondRange.WindowLength).Nanoseconds);
         return run;
     }
 
-    private static void MigrateToFourth(JsonNode run)
+    private static void MigrateToFormat4(JsonNode run)
     {
-        Lengthen(run["disruptions"]);
-        // A last number of the load served only the readers of releases before 0.11.0.
+        PadDisruptions(run["disruptions"]);
+        // The load's last number was only for releases before 0.11.0.
         if (run["health"]?["load"] is JsonArray load) load.RemoveAt(6);
         if (run["periods"] is not JsonArray periods) return;
 
-        // This flag ordered columns. The seconds to catch up were written only if there were any.
+        // Remove a flag that ordered columns. Then add the seconds to catch up, which were written only if there were
+        // any.
         periods.RemoveAt(6);
         if (periods.Count == 7) periods.Add((JsonNode?)null);
     }
 
-    /// <summary>Rows before 0.11.0 lack the faults and the disruptions of execution, and later ones a flag.</summary>
-    private static void Lengthen(JsonNode? disruptions)
+    /// <summary>Pads rows of disruptions to today's 15 cells. Before 0.11.0 they had 12, without the faults and the
+    /// nested disruptions of execution. Later ones lack only the final flag.</summary>
+    private static void PadDisruptions(JsonNode? disruptions)
     {
         foreach (JsonArray row in disruptions?.AsArray().Select(json => json!.AsArray()) ?? [])
         {
             JsonNode?[] added = [nameof(FaultKinds.None), null, false];
             foreach (JsonNode? cell in added[(row.Count - 12)..]) row.Add(cell);
-            Lengthen(row[13]);
+            PadDisruptions(row[13]);
         }
     }
 
@@ -113,7 +116,8 @@ internal static class RecordMigration
         if (MixesInUnfinished(run)) yield return NotStored.UnfinishedWaits;
     }
 
-    /// <summary>Curves before 0.11.0 have the unfinished waits among the others, at their age.</summary>
+    /// <summary>Whether the run's latency curves include unfinished transactions at their age, as they did before
+    /// 0.11.0.</summary>
     private static bool MixesInUnfinished(Measurement run)
     {
         if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;

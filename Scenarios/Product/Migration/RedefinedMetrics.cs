@@ -8,8 +8,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios;
 
-/// <summary>The metrics that a baseline's release measured differently, so that a difference is no regression.
-/// </summary>
+/// <summary>Knows which metrics an earlier release measured differently. <c>check</c> does not report a difference from
+/// that release's baseline in such a metric as a regression.</summary>
 internal static class RedefinedMetrics
 {
     private static readonly MetricDefinition[] DowntimesAfterConsensus =
@@ -18,13 +18,15 @@ internal static class RedefinedMetrics
         DivergenceMetrics.ExecutionNormalAfter, WindowMetrics.Downtime,
     ];
 
+    /// <summary>Whether a metric was redefined, for this run, since the release of <paramref name="before"/>.</summary>
     public static bool Has(string metric, BaselineRun before, BaselineRun now)
     {
+        // IsBefore(13) means before release 0.13.0, which made the latest of these changes.
         if (!IsBefore(13)) return false;
         if (WasUnobservedZero(metric, before, now) || WasFalselyOffSchedule(metric, before, now)) return true;
         if (WasBiased(metric, before, now)) return true;
 
-        if (IsAmong([TransactionHarm.Slow]) || WasOfWholeRun(metric, before, now)) return true;
+        if (IsAmong([TransactionHarm.Slow]) || WasLossCountedDifferently(metric, before, now)) return true;
 
         // Clients polled at a fixed phase.
         if (IsBefore(5) && IsAmong([.. PipelineMetrics.NotifiedExecuted, .. PipelineMetrics.NotifiedSealed]))
@@ -33,9 +35,9 @@ internal static class RedefinedMetrics
 
         if (now.Planned is { Spec: var spec })
         {
-            // These needed load steps, a fault that ends, or an upgrade.
+            // Earlier releases measured these only with load steps, a fault that ends, or an upgrade.
             if (!before.Figures.ContainsKey(metric)
-                && IsAmong([.. After070(spec), .. ScriptObserver.Kind.Metrics])) return true;
+                && IsAmong([.. MetricsAddedAfter070(spec), .. ScriptObserver.Kind.Metrics])) return true;
 
             // The recovery counted only from the last fault.
             if (IsBefore(9) && Recovery.Has(metric) && (PlannedDisturbances.MayChangeConsensus(spec)
@@ -65,14 +67,14 @@ internal static class RedefinedMetrics
         BiasedMetrics biased = CompressionBias.Find(compression, planned.Spec.Upgrade?.Operators);
         if (biased.Unmeasured.Contains(metric)) return true;
         if (before.Digest != now.Digest) return false;
-        double was = before.Figures.GetValueOrDefault(metric).Value;
-        return biased.Understates(metric, was)
-            || (metric == HealthObserver.Symptoms.Name && was - now.Figures.GetValueOrDefault(metric).Value is 1);
+        double oldValue = before.Figures.GetValueOrDefault(metric).Value;
+        return biased.Understates(metric, oldValue)
+            || (metric == HealthObserver.Symptoms.Name && oldValue - now.Figures.GetValueOrDefault(metric).Value is 1);
     }
 
     /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals, late transactions were a symptom only as a share of
     /// the whole run, and failed scripts were none.</summary>
-    private static bool WasOfWholeRun(string metric, BaselineRun before, BaselineRun now)
+    private static bool WasLossCountedDifferently(string metric, BaselineRun before, BaselineRun now)
     {
         if (before.Digest != now.Digest) return false;
         if (metric == LossMetrics.Lost.Name) return IsAboveZero(PipelineMetrics.Refused);
@@ -85,7 +87,7 @@ internal static class RedefinedMetrics
     }
 
     /// <summary>The metrics that releases before 0.8.0 could not measure in a run, and later ones may.</summary>
-    private static IEnumerable<MetricDefinition> After070(RunSpec spec)
+    private static IEnumerable<MetricDefinition> MetricsAddedAfter070(RunSpec spec)
     {
         yield return LossMetrics.Dropped;
         if (!LoadObserver.Kind.Needs!.IsMet(spec)) yield return LossMetrics.Expired;
@@ -101,18 +103,18 @@ internal static class RedefinedMetrics
         bool hasNoSchedule = now.Planned is { HasSchedule: false };
         if (ScheduleDrift.Has(metric)) return hasNoSchedule;
         if (metric != HealthObserver.Symptoms.Name || before.Digest != now.Digest) return false;
-        if (!before.Figures.TryGetValue(metric, out CensoredValue was)
+        if (!before.Figures.TryGetValue(metric, out CensoredValue oldValue)
             || !now.Figures.TryGetValue(metric, out CensoredValue value))
             return false;
         bool hadDrift = before.Figures.GetValueOrDefault(ScheduleDrift.Drift.Name).Value != 0;
-        return was.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
+        return oldValue.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
     }
 
     /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>
     private static bool WasUnobservedZero(string metric, BaselineRun before, BaselineRun now)
     {
         if (!UnobservedZeros.Concern(metric)) return false;
-        if (!before.Figures.TryGetValue(metric, out CensoredValue was) || was.Value != 0) return false;
+        if (!before.Figures.TryGetValue(metric, out CensoredValue oldValue) || oldValue.Value != 0) return false;
         return !now.Figures.TryGetValue(metric, out CensoredValue value)
             || value is { Value: 0, Censoring: not CensoringKind.None };
     }

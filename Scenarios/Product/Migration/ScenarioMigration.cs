@@ -40,42 +40,42 @@ internal static class ScenarioMigration
     private sealed class Walk(bool isOld)
     {
         /// <summary>Caches the renamed nodes, because YAML aliases share nodes.</summary>
-        private readonly Dictionary<YamlNode, YamlNode> done = new(ReferenceEqualityComparer.Instance);
+        private readonly Dictionary<YamlNode, YamlNode> migrated = new(ReferenceEqualityComparer.Instance);
 
         public YamlNode Migrate(YamlNode node)
         {
             if (node is YamlScalar) return node;
-            if (!done.TryGetValue(node, out YamlNode? now)) done.Add(node, now = Inside(node));
-            return now;
+            if (!migrated.TryGetValue(node, out YamlNode? result)) migrated.Add(node, result = MigrateChildren(node));
+            return result;
         }
 
-        private YamlNode Inside(YamlNode node) => node switch
+        private YamlNode MigrateChildren(YamlNode node) => node switch
         {
             YamlList list => list with { Items = [.. list.Items.Select(Migrate)] },
-            YamlMapping mapping => mapping with { Entries = [.. mapping.Entries.Select(Entry)] },
+            YamlMapping mapping => mapping with { Entries = [.. mapping.Entries.Select(MigrateEntry)] },
             _ => node,
         };
 
-        private YamlEntry Entry(YamlEntry entry) => (entry.Key.Text, entry.Value) switch
+        private YamlEntry MigrateEntry(YamlEntry entry) => (entry.Key.Text, entry.Value) switch
         {
-            ("metric", YamlScalar name) => entry with { Value = Named(name, FirstNames.MetricNow) },
-            ("class", YamlScalar name) => entry with { Value = Named(name, FirstNames.ClassNow) },
+            ("metric", YamlScalar name) => entry with { Value = Rename(name, FirstNames.MetricNow) },
+            ("class", YamlScalar name) => entry with { Value = Rename(name, FirstNames.ClassNow) },
             ("margins", YamlMapping margins) => entry with
             {
                 Value = margins with
                 {
                     Entries = [.. margins.Entries.Select(yamlEntry => yamlEntry with
                     {
-                        Key = Named(yamlEntry.Key, FirstNames.MetricNow),
+                        Key = Rename(yamlEntry.Key, FirstNames.MetricNow),
                     })],
                 },
             },
             _ => entry with { Value = Migrate(entry.Value) },
         };
 
-        private YamlScalar Named(YamlScalar name, Func<string, string?> now)
+        private YamlScalar Rename(YamlScalar name, Func<string, string?> findCurrentName)
         {
-            if (now(name.Text) is not { } today) return name;
+            if (findCurrentName(name.Text) is not { } today) return name;
             return isOld
                 ? name with { Text = today }
                 : throw name.At.Error($"'{name.Text}' is the name in format 1; write '{today}'");

@@ -14,8 +14,8 @@ internal static class CommandHint
     public static string Executable => RuleRegistry.Host is not { } host ? Build.Executable
         // The SDK sets EntryPointFilePath under 'dotnet run FILE.cs', which also recompiles an edited rule.
         : AppContext.GetData("EntryPointFilePath") is string source && File.Exists(source)
-            ? $"dotnet run {Near(source)} --"
-            : $"dotnet {Near(host)}";
+            ? $"dotnet run {QuoteShortestPath(source)} --"
+            : $"dotnet {QuoteShortestPath(host)}";
 
     /// <summary>The file, the selection and the results folder, quoted for the user's shell.</summary>
     public static string Arguments(RunOptions options) =>
@@ -56,7 +56,7 @@ internal static class CommandHint
     public static string SeedsOption(int? count) =>
         count is null ? "" : FormattableString.Invariant($" --seeds {count}");
 
-    private static string Near(string path) => Quote.Argument(
+    private static string QuoteShortestPath(string path) => Quote.Argument(
         Path.GetRelativePath(".", path) is var relative && relative.Length < path.Length ? relative : path);
 
     private static string Options(Selection? selection, string results, Func<string, string> quote) =>

@@ -14,11 +14,11 @@ internal static class CopiedFlags
     public static string Format(Scenario scenario, ParameterSet set)
     {
         ParameterSet baseline = scenario.Sets[0];
-        ILookup<Role, string> flags = Changed(ParameterFormat.FlagSettings, baseline, set)
+        ILookup<Role, string> flags = FindChanged(ParameterFormat.FlagSettings, baseline, set)
             .Select(setting => (Role: Role.Consensus, Text: $"--{setting.Field.Key}={setting.TextIn(set.Parameters)}"))
             .Concat(from flag in RoleFlag.All
                     let text = flag.ChangedIn(scenario.In(set), set)
-                    where text is not null && (text, text) != (InBaseline(flag), flag.InProfileOf(scenario))
+                    where text is not null && (text != InBaseline(flag) || text != flag.InProfileOf(scenario))
                     from role in flag.Roles
                     select (Role: role, Text: text))
             .ToLookup(entry => entry.Role, entry => entry.Text);
@@ -31,7 +31,8 @@ internal static class CopiedFlags
         lines.AddRange(ListUnreleased(scenario, set));
         lines.AddRange((scenario.In(set).Pipeline?.NodeSwitches ?? [])
             .Select(nodeSwitches => $"# On some nodes only: {OwnSwitchesFormat.TextOf(nodeSwitches.Switches)}"));
-        return string.Concat(lines.Concat(OfEpoch(scenario, set.Epoch.TargetView)).Select(line => $"{line}\n"));
+        return string.Concat(lines.Concat(DescribeEpochChange(scenario, set.Epoch.TargetView))
+            .Select(line => $"{line}\n"));
 
         string? InBaseline(RoleFlag flag) => flag.ChangedIn(scenario.In(baseline), baseline);
     }
@@ -39,7 +40,7 @@ internal static class CopiedFlags
     /// <summary>The comments on a set's changes that need a flow-go release.</summary>
     public static IEnumerable<string> ListUnreleased(Scenario scenario, ParameterSet set)
     {
-        string[] constants = [.. Changed(ParameterFormat.ConstantSettings, scenario.Sets[0], set).Select(setting =>
+        string[] constants = [.. FindChanged(ParameterFormat.ConstantSettings, scenario.Sets[0], set).Select(setting =>
             $"{setting.Field.Key}={setting.TextIn(set.Parameters)} (default {setting.TextIn(Parameters.Shipped)})")];
         if (constants.Length > 0)
             yield return $"# Constants that need a flow-go release: {string.Join(", ", constants)}";
@@ -49,39 +50,39 @@ internal static class CopiedFlags
             yield return $"# A switch that flow-go lacks: {PipelineSwitches.WhenCertified}";
     }
 
-    private static IEnumerable<Setting<Parameters>> Changed(
+    private static IEnumerable<Setting<Parameters>> FindChanged(
         IEnumerable<Setting<Parameters>> settings, ParameterSet baseline, ParameterSet set) => settings.Where(setting =>
             ((Parameters[])[baseline.Parameters, Parameters.Shipped]).Any(other =>
                 setting.TextIn(set.Parameters) != setting.TextIn(other)));
 
     /// <summary>How governance gives the profile's network this view time. Cruise control divides an epoch's target
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>
-    private static IEnumerable<string> OfEpoch(Scenario scenario, SimDuration viewTime)
+    private static IEnumerable<string> DescribeEpochChange(Scenario scenario, SimDuration viewTime)
     {
-        EpochPlan? real = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } node && EpochFormat.Section.Takes(node)
+        EpochPlan? epoch = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } node && EpochFormat.Section.Takes(node)
             ? EpochFormat.Section.Read(node)
             : null;
-        SimDuration before = scenario.Sets[0].Epoch.TargetView;
-        if (viewTime == before && viewTime == (real?.TargetView ?? before)) yield break;
+        SimDuration baselineViewTime = scenario.Sets[0].Epoch.TargetView;
+        if (viewTime == baselineViewTime && viewTime == (epoch?.TargetView ?? baselineViewTime)) yield break;
         string head = $"# A target view time of {GoDuration.FormatFlag(viewTime)} has no flag:";
-        if (real is null)
+        if (epoch is null)
         {
             yield return $"{head} it is the epoch's target duration divided by its views.";
             yield break;
         }
 
-        SimDuration length = SimDuration.FromSeconds(real.TargetSeconds);
+        SimDuration length = SimDuration.FromSeconds(epoch.TargetSeconds);
         long views = (length.Nanoseconds + viewTime.Nanoseconds / 2) / viewTime.Nanoseconds;
-        yield return Invariant($"{head} an epoch of {real.TargetSeconds / 3600m:0.##} h needs {views:N0} views ")
-            + Invariant($"({scenario.Profile} has {real.Views:N0}).");
-        if (Phase("dkg-phase-views") is not { } dkg || Phase("staking-views") is not { } staking) yield break;
+        yield return Invariant($"{head} an epoch of {epoch.TargetSeconds / 3600m:0.##} h needs {views:N0} views ")
+            + Invariant($"({scenario.Profile} has {epoch.Views:N0}).");
+        if (ScalePhase("dkg-phase-views") is not { } dkg || ScalePhase("staking-views") is not { } staking) yield break;
         yield return "# Governance sends update_epoch_config.cdc in a staking phase. It applies from the next epoch.";
         yield return Invariant($"# These arguments keep the durations of all phases: dkgPhaseLen={dkg}, ")
             + Invariant($"stakingLen={staking}, epochLen={views}");
 
-        long? Phase(string key) =>
+        long? ScalePhase(string key) =>
             (scenario.OfProfile.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find(key) is { } phase
-                ? (long)((Int128)Scalars.Whole(1, long.MaxValue).Read(phase) * views / real.Views)
+                ? (long)((Int128)Scalars.Whole(1, long.MaxValue).Read(phase) * views / epoch.Views)
                 : null;
     }
 }

@@ -14,7 +14,7 @@ internal sealed class CruiseCharts(ScenarioRuns on, IReadOnlyList<string> sets)
     private const int MaxRuns = 100;
 
     /// <summary>The base case and the conditions; first those with a fault to recover from.</summary>
-    private IEnumerable<ScenarioRuns> Conditions => on.In(on.Scenario.Conditions).Prepend(on)
+    private IEnumerable<ScenarioRuns> Conditions => on.SelectVariants(on.Scenario.Conditions).Prepend(on)
         .OrderByDescending(variant => variant.Measured.Any(run => run[Recovery.Time.Name] is not null));
 
     /// <summary>The runs of the condition that shows a recovery; null for the base case.</summary>

@@ -12,23 +12,23 @@ internal static class OutcomeViews
         /// <summary>The runs for the controller chart; null without per-view data. If one seed was requested, that seed
         /// is shown.</summary>
         public ControllerRuns? Controller => ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs,
-            outcome.On?.Requested?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
+            outcome.Source?.Requested?.Select(key => key.Seed).Distinct().ToArray() is [var only] ? only : null);
 
         /// <summary>Null unless the charts show the schedule, and the runs have per-view data.</summary>
         public CruiseCharts? Cruise =>
-            CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.On is { HasViews: true } runs
+            CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.Source is { HasViews: true } runs
                 ? new CruiseCharts(runs, outcome.Result.Sets)
                 : null;
 
         /// <inheritdoc cref="AnswerContext.Story"/>
-        public RunStory? Story => outcome.On is not null && outcome.Result.IsStory
+        public RunStory? Story => outcome.Source is not null && outcome.Result.IsStory
             ? new PlayedRuns(outcome).First?.Story
             : null;
 
         /// <inheritdoc cref="AnswerContext.FindFlags"/>
         public WinnerFlags? FindFlags(string name)
         {
-            if (outcome.On?.Scenario is not { } scenario) return null;
+            if (outcome.Source?.Scenario is not { } scenario) return null;
             if (scenario.Sets.FirstOrDefault(set => set.Name == name) is not { } winner) return null;
             string lines = CopiedFlags.Format(scenario, winner);
             if (scenario.Sets.All(set => CopiedFlags.Format(scenario, set) == lines)) return null;

@@ -8,18 +8,19 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Output;
 
-/// <summary>Chooses the runs of a scenario that its Replay tab and its picture show.</summary>
+/// <summary>Chooses the runs of a scenario that the HTML report can replay, within a limit on the report's size.
+/// </summary>
 internal sealed class PlayedRuns
 {
-    /// <summary>Limits on the report's size, in bytes of packed courses: for the runs that Problems opens and each
-    /// set's worst, and for the others.</summary>
+    /// <summary>Limits on the size of the packed timelines, in bytes. The first applies to each set's worst run and to
+    /// the runs that the Problems tab links to, and the second to all others.</summary>
     private const int MaxBytes = 2_000_000, MaxBytesOfOthers = 600_000;
 
-    /// <summary>Runs in which nothing went wrong are played for this many seeds.</summary>
+    /// <summary>The number of seeds that are replayed even if nothing went wrong in them.</summary>
     private const int HealthySeeds = 2;
 
-    private readonly Dictionary<RunKey, (ScenarioRuns On, PlannedRun Plan, Measurement Run)> all = [];
-    private readonly IReadOnlyList<Measurement> ownRuns;
+    private readonly Dictionary<RunKey, (ScenarioRuns On, PlannedRun Plan, Measurement Run)> runsByKey = [];
+    private readonly IReadOnlyList<Measurement> baseCaseRuns;
     private readonly ScenarioResult result;
 
     /// <summary>The base case's runs: those that the user asked for first, and among them the worst.</summary>
@@ -27,57 +28,60 @@ internal sealed class PlayedRuns
 
     public PlayedRuns(ScenarioOutcome outcome)
     {
-        (ScenarioRuns on, IReadOnlyList<Measurement> runs, result) = (outcome.On!, outcome.Runs, outcome.Result);
-        foreach (ScenarioRuns variant in on.Others.Prepend(on))
+        (ScenarioRuns scenarioRuns, IReadOnlyList<Measurement> runs, result) =
+            (outcome.Source!, outcome.Runs, outcome.Result);
+        foreach (ScenarioRuns variant in scenarioRuns.Variants.Prepend(scenarioRuns))
         {
-            foreach (var (plan, record) in variant.Completed) all[plan.Key] = (variant, plan, record.Measurement);
+            foreach (var (plan, record) in variant.Completed) runsByKey[plan.Key] = (variant, plan, record.Measurement);
         }
 
-        ownRuns = [.. runs.Where(run => all.ContainsKey(run.Key)).Select(run => all[run.Key].Run)];
-        ranked =
-            [.. ownRuns.OrderByDescending(run => (on.Requested?.Contains(run.Key) ?? true, Symptoms.Severity(run)))];
+        baseCaseRuns = [.. runs.Where(run => runsByKey.ContainsKey(run.Key)).Select(run => runsByKey[run.Key].Run)];
+        ranked = [.. baseCaseRuns.OrderByDescending(run => (IsRequested(run), Symptoms.Severity(run)))];
+
+        bool IsRequested(Measurement run) => scenarioRuns.Requested is null || scenarioRuns.Requested.Contains(run.Key);
     }
 
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
     public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
 
-    public RecordedRuns Recorded => new(() => First, key => all.ContainsKey(key) ? Play(key) : null);
+    public RecordedRuns Recorded => new(() => First, key => runsByKey.ContainsKey(key) ? Play(key) : null);
 
-    /// <summary>The Replay tab's runs: the first one, those that Problems opens, each set's worst, and others while
-    /// there is room. Each comes with another set's run of the same seed. Null if none has events.</summary>
-    public ReplayChart? Panel(RunKey[] counted, IReadOnlyList<string> by,
+    /// <summary>The Replay tab's runs: the first one, those that the Problems tab links to, each set's worst, and
+    /// others while there is room. Each comes with another set's run of the same seed. Null if none has events.
+    /// </summary>
+    public ReplayChart? Panel(RunKey[] problemRuns, IReadOnlyList<string> selectors,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
         if (ranked.Length == 0) return null;
-        string[] sets = [.. ownRuns.Select(run => run.Key.Set).Distinct()];
+        string[] sets = [.. baseCaseRuns.Select(run => run.Key.Set).Distinct()];
         RunKey[] keys = [.. ranked.Select(run => run.Key)];
         RunKey[] worst = [.. keys.DistinctBy(key => key.Set)];
         ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long bytes = 0;
-        Add(Beside([keys[0]], 2), long.MaxValue);
-        Add([.. counted, .. worst, .. Beside([.. counted, .. worst], 2)], MaxBytes);
+        Add(WithOtherSets([keys[0]], 2), long.MaxValue);
+        Add([.. problemRuns, .. worst, .. WithOtherSets([.. problemRuns, .. worst], 2)], MaxBytes);
         Add(InAllSets([keys[0], .. ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key),
             .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
-        foreach (Measurement run in ReplayChart.WithTimeline(ownRuns).Where(run => !shown.ContainsKey(run.Key)))
+        foreach (Measurement run in ReplayChart.WithTimeline(baseCaseRuns).Where(run => !shown.ContainsKey(run.Key)))
             shown.Add(run.Key, Play(run.Key, hasTimeline: false));
         if (WithEvents(shown.Values) is not [_, ..] kept) return null;
-        return ReplayChart.Of(kept, sets, by, valuesOf, baseCase: keys[0].Scenario) with
+        return ReplayChart.Of(kept, sets, selectors, valuesOf, baseCase: keys[0].Scenario) with
         {
             IsStored = shown[keys[0]].Course is not null,
         };
 
-        IEnumerable<RunKey> Beside(IEnumerable<RunKey> runs, int max) => runs.SelectMany(key =>
-            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(max));
+        IEnumerable<RunKey> WithOtherSets(IEnumerable<RunKey> runs, int setCount) => runs.SelectMany(key =>
+            sets.Select(set => key with { Set = set }).Prepend(key).Distinct().Take(setCount));
 
         IEnumerable<RunKey> InAllSets(RunKey[] runs) =>
-            Beside(runs.DistinctBy(key => (key.Scenario, key.Seed)), sets.Length);
+            WithOtherSets(runs.DistinctBy(key => (key.Scenario, key.Seed)), sets.Length);
 
         void Add(IEnumerable<RunKey> runs, long limit)
         {
             foreach (RunKey key in runs.TakeWhile(_ => bytes < limit))
             {
-                if (!all.ContainsKey(key) || shown.ContainsKey(key)) continue;
+                if (!runsByKey.ContainsKey(key) || shown.ContainsKey(key)) continue;
                 PlayedRun played = shown[key] = Play(key);
                 // A run without a timeline counts too, so that a sharded study is not read again in full.
                 bytes += played.Run.Course?.Length ?? MaxBytesOfOthers / 20;
@@ -85,28 +89,28 @@ internal sealed class PlayedRuns
         }
     }
 
-    /// <summary>The runs in which something happens, or whose story is unknown, and those that play beside them.
+    /// <summary>The runs in which something happens or whose story is unknown, and the other runs of their seeds.
     /// </summary>
     private static PlayedRun[] WithEvents(IReadOnlyCollection<PlayedRun> runs)
     {
-        ILookup<bool, PlayedRun> isQuiet = runs.ToLookup(run => run.Story is { HasEvents: false });
-        HashSet<(string, ulong)> eventful = [.. isQuiet[false].Select(SeedOf)];
-        return [.. isQuiet[false], .. isQuiet[true].Where(run => eventful.Contains(SeedOf(run)))];
+        ILookup<bool, PlayedRun> byQuietness = runs.ToLookup(run => run.Story is { HasEvents: false });
+        HashSet<(string, ulong)> eventful = [.. byQuietness[false].Select(SeedOf)];
+        return [.. byQuietness[false], .. byQuietness[true].Where(run => eventful.Contains(SeedOf(run)))];
 
         static (string, ulong) SeedOf(PlayedRun playedRun) => (playedRun.Run.Key.Scenario, playedRun.Run.Key.Seed);
     }
 
     private PlayedRun Play(RunKey key, bool hasTimeline = true)
     {
-        (ScenarioRuns on, PlannedRun plan, Measurement run) = all[key];
-        if (hasTimeline) run = run with { Course = run.Course ?? on.Find?.Invoke(plan)?.Measurement.Course };
+        (ScenarioRuns scenarioRuns, PlannedRun plan, Measurement run) = runsByKey[key];
+        if (hasTimeline) run = run with { Course = run.Course ?? scenarioRuns.Find?.Invoke(plan)?.Measurement.Course };
         var arm = result.Divergence?.Arms.FirstOrDefault(divergenceArm => divergenceArm.Set == key.Set);
+        bool isMechanismMissing = result.Limitations is { } limitations && limitations.Mechanisms.Any(mechanism =>
+            mechanism.InFlowGo is FlowGoSupport.No && mechanism.Name == limitations.MechanismOf[key.Set]);
         return new PlayedRun(run, hasTimeline ? plan.Spec : null)
         {
             Label = arm?.Name,
-            IsInFlowGo = result.IsInFlowGo(key.Set)
-                && result.Limitations?.Mechanisms.Any(mechanism => mechanism.InFlowGo is FlowGoSupport.No
-                    && mechanism.Name == result.Limitations.MechanismOf[key.Set]) is not true,
+            IsInFlowGo = result.IsInFlowGo(key.Set) && !isMechanismMissing,
         };
     }
 }

@@ -35,7 +35,7 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// <summary>Prints the tables of the metrics that a command chose; nothing if it chose none.</summary>
     private void ShowTables(ScenarioOutcome outcome)
     {
-        if (outcome is not { SelectedMetrics: { } isShown, Judged: { } judged, On: { } runs }) return;
+        if (outcome is not { SelectedMetrics: { } isShown, Comparison: { } judged, Source: { } runs }) return;
         foreach (CostStudy cost in outcome.Costs) Show(CostTable.Build(cost, judged.Shortlist, isShort: true));
         if (outcome.Result.Curve is { Levels: [] })
             Show(runs.WithLength(SummaryTable.Of(judged.Study with

@@ -14,7 +14,7 @@ internal static class Controls
     [
         .. from set in runs.Where(run => AsksWhatHappens(run.Scenario)).GroupBy(run => run.Scenario)
            let controls = set.Select(Derive).ToArray()
-           where controls.Any(control => control.Without is not [])
+           where controls.Any(control => control.RemovedMishaps is not [])
            from control in controls
            select control,
     ];
@@ -32,7 +32,7 @@ internal static class Controls
         return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants)
         {
             Weight = run.Weight,
-            Without = [.. without],
+            RemovedMishaps = [.. without],
         };
     }
 

@@ -62,9 +62,9 @@ public sealed record PlannedRun
     internal int Weight { get; init; } = 1;
 
     /// <summary>What the run lacks as a <see cref="Controls">control</see>; null for any other run.</summary>
-    internal IReadOnlyList<Analysis.Result.Mishap>? Without { get; init; }
+    internal IReadOnlyList<Analysis.Result.Mishap>? RemovedMishaps { get; init; }
 
-    internal bool IsControl => Without is not null;
+    internal bool IsControl => RemovedMishaps is not null;
 
     /// <summary>The scenario with this set's overrides applied.</summary>
     internal Scenario EffectiveScenario => Scenario.In(Set);

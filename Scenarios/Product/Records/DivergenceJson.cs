@@ -5,7 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record.</summary>
+/// <summary>JSON form of a <see cref="DivergenceLog"/> in a run record. Each row is an array whose positions are part
+/// of the record format.</summary>
 internal static class DivergenceJson
 {
     private const string Cases = "cases";
@@ -23,14 +24,14 @@ internal static class DivergenceJson
     /// <summary>
     /// The JSON array length for a <c>DivergenceCase</c> whose node neither used the wrong rules nor diverged.
     /// </summary>
-    private const int Plain = 8;
+    private const int PlainRowLength = 8;
 
     /// <summary>The length of a JSON array under the member <c>states</c> if it has no idle period.</summary>
-    private const int NeverIdle = 3;
+    private const int NeverIdleRowLength = 3;
 
     public static JsonObject? ToJson(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
     {
-        [Cases] = new JsonArray([.. log.Cases.Select(Row)]),
+        [Cases] = new JsonArray([.. log.Cases.Select(CaseRow)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
         [Fallback] = log.FallbackAt?.Nanoseconds,
         [WrongSeal] = log.WrongSealAt?.Nanoseconds,
@@ -49,7 +50,8 @@ internal static class DivergenceJson
         Time(log.GetProperty(Fallback)))
     {
         WrongSealAt = Time(log.GetProperty(WrongSeal)),
-        NextStarts = [.. Rows(log, NextStarts).Select(pair => WithState(Case([.. pair[0].EnumerateArray()]), pair[1]))],
+        NextStarts = [.. Rows(log, NextStarts)
+            .Select(pair => WithState(ReadCase([.. pair[0].EnumerateArray()]), pair[1]))],
         Performance = log.TryGetProperty(Performance, out JsonElement bins)
             ? [.. bins.EnumerateArray().Chunk(5).Select((bin, index) => new PerformanceBin(
                 bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), Time(bin[4])!.Value)
@@ -71,7 +73,7 @@ internal static class DivergenceJson
 
     private static DivergenceCase[] CasesOf(JsonElement log)
     {
-        DivergenceCase[] cases = [.. Rows(log, Cases).Select(row => Case([.. row.EnumerateArray()]))];
+        DivergenceCase[] cases = [.. Rows(log, Cases).Select(row => ReadCase([.. row.EnumerateArray()]))];
         return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
     }
 
@@ -79,10 +81,10 @@ internal static class DivergenceJson
     private static JsonObject WithOptional(DivergenceLog divergenceLog, JsonObject log)
     {
         if (divergenceLog.Cases.Any(nodeCase => nodeCase.Group is not null))
-            log[States] = new JsonArray([.. divergenceLog.Cases.Select(State)]);
+            log[States] = new JsonArray([.. divergenceLog.Cases.Select(StateRow)]);
         if (divergenceLog.NextStarts.Count > 0)
             log[NextStarts] = new JsonArray(
-                [.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(Row(nodeCase), State(nodeCase)))]);
+                [.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(CaseRow(nodeCase), StateRow(nodeCase)))]);
         if (divergenceLog.Performance is { } bins)
             log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
                 [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
@@ -102,7 +104,7 @@ internal static class DivergenceJson
         return new TransactionBin(numbers[5 * bin].GetInt32(), SumAt(5 * bin + 1), SumAt(5 * bin + 3));
     }
 
-    private static JsonArray Row(DivergenceCase nodeCase)
+    private static JsonArray CaseRow(DivergenceCase nodeCase)
     {
         NodeDivergence? divergence = nodeCase.Divergence;
         JsonNode?[] row =
@@ -116,17 +118,17 @@ internal static class DivergenceJson
                 ? [(int)bug.When, bug.Blocks, bug.Memory, bug.IsByChance ? 1 : 0, bug.IsNodeSpecific ? 1 : 0]
                 : (JsonNode[])[],
         ];
-        return new JsonArray(nodeCase is { Exposure: null, Divergence: null } ? row[..Plain] : row);
+        return new JsonArray(nodeCase is { Exposure: null, Divergence: null } ? row[..PlainRowLength] : row);
     }
 
-    private static DivergenceCase Case(JsonElement[] row) => new(string.Intern(row[0].GetString()!),
+    private static DivergenceCase ReadCase(JsonElement[] row) => new(string.Intern(row[0].GetString()!),
         (Role)row[1].GetByte(), (CaseKind)row[2].GetByte(), string.Intern(row[3].GetString()!), Time(row[4])!.Value)
     {
         WasDiverged = row[5].GetByte() != 0,
         ObservedAt = Time(row[6]),
         EndedAt = Time(row[7]),
-        Exposure = row.Length > Plain && Time(row[8]) is { } from ? new Outage(from, Time(row[9])) : null,
-        Divergence = row.Length > Plain && Time(row[10]) is { } at
+        Exposure = row.Length > PlainRowLength && Time(row[8]) is { } from ? new Outage(from, Time(row[9])) : null,
+        Divergence = row.Length > PlainRowLength && Time(row[10]) is { } at
             ? new NodeDivergence(at, row[11].GetUInt64())
             {
                 DetectedAt = Time(row[12]),
@@ -134,33 +136,34 @@ internal static class DivergenceJson
                 RepairedAt = Time(row[14]),
                 Trigger = row[15..] is [var when, var blocks, var memory, var isByChance, var isOfNode, ..]
                     ? new BugTrigger((ProcessAge)when.GetByte(), blocks.GetUInt64(), memory.GetUInt64(),
-                        Flag(isByChance) is true, Flag(isOfNode) is true)
+                        ReadFlag(isByChance) is true, ReadFlag(isOfNode) is true)
                     : null,
             }
             : null,
     };
 
-    private static JsonArray State(DivergenceCase nodeCase)
+    private static JsonArray StateRow(DivergenceCase nodeCase)
     {
         JsonNode?[] row =
         [
             nodeCase.StateHeight, Cell(nodeCase.Group?.IsImageNew), Cell(nodeCase.Group?.IsStateOld),
             nodeCase.Idle?.From.Nanoseconds, nodeCase.Idle?.Until?.Nanoseconds, Cell(nodeCase.IsStuck),
         ];
-        return new JsonArray(nodeCase.Idle is null ? row[..NeverIdle] : row);
+        return new JsonArray(nodeCase.Idle is null ? row[..NeverIdleRowLength] : row);
 
-        static int? Cell(bool? flag) => flag is { } known ? known ? 1 : 0 : null;
+        static int? Cell(bool? flag) => flag is { } isSet ? isSet ? 1 : 0 : null;
     }
 
     private static DivergenceCase WithState(DivergenceCase nodeCase, JsonElement row) => nodeCase with
     {
         StateHeight = Height(row[0]),
-        Group = Flag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, Flag(row[2])) : null,
-        Idle = row.GetArrayLength() > NeverIdle ? new Outage(Time(row[3])!.Value, Time(row[4])) : null,
-        IsStuck = row.GetArrayLength() > NeverIdle && Flag(row[5]) == true,
+        Group = ReadFlag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, ReadFlag(row[2])) : null,
+        Idle = row.GetArrayLength() > NeverIdleRowLength ? new Outage(Time(row[3])!.Value, Time(row[4])) : null,
+        IsStuck = row.GetArrayLength() > NeverIdleRowLength && ReadFlag(row[5]) == true,
     };
 
-    private static bool? Flag(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetByte() != 0;
+    private static bool? ReadFlag(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Null ? null : value.GetByte() != 0;
 
     private static ulong? Height(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetUInt64();
 

@@ -4,8 +4,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>JSON form of a run's health. An indicator that shows nothing is left out, and lists hold positional arrays.
-/// </summary>
+/// <summary>JSON form of a run's <see cref="Health"/>: its stalls, losses and other symptoms. A member with nothing to
+/// report is left out. Each row is an array whose positions are part of the record format.</summary>
 internal static class HealthJson
 {
     private const string Incorrect = "incorrectSeals", Unverified = "unverifiedSeals", Stalls = "stalls",
@@ -80,17 +80,17 @@ internal static class HealthJson
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = List(Stalls, StallOf),
             ShortStalls = List(ShortStalls, StallOf),
-            Waits = List(Waits, row => new OperatorWait(Named<StalledStage>(row[0]), Named<WaitKind>(row[1]),
-                Named<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
+            Waits = List(Waits, row => new OperatorWait(ParseEnum<StalledStage>(row[0]), ParseEnum<WaitKind>(row[1]),
+                ParseEnum<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
             Fallback = Member(Fallback) is { } time
-                ? new CensoredValue(time[0].GetDouble(), Named<CensoringKind>(time[1])) : null,
+                ? new CensoredValue(time[0].GetDouble(), ParseEnum<CensoringKind>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
             LateShare = Member(Late)?.GetDouble(),
             Crashes = List(Crashes, row =>
-                new NodeCrashes(string.Intern(row[0].GetString()!), Named<CrashCause>(row[1]), row[2].GetInt32())),
+                new NodeCrashes(string.Intern(row[0].GetString()!), ParseEnum<CrashCause>(row[1]), row[2].GetInt32())),
             Keyless = Member(Keyless) is not { } keyless ? null : new(keyless[0].GetInt32(), keyless[1].GetInt32())
             {
-                Each = List(KeylessNames, row => (string.Intern(row[0].GetString()!), Named<KeyLack>(row[1]))),
+                Each = List(KeylessNames, row => (string.Intern(row[0].GetString()!), ParseEnum<KeyLack>(row[1]))),
             },
             Nodes = Member(Nodes) is null ? null : List(Nodes, FateOf),
             Overloads = List(Overloads, LoadJson.OverloadOf),
@@ -112,7 +112,7 @@ internal static class HealthJson
             ScheduleErrorSeconds = Member(ErrorSeconds)?.GetDouble(),
             HasWrongClocks = Member(Clocks)?.GetBoolean() ?? false,
             Awaited = List(Awaited, row =>
-                new AwaitedNode(row[0].GetInt32(), Time(row[1]), Named<StopCause>(row[2]), Time(row[3]))),
+                new AwaitedNode(row[0].GetInt32(), Time(row[1]), ParseEnum<StopCause>(row[2]), Time(row[3]))),
             UnsealedActions = List(Actions, Time),
             Repairs = List(Repairs, row => new Outage(Time(row[0]), OptionalTime(row[1]))),
             RealTimeBlocks = List(RealTime, Time) is [var from, var at, var until] ? new(from, at, until) : null,
@@ -146,10 +146,10 @@ internal static class HealthJson
         : new LossWindow(row[0].GetDouble(), row.GetArrayLength() == 1 ? null : new(Time(row[1]), Time(row[2])));
 
     private static Stall StallOf(JsonElement row) =>
-        new(Named<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
+        new(ParseEnum<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
         {
             Planned = row.GetArrayLength() == 4 ? null
-                : new PauseBudget(Named<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
+                : new PauseBudget(ParseEnum<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
         };
 
     private static JsonArray Row(NodeFate fate) => new(fate.Node, fate.Role.ToString(), fate.Kind.ToString(),
@@ -157,7 +157,8 @@ internal static class HealthJson
         fate.IsRandom);
 
     private static NodeFate FateOf(JsonElement row) =>
-        new(string.Intern(row[0].GetString()!), Named<Role>(row[1]), Named<FateKind>(row[2]), Named<FateEnding>(row[3]))
+        new(string.Intern(row[0].GetString()!), ParseEnum<Role>(row[1]), ParseEnum<FateKind>(row[2]),
+            ParseEnum<FateEnding>(row[3]))
         {
             BackAt = OptionalTime(row[4]),
             EndedAt = OptionalTime(row[5]),
@@ -172,6 +173,6 @@ internal static class HealthJson
 
     private static SimDuration Duration(JsonElement value) => new(value.GetInt64());
 
-    private static T Named<T>(JsonElement name)
+    private static T ParseEnum<T>(JsonElement name)
         where T : struct, Enum => Enum.Parse<T>(name.GetString()!);
 }

@@ -30,9 +30,9 @@ internal sealed class NameFiles(string results)
         Dictionary<RunKey, UInt128> ids = [];
         foreach ((UInt128 id, RunKey key) in Read(path)) ids[key] = id;
         (UInt128 Id, RunKey Key)[] planned = [.. runs.Select(run => (RunId.Short(run.Id), run.Key))];
-        (UInt128 Id, RunKey Key)[] known = [.. planned.Where(run => ids.ContainsKey(run.Key))];
-        if (known.Length == 0 || known.Any(run => ids[run.Key] != run.Id)) ids.Clear();
-        else if (known.Length == planned.Length) return;
+        (UInt128 Id, RunKey Key)[] listed = [.. planned.Where(run => ids.ContainsKey(run.Key))];
+        if (listed.Length == 0 || listed.Any(run => ids[run.Key] != run.Id)) ids.Clear();
+        else if (listed.Length == planned.Length) return;
         foreach ((UInt128 id, RunKey key) in planned) ids[key] = id;
         Directory.CreateDirectory(folder);
         NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);

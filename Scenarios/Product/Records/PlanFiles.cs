@@ -24,12 +24,13 @@ internal sealed class PlanFiles(string results, string build)
         foreach (StoredPlan plan in plans)
         {
             string path = PathOf(plan);
-            StoredPlan? known = Intact(path);
-            if (known?.Add(plan) ?? !StoredFormat.IsNewer(path, StoredPlan.Format))
+            StoredPlan? stored = ReadIfIntact(path);
+            bool needsWriting = stored is null ? !StoredFormat.IsNewer(path, StoredPlan.Format) : stored.Add(plan);
+            if (needsWriting)
             {
                 Directory.CreateDirectory(folder);
                 NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-                NewFile.Replace(path, stream => stream.Write((known ?? plan).Bytes()));
+                NewFile.Replace(path, stream => stream.Write((stored ?? plan).Bytes()));
             }
 
             RecordStore.MarkUsed(path);
@@ -42,7 +43,7 @@ internal sealed class PlanFiles(string results, string build)
         foreach (string path in Paths.Where(path => !StoredFormat.IsNewer(path, StoredPlan.Format))) File.Delete(path);
     }
 
-    private static StoredPlan? Intact(string path)
+    private static StoredPlan? ReadIfIntact(string path)
     {
         try
         {

@@ -67,7 +67,7 @@ internal sealed class RunJson
             Deliveries = record.Deliveries,
             Events = record.Events,
             Metrics = Element(new JsonObject(run.Values.Select(value =>
-                KeyValuePair.Create(value.Name, Figure(value)))))!.Value,
+                KeyValuePair.Create(value.Name, ConvertMetric(value)))))!.Value,
             Finality = FinalityJson.Of(run.Finality),
             Views = ViewsJson.Of(run.Views),
             Starts = Element(UpgradeJson.ToJson(run.Starts)),
@@ -93,7 +93,7 @@ internal sealed class RunJson
     public RunRecord Record(RunKey key) => new(Id, Build, Digest,
         [.. Checkpoints.Select(mark => new Checkpoint(new View(mark.View), mark.Digest))],
         EndedAt_ns, HighestView, Deliveries, Events,
-        new Measurement(key, [.. Metrics.EnumerateObject().Select(Figure)], Finality.Histogram(), Views.Series())
+        new Measurement(key, [.. Metrics.EnumerateObject().Select(ConvertMetric)], Finality.Histogram(), Views.Series())
         {
             Digest = Digest,
             Halted = HaltSince(HaltedSince_ns, AwaitedTimeout_ns),
@@ -126,13 +126,13 @@ internal sealed class RunJson
     public static double Real(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? double.NaN : value.GetDouble();
 
-    public static SimTime? Time(long? nanoseconds) => nanoseconds is { } known ? new SimTime(known) : null;
+    public static SimTime? Time(long? nanoseconds) => nanoseconds is { } number ? new SimTime(number) : null;
 
     public static Halt? HaltSince(long? since, long? timeout) =>
-        Time(since) is { } known ? new Halt(known, Time(timeout) - SimTime.Zero) : null;
+        Time(since) is { } number ? new Halt(number, Time(timeout) - SimTime.Zero) : null;
 
     public static EndedOutages? OutagesOf(long? finalization, long? sealing) =>
-        finalization is { } known ? new EndedOutages(new SimDuration(known), new SimDuration(sealing ?? 0)) : null;
+        finalization is { } number ? new EndedOutages(new SimDuration(number), new SimDuration(sealing ?? 0)) : null;
 
     /// <summary>
     /// Converts a JsonNode, which is easier to build, to a JsonElement, which is much faster to read.
@@ -140,10 +140,11 @@ internal sealed class RunJson
     private static JsonElement? Element(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
-    private static JsonNode? Figure(MetricValue value) => value.Censoring == CensoringKind.None ? Real(value.Value)
+    private static JsonNode? ConvertMetric(MetricValue value) => value.Censoring == CensoringKind.None
+        ? Real(value.Value)
         : new JsonObject { [JsonNamingPolicy.CamelCase.ConvertName(value.Censoring.ToString())] = Real(value.Value) };
 
-    private static MetricValue Figure(JsonProperty metric)
+    private static MetricValue ConvertMetric(JsonProperty metric)
     {
         // Interned: with 100,000 runs in memory, metric names would dominate the heap.
         string name = string.Intern(metric.Name);
@@ -191,22 +192,22 @@ internal sealed record ViewsJson(
             Column(row => row.DurationSeconds), Column(row => row.ErrorSeconds), Column(row => row.TargetSeconds),
             Column(row => row.DelaySeconds), Column(row => row.FinalitySeconds), Column(row => row.Finalized ? 1 : 0))
         {
-            PTerm_s = Reals(row => row.PTermSeconds),
-            ITerm_s = Reals(row => row.ITermSeconds),
-            DTerm_s = Reals(row => row.DTermSeconds),
-            Timeouts = Count(row => row.Timeouts),
-            EndedByTc = Count(row => row.EndedByTc is { } isSo ? (isSo ? 1 : 0) : null),
-            PromptDuration_s = Reals(row => row.PromptDurationSeconds),
-            Offline = Count(row => row.Offline),
+            PTerm_s = OptionalReals(row => row.PTermSeconds),
+            ITerm_s = OptionalReals(row => row.ITermSeconds),
+            DTerm_s = OptionalReals(row => row.DTermSeconds),
+            Timeouts = OptionalCounts(row => row.Timeouts),
+            EndedByTc = OptionalCounts(row => row.EndedByTc is { } endedByTc ? (endedByTc ? 1 : 0) : null),
+            PromptDuration_s = OptionalReals(row => row.PromptDurationSeconds),
+            Offline = OptionalCounts(row => row.Offline),
             ClockOffset_s = views.Rows.All(row => row.ClockOffsetSeconds == 0) ? null
                 : Column(row => row.ClockOffsetSeconds),
             Settings = views.Settings.Count == 0 ? null : views.Settings,
         };
 
-        List<double>? Reals(Func<ViewRow, double> selector) =>
+        List<double>? OptionalReals(Func<ViewRow, double> selector) =>
             views.Rows.All(row => double.IsNaN(selector(row))) ? null : Column(selector);
 
-        List<int?>? Count(Func<ViewRow, int?> selector) =>
+        List<int?>? OptionalCounts(Func<ViewRow, int?> selector) =>
             views.Rows.All(row => selector(row) is null) ? null : Column(selector);
 
         List<T> Column<T>(Func<ViewRow, T> selector) => [.. views.Rows.Select(selector)];
@@ -254,7 +255,7 @@ internal sealed class RealJson : JsonConverter<double>
 
     public override void Write(Utf8JsonWriter json, double value, JsonSerializerOptions options)
     {
-        if (RunJson.Real(value) is { } known) json.WriteNumberValue(known);
+        if (RunJson.Real(value) is { } number) json.WriteNumberValue(number);
         else json.WriteNullValue();
     }
 }

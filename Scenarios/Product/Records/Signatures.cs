@@ -20,7 +20,7 @@ internal static class Signatures
         """;
 
     /// <summary>The reports of <c>validate</c> and <c>bench</c>, whose extension the user chooses.</summary>
-    private const string Evidence =
+    private const string EvidenceReport =
         @"\A(# FlowSim \S+ .* published and closed-form |\{\s*""machine"": \{[^}]*""flowsim \d)";
 
     /// <summary>The last line of a Markdown report.</summary>
@@ -101,29 +101,29 @@ internal static class Signatures
         string ends = ReadEnds(file);
         // Text below a report's footer is the user's.
         if (file.Extension is ".md" && Regex.IsMatch(ends, Footer + @"\s*\S")) return false;
-        return Patterns.GetValueOrDefault(file.Extension, []).Append(Evidence)
-            .Any(pattern => Regex.IsMatch(ends, pattern)) || IsVouchedFor(file, ends);
+        return Patterns.GetValueOrDefault(file.Extension, []).Append(EvidenceReport)
+            .Any(pattern => Regex.IsMatch(ends, pattern)) || IsRecognizedByNeighbour(file, ends);
     }
 
     /// <summary>Whether a file without a signature has the content and the neighbour that FlowSim gives it.</summary>
-    private static bool IsVouchedFor(FileInfo file, string ends) => file.Name switch
+    private static bool IsRecognizedByNeighbour(FileInfo file, string ends) => file.Name switch
     {
         // A copy of the user's scenario file, in the user's encoding.
         "accepted.yaml" => file.Directory!.EnumerateDirectories().Any(folder => folder.Name is "nights" or "history")
             && File.ReadAllText(file.FullName).Contains("scenarios"),
         // An early release's runbook names neither FlowSim nor its build, unless it was simulated.
         "brief.md" or "brief-draft.md" => Regex.IsMatch(ends, @"\A# (Up|Down)grade to \S+( on .* UTC)?\n\n")
-            && HasOwn(Path.ChangeExtension(file.FullName, ".html")),
+            && ExistsAndIsOwn(Path.ChangeExtension(file.FullName, ".html")),
         // A bundle has a search's proposals without their heading.
         var name when name.EndsWith("-proposals.yaml", StringComparison.Ordinal) =>
-            ends.Contains("scenarios") && HasOwn($"{file.FullName[..^"proposals.yaml".Length]}search.txt"),
+            ends.Contains("scenarios") && ExistsAndIsOwn($"{file.FullName[..^"proposals.yaml".Length]}search.txt"),
         // Up to 0.12.0, 'fit' wrote the profiles of its scenario files without a heading.
         var name when Regex.IsMatch(name, @"-fit(-check)?-profile\.yaml\z") =>
-            Regex.IsMatch(ends, "(?m)^profile: ") && HasOwn($"{file.FullName[..^"-profile.yaml".Length]}.yaml"),
+            Regex.IsMatch(ends, "(?m)^profile: ") && ExistsAndIsOwn($"{file.FullName[..^"-profile.yaml".Length]}.yaml"),
         _ => false,
     };
 
-    private static bool HasOwn(string path) => File.Exists(path) && IsOwn(path);
+    private static bool ExistsAndIsOwn(string path) => File.Exists(path) && IsOwn(path);
 
     private static string ReadEnds(FileInfo file)
     {

@@ -7,10 +7,14 @@ using FlowSim.Scenarios.Planning;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>What the planner decided for one variant of a scenario. Its members are part of a stored format.</summary>
+/// <summary>The planner's decisions for one variant of a scenario, such as its seeds and its divergence window. They
+/// are stored with the plan, since a later build may decide differently. The members are part of a stored format.
+/// </summary>
 /// <param name="Seeds">Null for those in the scenario file.</param>
 /// <param name="Window">The divergence window that the file or its study sets.</param>
-/// <param name="Derived">Otherwise, with an upgrade, the two <see cref="Scenario.StoredWindows"/>.</param>
+/// <param name="Derived">If <c>Window</c> is null and there is an upgrade, the two
+/// <see cref="Scenario.StoredWindows"/>: that of this variant alone, and that which it shares with its conditions and
+/// challenges.</param>
 /// <param name="Activation">A study's planned activation, in nanoseconds.</param>
 internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window, StoredDesign.Period[] Derived,
     long? Activation, StoredDesign.Clock? Compression, string[] Assumptions, StoredDesign.Sample? Strata)
@@ -18,7 +22,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     public static StoredDesign Of(ScenarioFile file, Scenario scenario)
     {
         PlannedRun[] runs = scenario.DivergenceWindow is null ? Plan.OnePerSet(scenario) : [];
-        IEnumerable<Scenario> joint = file.Scenarios.Where(candidate => scenario.Variant is null
+        IEnumerable<Scenario> variants = file.Scenarios.Where(candidate => scenario.Variant is null
             && candidate.NameInFile == scenario.Name
             && scenario.Conditions.Concat(scenario.Challenge).Contains(candidate.Variant));
         return new StoredDesign(
@@ -28,7 +32,7 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             runs.All(run => run.Spec.Upgrade is null) ? [] :
             [
                 Period.Of(PlannedWindow.Compute(runs)),
-                Period.Of(PlannedWindow.Compute([.. runs, .. joint.SelectMany(Plan.OnePerSet)])),
+                Period.Of(PlannedWindow.Compute([.. runs, .. variants.SelectMany(Plan.OnePerSet)])),
             ],
             scenario.StudyActivation?.Nanoseconds,
             scenario.Compression is { } time ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,

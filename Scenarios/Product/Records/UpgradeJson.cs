@@ -11,8 +11,8 @@ internal static class UpgradeJson
     public static JsonArray? ToJson(IReadOnlyList<ProcessStart> starts) =>
         starts.Count == 0 ? null : new JsonArray([.. starts.Select(Row)]);
 
-    public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } known ? []
-        : [.. known.EnumerateArray().Select(row => Start([.. row.EnumerateArray()]))];
+    public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } json ? []
+        : [.. json.EnumerateArray().Select(row => ReadStart([.. row.EnumerateArray()]))];
 
     /// <summary>Encodes a process start, without exposure and divergence columns if it had neither.</summary>
     private static JsonArray Row(ProcessStart start)
@@ -34,14 +34,14 @@ internal static class UpgradeJson
         ]);
     }
 
-    private static ProcessStart Start(JsonElement[] row)
+    private static ProcessStart ReadStart(JsonElement[] row)
     {
         ProcessStart start = new((RejoinClass)Real(row[2]), row[0].GetString()!, (Role)Real(row[3]),
             row[1].GetString()!, Real(row[4]), (ulong)Real(row[5]), Real(row[6]) != 0)
         {
             IsNew = Real(row[7]) != 0,
             EndedAtSeconds = Real(row[8]),
-            EndedBy = (StopCause?)Whole(row[9]),
+            EndedBy = (StopCause?)OptionalInteger(row[9]),
             WorksSinceSeconds = Real(row[10]),
         };
         return row.Length == 11 ? start : start with
@@ -49,7 +49,7 @@ internal static class UpgradeJson
             ExposedBlocks = (long)Real(row[11]),
             ExposedChunks = (long)Real(row[12]),
             ManifestChance = Real(row[13]),
-            ManifestHeight = (ulong?)Whole(row[14]),
+            ManifestHeight = (ulong?)OptionalInteger(row[14]),
             ManifestAtSeconds = Real(row[15]),
             Heirs = (long)Real(row[16]),
             RepairedAtSeconds = Real(row[17]),
@@ -70,10 +70,10 @@ internal static class UpgradeJson
     /// <summary>Decodes an upgrade timeline.</summary>
     /// <param name="course">Rule changes, and stalls and outages per layer.</param>
     /// <param name="end">When the run ended.</param>
-    public static UpgradeTimeline? Course(JsonElement? course, SimTime end) => course is not { } known ? null : new(end,
-        [.. known.GetProperty(Changes).EnumerateArray().Select(change => new RuleChange(change[0].GetString()!,
-            (ulong?)Whole(change[1]), Time(change[2]), Time(change[3]), Time(change[4])))],
-        [.. known.EnumerateObject().Where(part => !part.NameEquals(Changes)).Select(layer =>
+    public static UpgradeTimeline? Course(JsonElement? course, SimTime end) => course is not { } json ? null : new(end,
+        [.. json.GetProperty(Changes).EnumerateArray().Select(change => new RuleChange(change[0].GetString()!,
+            (ulong?)OptionalInteger(change[1]), Time(change[2]), Time(change[3]), Time(change[4])))],
+        [.. json.EnumerateObject().Where(part => !part.NameEquals(Changes)).Select(layer =>
             new StageTimeline(layer.Name, Outages(layer.Value[0]), Outages(layer.Value[1])))]);
 
     private static JsonArray Times(IReadOnlyList<Outage> outages) => new([.. outages.SelectMany(outage =>
@@ -86,7 +86,8 @@ internal static class UpgradeJson
 
     private static double Real(JsonElement value) => RunJson.Real(value);
 
-    private static long? Whole(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetInt64();
+    private static long? OptionalInteger(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Null ? null : value.GetInt64();
 
-    private static SimTime? Time(JsonElement value) => RunJson.Time(Whole(value));
+    private static SimTime? Time(JsonElement value) => RunJson.Time(OptionalInteger(value));
 }

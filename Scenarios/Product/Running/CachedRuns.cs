@@ -10,8 +10,8 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     /// <summary>CPU time of the worker processes.</summary>
     public TimeSpan WorkerCpu { get; private set; }
 
-    /// <inheritdoc cref="ParallelRunner.Between"/>
-    public Action? Between { get; init; }
+    /// <inheritdoc cref="ParallelRunner.AfterEachRun"/>
+    public Action? AfterEachRun { get; init; }
 
     public RunRecord? Find(PlannedRun run) => store.Find(run);
 
@@ -21,13 +21,13 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
         ParallelRunner execution = new(store, file, options.Workers, options.IsFresh,
             options.ChecksInvariants, options.Engine)
         {
-            Between = Between,
+            AfterEachRun = AfterEachRun,
         };
         execution.Run(runs, result =>
         {
             finished(result);
             progress?.Finished(result);
         }, share => progress?.Within(share), cancel);
-        WorkerCpu += execution.CpuBeside;
+        WorkerCpu += execution.WorkerCpu;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     private const long MaxBytes = 256 * 1024 * 1024;
 
     private readonly ConcurrentDictionary<string, Entry> entries = new();
-    private long uses;
+    private long useCount;
     private int simulated;
 
     public RecordStore? Store => store;
@@ -52,9 +52,9 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
         {
             PlannedRun first = distinct[i].First();
-            bool isKnown = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
-            Failure? failure = isKnown ? FailureOf(first) : Simulate(first, stop);
-            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isKnown, TimeSpan.Zero));
+            bool isCached = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
+            Failure? failure = isCached ? FailureOf(first) : Simulate(first, stop);
+            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, 0, failure, isCached, TimeSpan.Zero));
             return true;
         }, cancel);
     }
@@ -83,7 +83,7 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
 
     private Entry MarkUsed(Entry entry)
     {
-        entry.LastUse = Interlocked.Increment(ref uses);
+        entry.LastUse = Interlocked.Increment(ref useCount);
         return entry;
     }
 

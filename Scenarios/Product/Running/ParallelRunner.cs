@@ -23,7 +23,7 @@ internal sealed record FinishedRun(
     internal static FinishedRun Of(PlannedRun run, Violation stored) => new(run, 0,
         new Failure(stored.Line, stored.Digest, "", IsResult: !stored.IsInternalError), IsReused: true, TimeSpan.Zero);
 
-    /// <summary>Those of some runs that have a stored violation instead of a record.</summary>
+    /// <summary>A failed run for each of the given runs that has a stored violation instead of a record.</summary>
     internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
         from run in runs
         let stored = store.FindViolation(run)
@@ -48,25 +48,25 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
     /// time of the shortest study that it measurably sped up (docs/decisions.md).
     /// </summary>
-    private const double LongSeconds = 120;
+    private const double ProfilingPaysOffSeconds = 120;
 
     private readonly bool isRepeated = engine != QueueKind.Wheel;
 
-    /// <summary>Processor time that other processes spent on runs.</summary>
-    public TimeSpan CpuBeside { get; private set; }
+    /// <summary>The CPU time that the worker processes spent on runs.</summary>
+    public TimeSpan WorkerCpu { get; private set; }
 
     /// <summary>Called on a worker's thread after each run. The other workers keep simulating meanwhile.</summary>
-    internal Action? Between { get; init; }
+    internal Action? AfterEachRun { get; init; }
 
     /// <summary>Simulates each uncached run once, even if it is listed several times. A cancelled run stores nothing.
     /// </summary>
     /// <param name="runs">The runs, in order.</param>
     /// <param name="finished">Called for every run, serially, in order of completion.</param>
-    /// <param name="within">Receives the completed fraction of this process's current run.</param>
+    /// <param name="onProgress">Receives the completed fraction of this process's current run.</param>
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     /// <exception cref="OperationCanceledException">Cancelled before the last run was done.</exception>
     /// <exception cref="System.IO.IOException">A record could not be written.</exception>
-    public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> within,
+    public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> onProgress,
         CancellationToken cancel)
     {
         SavedSearch.Note(runs);
@@ -75,7 +75,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
             [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
         using WorkerPool pool = new(RunWork.Order(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) },
-            new RunWork(runs, checksInvariants, within), Math.Clamp(toSimulate.Length, 1, workers));
+            new RunWork(runs, checksInvariants, onProgress), Math.Clamp(toSimulate.Length, 1, workers));
         pool.Share(distinct.Length, (slot, i, stop) =>
         {
             FinishedRun done = Finish(distinct[i].First(), slot, stop);
@@ -86,47 +86,48 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
                     finished(done with { Run = same, Deliveries = 0, IsReused = true, Elapsed = TimeSpan.Zero });
             }
 
-            Between?.Invoke();
+            AfterEachRun?.Invoke();
             return done.Failure is not { IsLost: true };
         }, cancel);
-        CpuBeside = pool.CpuBeside;
+        WorkerCpu = pool.WorkerCpu;
     }
 
     /// <summary>Whether each worker will simulate long enough to repay the warm-up of profile-guided optimization.
     /// </summary>
     internal static bool IsLong(IEnumerable<PlannedRun> runs, int workers) =>
-        LikelyTime.Seconds(runs) > LongSeconds * workers;
+        LikelyTime.Seconds(runs) > ProfilingPaysOffSeconds * workers;
 
     private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {
-        long begun = Stopwatch.GetTimestamp();
+        long startedAt = Stopwatch.GetTimestamp();
         // Records from shards were validated when their files were read.
         if (!isFresh && !isRepeated && store.IsPacked(run.Id))
             return new FinishedRun(run, 0, null, IsReused: true, TimeSpan.Zero);
-        RunRecord? known = isFresh ? null : store.Find(run);
-        (byte[]? made, Failure? failure) = known is null ? Simulate(run, QueueKind.Wheel, slot, cancel) : (null, null);
-        if (made is not null) failure = Publish(run, made, cancel);
+        RunRecord? cached = isFresh ? null : store.Find(run);
+        (byte[]? fresh, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
+            : (null, null);
+        if (fresh is not null) failure = Publish(run, fresh, cancel);
         byte[]? repeated = null;
         if (isRepeated && failure is null)
         {
             (repeated, failure) = Simulate(run, engine, slot, cancel);
             if (repeated is not null)
             {
-                RunRecord[] both = [known ?? RecordText.Read(made!, run.Key), RecordText.Read(repeated, run.Key)];
+                RunRecord[] both = [cached ?? RecordText.Read(fresh!, run.Key), RecordText.Read(repeated, run.Key)];
                 failure = QueueDifference.Between(run, both[0], both[1]);
                 if (failure is not null) UnrepeatableRules.Check(run, both, cancel);
             }
         }
 
-        return new FinishedRun(run, DeliveriesIn(made) + DeliveriesIn(repeated), failure,
-            IsReused: known is not null && !isRepeated, Stopwatch.GetElapsedTime(begun));
+        return new FinishedRun(run, DeliveriesIn(fresh) + DeliveriesIn(repeated), failure,
+            IsReused: cached is not null && !isRepeated, Stopwatch.GetElapsedTime(startedAt));
     }
 
     /// <summary>Returns the serialized record, or the failure.</summary>
     private static (byte[]? Record, Failure? Failure) Simulate(
-        PlannedRun run, QueueKind on, WorkSlot slot, CancellationToken cancel)
+        PlannedRun run, QueueKind queue, WorkSlot slot, CancellationToken cancel)
     {
-        Reply reply = slot.Do(RunWork.Piece(run, on), run.Name, cancel);
+        Reply reply = slot.Do(RunWork.Piece(run, queue), run.Name, cancel);
         reply.Failure?.ThrowIfOfRule(run.Name);
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
     }
@@ -138,10 +139,10 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
             store.Publish(run.Id, record);
             return null;
         }
-        catch (InvariantViolation twoResults)
+        catch (InvariantViolation conflict)
         {
             UnrepeatableRules.Check(run, [store.Find(run), RecordText.Read(record, run.Key)], cancel);
-            return Failure.Of(twoResults);
+            return Failure.Of(conflict);
         }
     }
 
@@ -152,24 +153,24 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 internal static class QueueDifference
 {
     /// <summary>Describes the first difference between two records of one run; null if they agree.</summary>
-    /// <param name="made">The record from the timing wheel.</param>
+    /// <param name="fresh">The record from the timing wheel.</param>
     /// <param name="repeated">The record from the other queue.</param>
-    public static Failure? Between(PlannedRun run, RunRecord made, RunRecord repeated)
+    public static Failure? AfterEachRun(PlannedRun run, RunRecord fresh, RunRecord repeated)
     {
-        if (made.Digest == repeated.Digest
-            && made.Checkpoints.SequenceEqual(repeated.Checkpoints))
+        if (fresh.Digest == repeated.Digest
+            && fresh.Checkpoints.SequenceEqual(repeated.Checkpoints))
         {
-            string[] moved = [.. made.Measurement.Values.Except(repeated.Measurement.Values)
-                .Concat(repeated.Measurement.Values.Except(made.Measurement.Values)).Select(value => value.Name)];
-            return moved.Length == 0 ? null : new Failure(
-                $"the engines differ: {run.Name}: {moved[0]} is not the same, although the digests are", null, "");
+            string[] differing = [.. fresh.Measurement.Values.Except(repeated.Measurement.Values)
+                .Concat(repeated.Measurement.Values.Except(fresh.Measurement.Values)).Select(value => value.Name)];
+            return differing.Length == 0 ? null : new Failure(
+                $"the engines differ: {run.Name}: {differing[0]} is not the same, although the digests are", null, "");
         }
 
-        int same = made.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
-        string where = same < made.Checkpoints.Count
-            ? FormattableString.Invariant($"first at the checkpoint of view {made.Checkpoints[same].View.Value}")
+        int same = fresh.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
+        string where = same < fresh.Checkpoints.Count
+            ? FormattableString.Invariant($"first at the checkpoint of view {fresh.Checkpoints[same].View.Value}")
             : "after the last checkpoint";
-        return new Failure($"the engines differ: {run.Name}: {where}; the digest is {made.Digest} on the wheel and "
+        return new Failure($"the engines differ: {run.Name}: {where}; the digest is {fresh.Digest} on the wheel and "
             + $"{repeated.Digest} on the other engine", null, "");
     }
 }
@@ -182,9 +183,9 @@ internal static class QueueDifference
 /// serialized, to avoid the cost of parsing and rewriting them.
 /// </remarks>
 /// <param name="checksInvariants">Whether the invariant oracles are enabled.</param>
-/// <param name="within">Optionally receives the completed fraction of the current run.</param>
+/// <param name="onProgress">Optionally receives the completed fraction of the current run.</param>
 internal sealed partial class RunWork(
-    IEnumerable<PlannedRun> runs, bool checksInvariants, Action<double>? within = null) : IWork
+    IEnumerable<PlannedRun> runs, bool checksInvariants, Action<double>? onProgress = null) : IWork
 {
     /// <summary>Identifies this type of work in a <see cref="WorkOrder"/>.</summary>
     public const string Kind = "runs";
@@ -217,11 +218,12 @@ internal sealed partial class RunWork(
     {
         string[] words = piece.Split(' ');
         PlannedRun run = File is not null && words is [var id, _, var seed, var scenario, var set]
-            ? Planned(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
+            ? PlanRun(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
         RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants,
-            within is null ? [] : [new RunShare(run, within)], TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
+            onProgress is null ? [] : [new RunShare(run, onProgress)],
+            TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
@@ -236,7 +238,7 @@ internal sealed partial class RunWork(
 
     private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
 
-    private PlannedRun Planned(ScenarioFile file, string id, RunKey key)
+    private PlannedRun PlanRun(ScenarioFile file, string id, RunKey key)
     {
         Scenario scenario = file.Scenarios.First(candidate => candidate.Name == key.Scenario);
         ParameterSet set = scenario.Sets.First(parameterSet => parameterSet.Name == key.Set);

@@ -31,7 +31,7 @@ internal sealed record SavedSearch(
     /// The run ids used by the current <c>tune</c> search. None is missed, as all its stages use
     /// <see cref="ParallelRunner"/>.
     /// </summary>
-    private static readonly AsyncLocal<HashSet<string>?> Used = new();
+    private static readonly AsyncLocal<HashSet<string>?> UsedRunIds = new();
 
     /// <summary>The runs of the proposed sets and the scenario's original sets.</summary>
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
@@ -56,7 +56,7 @@ internal sealed record SavedSearch(
     public static int Record(
         RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
     {
-        HashSet<string> ids = Used.Value = new HashSet<string>();
+        HashSet<string> ids = UsedRunIds.Value = new HashSet<string>();
         int code;
         try
         {
@@ -64,7 +64,7 @@ internal sealed record SavedSearch(
         }
         finally
         {
-            Used.Value = null;
+            UsedRunIds.Value = null;
         }
 
         if (code > ExitCode.ExpectationMissed) return code;
@@ -72,14 +72,14 @@ internal sealed record SavedSearch(
         string page = $"{folder.FolderOf(options.File)}.html";
         string? key = PageBlock.In(File.Exists(page) ? File.ReadAllText(page) : "")
             .FirstOrDefault(block => block.Scenario == scenario.Name)?.Key;
-        string[] lines = [Head(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
+        string[] lines = [FormatHeader(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
         folder.Write(options.File, FileOf(scenario),
             stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
         return folder.HasFailed ? ExitCode.InputOutputFailure : code;
     }
 
     /// <summary>Records that the current <c>tune</c> search, if any, used these runs.</summary>
-    public static void Note(IEnumerable<PlannedRun> runs) => Used.Value?.UnionWith(runs.Select(run => run.Id));
+    public static void Note(IEnumerable<PlannedRun> runs) => UsedRunIds.Value?.UnionWith(runs.Select(run => run.Id));
 
     /// <summary>The scenarios of a file that have a <c>tune</c> section, excluding their model variants.</summary>
     public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
@@ -91,7 +91,7 @@ internal sealed record SavedSearch(
         if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
         string path = System.IO.Path.Combine(folder, FileOf(scenario));
         if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
-            || head != Head(file, scenario)
+            || head != FormatHeader(file, scenario)
             || !ids.All(id => id.Length == 64 && id.All(char.IsAsciiHexDigitLower))) return null;
         try
         {
@@ -117,7 +117,7 @@ internal sealed record SavedSearch(
             [.. FinishedRun.Violations(Runs, store)], null);
 
     /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>
-    private static string Head(ScenarioFile file, Scenario scenario)
+    private static string FormatHeader(ScenarioFile file, Scenario scenario)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(Build.ProgramHash

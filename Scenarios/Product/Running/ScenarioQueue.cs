@@ -38,17 +38,18 @@ internal sealed class ScenarioQueue(
     /// </summary>
     public void Serve(Action<Scenario> evaluate)
     {
-        for (Scenario? next = Take(isServer: false); next is not null; next = Take(isServer: true)) evaluate(next);
+        for (Scenario? next = Take(isCallerServing: false); next is not null; next = Take(isCallerServing: true))
+            evaluate(next);
     }
 
     /// <summary>The scenarios not yet evaluated. Read only after the workers have ended.</summary>
     public IEnumerable<Scenario> Remaining => waiting;
 
-    private Scenario? Take(bool isServer)
+    private Scenario? Take(bool isCallerServing)
     {
         lock (gate)
         {
-            if (isServing && !isServer) return null;
+            if (isServing && !isCallerServing) return null;
             isServing = false;
             if (unfinished.Count == 0 || !waiting.TryPeek(out Scenario? first)) return null;
             awaited ??= new Queue<string>(ids[first.NameInFile]);

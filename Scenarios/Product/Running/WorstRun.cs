@@ -10,10 +10,11 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Running;
 
 /// <summary>The run whose story <c>explain</c> tells.</summary>
-/// <param name="Choice">How it was chosen, to follow its name.</param>
+/// <param name="Choice">Says how it was chosen, as in " (the worst of 10 runs)". It is printed after the run's name.
+/// </param>
 internal sealed record WorstRun(PlannedRun Run, string Choice = "")
 {
-    /// <summary>The outcomes by which other runs are worse, each with its worst run.</summary>
+    /// <summary>The kinds of harm in which another run is worse than this one, each with its worst run.</summary>
     public IReadOnlyList<(PlannedRun Run, SizedOutcome Outcome)> Others { get; private init; } = [];
 
     /// <summary>The worst of the selected runs that are cached. If none is, all are simulated first.</summary>
@@ -21,12 +22,13 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
     {
         Selection requested = options.Selection;
         var file = ScenarioFile.Load(options.File, requested);
-        if (Selected(Plan.Sample(file, requested.Seed)) is [var only]) return new(only);
+        if (Select(Plan.Sample(file, requested.Seed)) is [var only]) return new(only);
         RunLimits.ValidateReport(file, requested);
-        IReadOnlyList<PlannedRun> runs = Selected(Plan.Of(file));
+        IReadOnlyList<PlannedRun> runs = Select(Plan.Of(file));
         var store = RecordStore.In(options.Out, line => error.Write(line + "\n"));
-        if (!runs.Any(IsCached) && Selected(Plan.Of(file, checksInvariants: false)) is var unwatched
-            && unwatched.Any(IsCached)) runs = unwatched;
+        // Runs without invariant checks have other ids, and may be the ones that are cached.
+        if (!runs.Any(IsCached) && Select(Plan.Of(file, checksInvariants: false)) is var uncheckedRuns
+            && uncheckedRuns.Any(IsCached)) runs = uncheckedRuns;
         if (runs.Any(IsCached))
         {
             int cached = runs.Count(IsCached);
@@ -39,12 +41,12 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         error.Write(Invariant($"simulating {runs.Count} runs to find the worst; after 'run', they would be cached\n"));
         MemoryRuns memory = new(options.Workers);
         Dictionary<RunKey, RunRecord?> records = [];
-        foreach (PlannedRun[] selectedRuns in runs.Chunk(16 * options.Workers))
+        foreach (PlannedRun[] chunk in runs.Chunk(16 * options.Workers))
         {
-            memory.Simulate(file, selectedRuns, _ => { }, cancel);
-            if (Array.Find(selectedRuns, run => memory.FailureOf(run) is { IsResult: true }) is { } broken)
+            memory.Simulate(file, chunk, _ => { }, cancel);
+            if (Array.Find(chunk, run => memory.FailureOf(run) is { IsResult: true }) is { } broken)
                 return new(broken);
-            foreach (PlannedRun run in selectedRuns) records[run.Key] = memory.Find(run)?.Compact();
+            foreach (PlannedRun run in chunk) records[run.Key] = memory.Find(run)?.Compact();
         }
 
         return Among(runs, run => records[run.Key]) with { Choice = Invariant($" (the worst of {runs.Count} runs)") };
@@ -52,7 +54,7 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 
         // With a set and a seed, the scenario's name selects one run. Otherwise, it includes its conditions.
-        IReadOnlyList<PlannedRun> Selected(IReadOnlyList<PlannedRun> plan) =>
+        IReadOnlyList<PlannedRun> Select(IReadOnlyList<PlannedRun> plan) =>
             requested is { Set: not null, Seed: not null }
                 ? requested.Filter(plan)
                 : [.. requested.Filter(plan), .. ScenarioVariants.FindAll(requested.Filter(plan), plan)];
@@ -65,12 +67,13 @@ internal sealed record WorstRun(PlannedRun Run, string Choice = "")
             from run in runs
             let record = find(run)
             let measured = record is null ? null : RunCompletion.CompleteAlone(run, record).Measurement
+            // A run without a record has the default rank, which is below every other.
             select (Run: run, Rank: measured is null ? default : (true, Symptoms.StoryRank(measured)),
                 Outcomes: measured is null ? [] : SizedOutcome.Find(measured))).ToArray();
-        var worst = all.MaxBy(judged => judged.Rank);
+        var worst = all.MaxBy(entry => entry.Rank);
         return new WorstRun(worst.Run)
         {
-            Others = [.. SizedOutcome.FindWorse(all.Select(judged => (judged.Run, judged.Outcomes)), worst.Outcomes)],
+            Others = [.. SizedOutcome.FindWorse(all.Select(entry => (entry.Run, entry.Outcomes)), worst.Outcomes)],
         };
     }
 }

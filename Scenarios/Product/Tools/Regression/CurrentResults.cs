@@ -92,13 +92,14 @@ internal sealed class CurrentResults(
         {
             dates = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             ILookup<RunKey, Expectation> unmet = JudgeBounds(on);
-            foreach (ScenarioRuns runs in on.Others.Prepend(on)) Take(runs.OnlyRequested, unmet);
-            foreach (ScenarioRuns challenge in on.In([.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
+            foreach (ScenarioRuns runs in on.Variants.Prepend(on)) Take(runs.OnlyRequested, unmet);
+            foreach (ScenarioRuns challenge in on.SelectVariants(
+                [.. on.Scenario.Challenge.Except(on.Scenario.Conditions)]))
                 KeepAcceptedMisses(challenge.Scenario);
             if (on.Scenario.Challenge.Count > 0 && on.Completed.Count > 0)
             {
                 string name = on.Scenario.Name;
-                turned.AddRange(on.Judged.Challenged.Where(answer => answer.IsReversed).Select(answer =>
+                turned.AddRange(on.Comparison.Challenged.Where(answer => answer.IsReversed).Select(answer =>
                     (name, ReversalKey.Format(name, answer), SensitivityText.Turns(name, [answer]).Single())));
             }
 
@@ -211,7 +212,7 @@ internal sealed class CurrentResults(
         List<(RunKey Run, Expectation Expectation)> unmet = [];
         foreach (BoundResult bound in new BoundEvaluation(on).All)
         {
-            Scenario variant = on.In([bound.Condition]).FirstOrDefault(on).Scenario;
+            Scenario variant = on.SelectVariants([bound.Condition]).FirstOrDefault(on).Scenario;
             bounds.Add(new CheckedBound(variant.Name, bound));
             if (bound.Key is not BoundKey.Expect) continue;
             Expectation expectation = variant.Expectations[bound.Entry];

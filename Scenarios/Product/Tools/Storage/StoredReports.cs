@@ -50,7 +50,7 @@ internal sealed class StoredReports(
             ? Evaluator.Evaluate(on)
             : null;
         // Prefer runs evaluated with their scenario file: some divergence metrics need the time window that it sets.
-        Dictionary<RunKey, Measurement> evaluated = (ownOutcome?.On!.Others.Prepend(ownOutcome.On) ?? [])
+        Dictionary<RunKey, Measurement> evaluated = (ownOutcome?.Source!.Variants.Prepend(ownOutcome.Source) ?? [])
             .SelectMany(variant => variant.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
             ? same with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
@@ -63,7 +63,7 @@ internal sealed class StoredReports(
         foreach (Measurement[] variant in variants)
             WriteTables(variant, version, version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
         reported.UnionWith(runs.Select(run => run.Digest));
-        controls.UnionWith((ownOutcome?.On!.Control?.Measured ?? []).Select(run => run.Digest));
+        controls.UnionWith((ownOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
         if (ownOutcome is not null) WriteAnswer(ownOutcome, version with { Runs = runs }, evaluated);
         PrintFailures();
     }
@@ -117,7 +117,7 @@ internal sealed class StoredReports(
         outcome = WithGaps(outcome, gaps);
         TextWriter shown = version.IsReported ? output : TextWriter.Null;
         shown.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
-        PlanNotes.Print(outcome.On!.Completed.Select(run => run.Run), shown);
+        PlanNotes.Print(outcome.Source!.Completed.Select(run => run.Run), shown);
         new TerminalExporter(shown, columns: null).Export(outcome);
         new ReportFiles(outcome, Reports(name, version, gaps, scenario.File)).Add(".json");
         ReportFolder reports = Reports(name, version, gaps);
@@ -131,7 +131,7 @@ internal sealed class StoredReports(
     /// <summary>Writes a scenario's HTML report, and returns its path.</summary>
     private string WritePage(ScenarioOutcome outcome, string file, ReportFolder reports)
     {
-        PageReport page = new([.. outcome.On!.Completed.Select(run => run.Run)],
+        PageReport page = new([.. outcome.Source!.Completed.Select(run => run.Run)],
             new PageCommand(Quote.Argument(file), ""));
         page.Add(outcome);
         using MemoryStream html = new();
@@ -159,7 +159,7 @@ internal sealed class StoredReports(
 
         ScenarioOutcome outcome = Evaluator.EvaluateStored(RunCompletion.CompleteUnplanned(runs, reports.Compression),
             scenario?.Runs.Scenario.Criteria ?? names.CriteriaOf(name) ?? Criteria.Default);
-        SummaryTable table = ReportFiles.CreateMetricTable(outcome.Judged!);
+        SummaryTable table = ReportFiles.CreateMetricTable(outcome.Comparison!);
         if (reports.Compression is { Factor: var factor })
             table = table with
             {
@@ -192,7 +192,8 @@ internal sealed class StoredReports(
         NotStoredText.In(all, "result.json") is not [_, ..] gaps ? outcome : outcome with
         {
             Result = outcome.Result with { NotStored = gaps },
-            Rates = (outcome.Rates.Result is { } rates ? rates with { NotStored = gaps } : null, outcome.Rates.Runs),
+            DivergenceReport = (outcome.DivergenceReport.Result is { } rates ? rates with { NotStored = gaps } : null,
+                outcome.DivergenceReport.Runs),
         };
 
     private static string Lines(IEnumerable<NotStored> gaps) =>

@@ -88,7 +88,8 @@ internal sealed class StoredScenario
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names) => Stored is not null
-        || Runs.Others.Prepend(Runs).Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned)
+        || Runs.Variants.Prepend(Runs)
+            .Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned)
         ? null
         : StoredPlan.Of(file, variants[0].Name, records.Select(run => (run.Value.Id, run.Key)),
             names.IsSearch(variants[0].Name));

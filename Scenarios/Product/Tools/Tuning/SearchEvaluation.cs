@@ -49,7 +49,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// </summary>
     public ScenarioOutcome Evaluate(ScenarioRuns on)
     {
-        StudyComparison comparison = on.Judged;
+        StudyComparison comparison = on.Comparison;
         ScenarioOutcome outcome = Evaluator.EvaluateSets(on, comparison.WithDefaultMetric());
         Log.Add("confirmation", on);
         return outcome with

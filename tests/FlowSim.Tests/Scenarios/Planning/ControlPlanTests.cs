@@ -19,7 +19,7 @@ public sealed class ControlPlanTests
     public void It_is_the_run_of_the_file_without_them(string keys, string names)
     {
         PlannedRun control = Controls.Derive(Runs(Roles, "warmup-views: 5", keys)).Single();
-        Assert.That(ControlText.Names(control.Without!), Is.EqualTo(names));
+        Assert.That(ControlText.Names(control.RemovedMishaps!), Is.EqualTo(names));
         Assert.That(control.Id, Is.EqualTo(Ids(Roles, "warmup-views: 5").Single()));
     }
 
@@ -55,7 +55,7 @@ public sealed class ControlPlanTests
     {
         ScenarioFile study = Load(Roles, $"upgrade-study: {{ {Hcu}, {mishap} }}");
         PlannedRun run = Plan.Of(study).Single(), control = Controls.Derive([run]).Single();
-        Assert.That(ControlText.Names(control.Without!), Is.EqualTo(names));
+        Assert.That(ControlText.Names(control.RemovedMishaps!), Is.EqualTo(names));
         Assert.That((control.Spec.Stop, control.Spec.Epochs, control.Spec.Protocol),
             Is.EqualTo((run.Spec.Stop, run.Spec.Epochs, run.Spec.Protocol)));
         Assert.That(Mishaps.In(control.Spec), Is.Empty);

@@ -79,7 +79,7 @@ public sealed class UnmeasuredTests
         var store = RecordStore.In(tiny.Results, Assert.Fail);
         Scenario[] variants = [.. plan.Select(run => run.Scenario).Distinct()];
         var all = ScenarioRuns.LoadWithVariants(variants[0], variants[1..], plan, store.Find, [], requested: null);
-        Assert.That(all.Judged.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
+        Assert.That(all.Comparison.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
             Is.EqualTo(new[] { (!isBroken, isBroken), (!isBroken, isBroken) }));
     }
 

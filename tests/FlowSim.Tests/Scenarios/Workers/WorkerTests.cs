@@ -35,7 +35,7 @@ public sealed class WorkerTests
             Assert.That(RecordText.DeliveriesIn(record), Is.EqualTo(RecordText.Read(record, run.Key).Deliveries));
         }
 
-        Assert.That(beside.CpuBeside, Is.GreaterThan(TimeSpan.Zero));
+        Assert.That(beside.WorkerCpu, Is.GreaterThan(TimeSpan.Zero));
     }
 
     [Test]
@@ -113,7 +113,7 @@ public sealed class WorkerTests
         using Worker worker = new(WorkOrder.Of("nonsense", ""));
         WorkerLostException? lost = Assert.Throws<WorkerLostException>(() => worker.Ask("x", CancellationToken.None));
         Assert.That(lost!.Message, Is.EqualTo("ended with exit code 2"));
-        Assert.That(lost.Said, Is.EqualTo("worker: there is no work 'nonsense'; this verb is FlowSim's own\n"));
+        Assert.That(lost.ErrorOutput, Is.EqualTo("worker: there is no work 'nonsense'; this verb is FlowSim's own\n"));
     }
 
     [Test]

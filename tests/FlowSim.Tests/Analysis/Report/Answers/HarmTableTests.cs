@@ -126,7 +126,7 @@ public sealed class HarmTableTests
 
     private static string Tuned(Planted runs)
     {
-        StudyComparison comparison = runs.Of(Length, Decides, Sets).Judged;
+        StudyComparison comparison = runs.Of(Length, Decides, Sets).Comparison;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
         return Answer(TuneEvaluation.With(
             SetEvaluation.Evaluate(comparison), comparison,

@@ -200,7 +200,7 @@ public sealed class UnchangedRunTests
     {
         var file = ScenarioFile.Of("s.yaml", Text(Decides, "sets: [ { name: a }, { name: b } ]"));
         var on = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), cancel: default);
-        Assert.That(on.Judged.NextSeeds(max: 50), Is.Null);
+        Assert.That(on.Comparison.NextSeeds(max: 50), Is.Null);
     }
 
     private static (string? Set, string? Condition, string? Cause)[] Found(ScenarioResult result) =>

@@ -103,7 +103,8 @@ public sealed class StudyChanceTests
         ScenarioFile file = ScenarioFile.Load(tiny.Scenario);
         ScenarioRuns on = ScenarioRuns.LoadWithVariants(file.Scenarios[0], file.Scenarios.Skip(1), Plan.Of(file),
             RecordStore.In(tiny.Results, _ => { }).Find, [], null);
-        Assert.That(on.In(["a=c"]).Single().Measured[^1][Metric], Is.EqualTo(Estimate(tiny, "usual")).Within(4));
+        Assert.That(on.SelectVariants(["a=c"]).Single().Measured[^1][Metric],
+            Is.EqualTo(Estimate(tiny, "usual")).Within(4));
     }
 
     private static double Estimate(Tiny tiny, string set) => tiny.Result().All("estimates")
