@@ -41,7 +41,7 @@ internal static class Evaluator
     public static ScenarioOutcome EvaluateSets(ScenarioRuns runs, StudyComparison comparison,
         IEnumerable<string>? metrics = null)
     {
-        string[] named = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.ListExtraMetrics(runs)];
+        string[] namedMetrics = [.. runs.ExpectedMetrics, .. metrics ?? [], .. RuleEvaluation.ListExtraMetrics(runs)];
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
         string[] latencyMetrics = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(namedMetrics)] : [];
         ScenarioOutcome common = CommonOutcome(runs);

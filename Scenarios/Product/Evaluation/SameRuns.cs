@@ -60,7 +60,7 @@ internal sealed class SameRuns
     /// effect.</summary>
     public bool MustRepeat(SameRuns other) =>
         (runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
-            && otherSeedsInputs.Value is { } hashes && hashes == other.inputs.Value)
+            && otherSeedsInputs.Value is { } hashes && hashes == other.otherSeedsInputs.Value)
         || DiffersInIdleKeys(other);
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>

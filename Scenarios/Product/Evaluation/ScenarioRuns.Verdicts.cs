@@ -34,7 +34,7 @@ internal sealed partial record ScenarioRuns
             .. from variant in SelectVariants(Scenario.Conditions)
                where variant.Completed.Count > 0
                select new VariantComparison(variant.Scenario.Variant!,
-                   StudyComparison.Of(variant.AsCondition, criteria.Deciding) with { Violated = variant.Violated }),
+                   StudyComparison.Of(variant.ConditionRuns, criteria.Deciding) with { Violated = variant.Violated }),
         ],
         Shortlist = Shortlist,
     };
@@ -71,7 +71,7 @@ internal sealed partial record ScenarioRuns
         RankingPeriods(PrimaryMetrics.First()).FirstOrDefault(PrimaryMetrics.First()),
         [
             .. from variant in Variants.Prepend(this)
-               where variant.Completed.Count > 0 && variant.OwnCriteria.Decides.Count > 0
+               where variant.Completed.Count > 0 && variant.VariantCriteria.Decides.Count > 0
                orderby Scenario.Conditions.ToList().IndexOf(variant.Condition)
                select variant.SetComparison,
         ]);

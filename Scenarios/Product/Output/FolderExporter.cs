@@ -37,7 +37,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
         string reports = outcome switch
         {
             { HasVariants: true, ReportFile: var name } => $"{name}, {Path.ChangeExtension(name, "csv")}",
-            { Rates.Result: not null } => "divergence.md",
+            { DivergenceReport.Result: not null } => "divergence.md",
             _ => outcome.ReportFile,
         };
         bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.HasVariants;

@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Plans the control of a lone set: its seeds without its faults and mishaps.</summary>
+/// <summary>Plans the control of a scenario with only one set: the same seeds without the faults and mishaps, to show
+/// what those changed.</summary>
 /// <remarks>A control is derived from the planned run, and not from the file. So it keeps the run's schedule, length
 /// and compression, and a study has the same control as its expansion.</remarks>
 internal static class Controls

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Unchecked)
 {
     /// <summary>The maximum YAML depth of a removable part, reached by an image behaviour in a grid strategy.</summary>
-    private const int Deepest = 7;
+    private const int MaxDepth = 7;
 
     private const string Metrics = "QuestionRules.Metrics";
     private const string NothingNew = "RolloutRules.NothingNew";
@@ -26,7 +26,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     /// <summary>
     /// The removable scenario parts by YAML path suffix, each with the validation rules to skip once it is removed.
     /// </summary>
-    private static readonly (string Path, string[] Rules)[] Parts =
+    private static readonly (string Path, string[] Rules)[] RemovableParts =
     [
         (".faults[]", [Metrics]), (".liars[]", [Metrics]), (".outages", [Metrics]), (".expect[]", []),
         (".limits[]", []), (".margins", []), (".calm-from", []), (".may-halt", []), (".warmup-views", []),
@@ -54,7 +54,7 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     ];
 
     /// <summary>Required keys on which no rule depends, with placeholder values.</summary>
-    private static readonly (string Key, string Value)[] Fillers =
+    private static readonly (string Key, string Value)[] Placeholders =
         [("name", "unnamed"), ("question", "Why?"), ("seeds", "1")];
 
     /// <summary>Returns the draft without the cause of an error; null if validation cannot reliably continue.</summary>
@@ -62,19 +62,20 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     {
         if (error.At is not var (file, line, column)) return null;
         SourcePosition at = new(file, line, column);
-        if (error.Rule is null && !Holds(Scenario, at, [])) return this;
+        if (error.Rule is null && !Contains(Scenario, at, [])) return this;
+        // A misspelt key is corrected, unless it belongs in another section.
         if (error.Meant is { } key && ReferenceEquals(KeyHints.WithHome(error, Scenario), error))
             return this with
             {
-                Scenario = (YamlMapping)Renamed(Scenario, at, key, new(ReferenceEqualityComparer.Instance)),
+                Scenario = (YamlMapping)RenameKey(Scenario, at, key, new(ReferenceEqualityComparer.Instance)),
             };
-        if (Filled(error, at) is { } filled) return this with { Scenario = filled };
+        if (ReplaceTopLevelKey(error, at) is { } filled) return this with { Scenario = filled };
         List<string> rules = [];
         List<YamlNode> removed = [];
-        var left = (YamlMapping)Pruned(Scenario, "", 0, at, rules, removed)!;
-        // The other users of a removed group would seem wrong.
+        var remaining = (YamlMapping)Prune(Scenario, "", 0, at, rules, removed)!;
+        // Other selectors may refer to a removed group, and would then get false errors.
         if (removed.Exists(HasGroup)) return null;
-        if (removed.Count > 0) return new Draft(left, [.. Unchecked, .. rules]);
+        if (removed.Count > 0) return new Draft(remaining, [.. Unchecked, .. rules]);
         return Array.Find(Skippable, entry => entry.Rule == error.Rule)
             is ({ } rule, { } others) ? this with { Unchecked = [.. Unchecked, rule, .. others] } : null;
     }
@@ -83,41 +84,41 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         && keys.Entries.SelectMany(yamlEntry => yamlEntry.Value.Each).Any(SelectorFormat.Group.IsSetIn);
 
     /// <summary>Replaces or removes an invalid top-level key; null if that does not fix the error.</summary>
-    private YamlMapping? Filled(ScenarioException error, SourcePosition at)
+    private YamlMapping? ReplaceTopLevelKey(ScenarioException error, SourcePosition at)
     {
-        foreach ((string key, string value) in Fillers)
+        foreach ((string key, string value) in Placeholders)
         {
-            if (Scenario.Find(key) is { } wrong ? Holds(wrong, at, []) : at == Scenario.At
-                && error.Lacking == key)
-                return Scenario.With(key, Yaml.Word(value));
+            bool isAtFault = Scenario.Find(key) is { } invalid ? Contains(invalid, at, [])
+                : at == Scenario.At && error.Lacking == key;
+            if (isAtFault) return Scenario.With(key, Yaml.Word(value));
         }
 
         if (error.Unknown is { IsForeign: true, Key: var unknown } && Scenario.Entries.Any(entry => entry.Key.At == at)
             && KeyLocator.Describe(ScenarioFormat.Section, unknown) is null) return Scenario.With(unknown, null);
-        return Scenario.Find("decides") is { } decides && Holds(decides, at, [])
+        return Scenario.Find("decides") is { } decides && Contains(decides, at, [])
             ? Scenario.With("decides", null).With("challenge", null).With("tune", null)
             : null;
     }
 
     /// <summary>Prunes the removable parts that contain a source position; null if the node itself is removed.
     /// </summary>
-    private static YamlNode? Pruned(
+    private static YamlNode? Prune(
         YamlNode node, string path, int depth, SourcePosition at, List<string> rules, List<YamlNode> removed)
     {
         // Never prune inside a condition or assumption: it might then override nothing, which is a new error.
-        if (depth > Deepest || path is ".conditions" or ".assumed" || !Holds(node, at, [])) return node;
-        if (Array.Find(Parts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } untrusted)
+        if (depth > MaxDepth || path is ".conditions" or ".assumed" || !Contains(node, at, [])) return node;
+        if (Array.Find(RemovableParts, part => path.EndsWith(part.Path, StringComparison.Ordinal)).Rules is { } skipped)
         {
-            rules.AddRange(untrusted);
+            rules.AddRange(skipped);
             removed.Add(node);
             return null;
         }
 
-        YamlNode? Inner(YamlNode inner, string step) => Pruned(inner, path + step, depth + 1, at, rules, removed);
+        YamlNode? PruneChild(YamlNode inner, string step) => Prune(inner, path + step, depth + 1, at, rules, removed);
         if (node is YamlList list)
         {
-            if (path.EndsWith(".governance", StringComparison.Ordinal)) rules.AddRange(AfterAct(list, at));
-            return list with { Items = [.. list.Items.Select(item => Inner(item, "[]")).OfType<YamlNode>()] };
+            if (path.EndsWith(".governance", StringComparison.Ordinal)) rules.AddRange(RulesToSkipAfterAct(list, at));
+            return list with { Items = [.. list.Items.Select(item => PruneChild(item, "[]")).OfType<YamlNode>()] };
         }
 
         if (node is not YamlMapping mapping) return node;
@@ -136,17 +137,17 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
         return mapping with
         {
             Entries = [.. from entry in mapping.Entries
-                          let value = Inner(entry.Value, $".{entry.Key.Text}")
+                          let value = PruneChild(entry.Value, $".{entry.Key.Text}")
                           where value is not null
                           select entry with { Value = value }],
         };
     }
 
-    /// <summary>Whether an upgrade has the runbook, which takes its image from a rollout or release with the error.
+    /// <summary>Whether an upgrade has a runbook that takes its image from the rollout or release with the error.
     /// </summary>
     private static bool NeedsRemovedImage(YamlMapping upgrade, SourcePosition at) =>
         upgrade.Find(RunbookFormat.Key) is not (null or YamlList)
-        && ((string[])["rollouts", "releases"]).Any(key => upgrade.Find(key) is { } list && Holds(list, at, []));
+        && ((string[])["rollouts", "releases"]).Any(key => upgrade.Find(key) is { } list && Contains(list, at, []));
 
     /// <summary>
     /// Removes all of a set's flags and constants if one of them has the error, since they depend on each other.
@@ -155,15 +156,15 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     {
         ILookup<bool, YamlEntry> entries = set.Entries.ToLookup(entry =>
             ParameterFormat.Written.Any(field => field.Key == entry.Key.Text));
-        return entries[true].Any(entry => Holds(entry.Value, at, []))
+        return entries[true].Any(entry => Contains(entry.Value, at, []))
             ? set with { Entries = [.. entries[false]] } : null;
     }
 
     /// <summary>The validation rules to skip after removing the governance action at a source position.</summary>
-    private static IEnumerable<string> AfterAct(YamlList acts, SourcePosition at)
+    private static IEnumerable<string> RulesToSkipAfterAct(YamlList acts, SourcePosition at)
     {
         static bool Has(YamlNode act, params string[] keys) => keys.Any(key => (act as YamlMapping)?.Find(key) is { });
-        foreach (YamlNode act in acts.Items.Where(act => Holds(act, at, [])))
+        foreach (YamlNode act in acts.Items.Where(act => Contains(act, at, [])))
         {
             if (Has(act, "eject", "recover", "extension-views", "parameters")) continue;
             if (!Has(act, "version-boundary", "delete-boundary", "freeze-period")) yield return Versions;
@@ -173,30 +174,32 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Uncheck
     }
 
     /// <summary>Renames the key at a source position. Memoized, because YAML aliases share nodes.</summary>
-    private static YamlNode Renamed(YamlNode node, SourcePosition at, string key, Dictionary<YamlNode, YamlNode> done)
+    private static YamlNode RenameKey(YamlNode node, SourcePosition at, string key, Dictionary<YamlNode, YamlNode> done)
     {
         if (node is YamlScalar) return node;
         if (done.TryGetValue(node, out YamlNode? known)) return known;
         return done[node] = node switch
         {
-            YamlList list => list with { Items = [.. list.Items.Select(item => Renamed(item, at, key, done))] },
+            YamlList list => list with { Items = [.. list.Items.Select(item => RenameKey(item, at, key, done))] },
             YamlMapping mapping => mapping with
             {
                 Entries = [.. mapping.Entries.Select(entry => new YamlEntry(
                     entry.Key.At == at ? entry.Key with { Text = key } : entry.Key,
-                    Renamed(entry.Value, at, key, done)))],
+                    RenameKey(entry.Value, at, key, done)))],
             },
             _ => node,
         };
     }
 
-    private static bool Holds(YamlNode node, SourcePosition at, HashSet<object> seen) => node.At == at || node switch
+    /// <summary>Whether a source position lies in a node. <paramref name="seen"/> skips what YAML aliases share.
+    /// </summary>
+    private static bool Contains(YamlNode node, SourcePosition at, HashSet<object> seen) => node.At == at || node switch
     {
         YamlScalar scalar => at with { Column = scalar.At.Column } == scalar.At && at.Column > scalar.At.Column
             && at.Column <= scalar.At.Column + scalar.Text.Length,
-        YamlList list => seen.Add(list.Items) && list.Items.Any(item => Holds(item, at, seen)),
+        YamlList list => seen.Add(list.Items) && list.Items.Any(item => Contains(item, at, seen)),
         YamlMapping mapping => seen.Add(mapping.Entries)
-            && mapping.Entries.Any(entry => entry.Key.At == at || Holds(entry.Value, at, seen)),
+            && mapping.Entries.Any(entry => entry.Key.At == at || Contains(entry.Value, at, seen)),
         _ => false,
     };
 }

@@ -19,9 +19,9 @@ internal sealed class ErrorCollector(SourceFiles files)
 
     /// <summary>Attaches to the first error a callback that finds the file's other errors.</summary>
     public static void Offer(ScenarioException first, SourceFiles files) =>
-        first.FindAll = () => new ErrorCollector(files).Lines(first);
+        first.FindAll = () => new ErrorCollector(files).ListErrors(first);
 
-    private IReadOnlyList<string> Lines(ScenarioException first)
+    private IReadOnlyList<string> ListErrors(ScenarioException first)
     {
         try
         {
@@ -66,9 +66,9 @@ internal sealed class ErrorCollector(SourceFiles files)
             ScenarioFormat.RejectSameNames(
                 "scenario", [.. scenarios.Select(mapping => mapping.Find("name")).OfType<YamlScalar>()], name => name);
         }
-        catch (ScenarioException twice)
+        catch (ScenarioException duplicate)
         {
-            found.Add(twice);
+            found.Add(duplicate);
         }
 
         foreach (YamlMapping scenario in scenarios.DistinctBy(mapping => mapping.At))
@@ -76,7 +76,7 @@ internal sealed class ErrorCollector(SourceFiles files)
             if (found.Where(error => error.At?.Line < scenario.At.Line).DistinctBy(error => error.At).Count() > Max)
                 break;
             // Check the whole grid too, since its strategies and cases can conflict with each other.
-            if (scenario.Find("grid") is not null) Readable(new Draft(scenario, []));
+            if (scenario.Find("grid") is not null) RemoveFormatErrors(new Draft(scenario, []));
             ExamineCells(scenario, format);
         }
     }
@@ -84,7 +84,7 @@ internal sealed class ErrorCollector(SourceFiles files)
     /// <summary>
     /// Records a scenario's format errors and removes the invalid parts; null if one cannot be removed.
     /// </summary>
-    private Draft? Readable(Draft draft)
+    private Draft? RemoveFormatErrors(Draft draft)
     {
         for (int round = 0; round <= Max; round++)
         {
@@ -108,7 +108,7 @@ internal sealed class ErrorCollector(SourceFiles files)
         List<Cell> cells = [];
         foreach (Cell cell in Cell.List(scenario).Take(MaxCells))
         {
-            if (Readable(new Draft(cell.Scenario, [])) is not { } draft) continue;
+            if (RemoveFormatErrors(new Draft(cell.Scenario, [])) is not { } draft) continue;
             cells.Add(cell);
             errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
             if (errors.DistinctBy(entry => entry.Error.At).Count() > Max) break;
@@ -119,7 +119,7 @@ internal sealed class ErrorCollector(SourceFiles files)
             entry.Cell.BeginsSection(entry.Error) ? (null, TextOf(entry.Error)) : (entry.Error.At, entry.Error.Rule)))
         {
             ScenarioException error = same.MinBy(entry => entry.Error.At?.Line).Error;
-            string where = Where([.. same.Select(entry => entry.Cell).Distinct()], [.. cells]);
+            string where = DescribeCells([.. same.Select(entry => entry.Cell).Distinct()], [.. cells]);
             found.Add(where.Length == 0 ? error : error.Reworded($"{error.Message} ({where})"));
         }
     }
@@ -153,13 +153,13 @@ internal sealed class ErrorCollector(SourceFiles files)
         known.Exists(other => other.At == error.At);
 
     /// <summary>Describes which grid cells have an error; empty if all do.</summary>
-    private static string Where(Cell[] cells, Cell[] all)
+    private static string DescribeCells(Cell[] cells, Cell[] all)
     {
         if (cells.Length == all.Length) return "";
         string?[] strategies = [.. cells.Select(cell => cell.Strategy).Distinct()];
         string?[] cases = [.. cells.Select(cell => cell.Case).Distinct()];
-        string ofStrategies = Named("strategy", "strategies", strategies);
-        string ofCases = Named("case", "cases", cases);
+        string ofStrategies = FormatNames("strategy", "strategies", strategies);
+        string ofCases = FormatNames("case", "cases", cases);
         return cells.Length == all.Count(cell => strategies.Contains(cell.Strategy)) ? $"in {ofStrategies}"
             : cells.Length == all.Count(cell => cases.Contains(cell.Case)) ? $"in {ofCases}"
             : cells.Length == strategies.Length * cases.Length ? $"in {ofStrategies} with {ofCases}"
@@ -167,8 +167,8 @@ internal sealed class ErrorCollector(SourceFiles files)
                 + FormattableString.Invariant($"{cells.Length - 1} more of the grid's cells");
     }
 
-    private static string Named(string text, string several, string?[] names) =>
-        $"{(names.Length == 1 ? text : several)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
+    private static string FormatNames(string singular, string plural, string?[] names) =>
+        $"{(names.Length == 1 ? singular : plural)} {string.Join(", ", names.Select(name => $"'{name}'"))}";
 
     /// <summary>A scenario reduced to one cell of its grid, or the whole scenario if it has no grid.</summary>
     private sealed record Cell(YamlMapping Scenario, string? Strategy, string? Case)

@@ -25,13 +25,14 @@ internal static class LateSelection
             Pools(late, nodes).SelectMany(operators => operators
                 .OrderBy(group => random?.For("late operators").Draw(Mix64.OfText(group.Key)))
                 .ThenBy(group => group.Key, StringComparer.Ordinal)
-                .Take(Drawn(late, operators.Length)).SelectMany(group => group)));
+                .Take(CountDrawn(late, operators.Length)).SelectMany(group => group)));
 
     /// <summary>The number of late operators, which is the same for every seed.</summary>
     public static int CountFor(WrittenLate late, IReadOnlyList<NodeSpec> nodes) =>
-        Pools(late, nodes).Sum(operators => Drawn(late, operators.Length));
+        Pools(late, nodes).Sum(operators => CountDrawn(late, operators.Length));
 
-    /// <summary>For each set with late operators, those of whom each alone can cost the quorum.</summary>
+    /// <summary>For each set with late operators, the operators that are so large that each alone can cost the quorum.
+    /// </summary>
     public static IEnumerable<LargeOperators> Large(IEnumerable<PlannedRun> runs) =>
         runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name)
             .Select(set => Large([.. set])).OfType<LargeOperators>();
@@ -41,47 +42,49 @@ internal static class LateSelection
         (WrittenLate late, IReadOnlyList<NodeSpec> nodes) =
             (runs[0].EffectiveScenario.Upgrade!.Late!, runs[0].Spec.Nodes);
         if (!late.Roles.Contains(Role.Consensus)) return null;
-        (string Name, double Share)[] large = [.. CostingQuorum(nodes, _ => true)];
+        (string Name, double Share)[] large = [.. FindQuorumBlockers(nodes, _ => true)];
         if (large.Length == 0) return null;
-        PlannedRun[] hit =
-            [.. runs.Where(run => CostingQuorum(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
+        PlannedRun[] withoutQuorum =
+            [.. runs.Where(run => FindQuorumBlockers(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
         double? chance = late.Selector switch
         {
             null => ChanceOfAny(late, nodes, large.Length),
             { Choice: var selector } when !Selectors.Vary(selector, runs[0].EffectiveScenario) =>
-                hit.Length > 0 ? 1 : 0,
+                withoutQuorum.Length > 0 ? 1 : 0,
             _ => null,
         };
-        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, hit.Length, runs.Length)
+        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, withoutQuorum.Length,
+            runs.Length)
         {
-            Example = hit.FirstOrDefault()?.Key,
+            Example = withoutQuorum.FirstOrDefault()?.Key,
         };
     }
 
-    /// <summary>The operators without whose absent nodes the first epoch's committee has no quorum.</summary>
-    private static IEnumerable<(string Name, double Share)> CostingQuorum(
+    /// <summary>The operators whose absent nodes alone leave the first epoch's committee without a quorum, with their
+    /// shares of the weight.</summary>
+    private static IEnumerable<(string Name, double Share)> FindQuorumBlockers(
         IReadOnlyList<NodeSpec> nodes, Func<int, bool> isAbsent)
     {
         (int Index, NodeSpec Item)[] committee =
             [.. nodes.Index().Where(node => node.Item is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null })];
         ulong total = WeightOf(committee);
-        return from ownGroup in committee.GroupBy(node => node.Item.Operator)
-               let absent = WeightOf(ownGroup.Where(node => isAbsent(node.Index)))
+        return from ofOperator in committee.GroupBy(node => node.Item.Operator)
+               let absent = WeightOf(ofOperator.Where(node => isAbsent(node.Index)))
                where total - absent < Quorum.ToCertify(total)
                orderby absent descending
-               select (ownGroup.Key, (double)absent / total);
+               select (ofOperator.Key, (double)absent / total);
 
         static ulong WeightOf(IEnumerable<(int Index, NodeSpec Item)> entries) =>
             entries.Aggregate(0UL, (sum, node) => sum + node.Item.Weight);
     }
 
-    /// <summary>The chance that a draw without replacement has any of some operators of consensus nodes.</summary>
-    private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int some)
+    /// <summary>The chance that a draw without replacement includes any of the large operators.</summary>
+    private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int largeCount)
     {
         int all = Pools(late, nodes)
             .First(pool => pool.Any(group => group.Any(node => nodes[node].Role is Role.Consensus))).Length;
-        int drawn = Drawn(late, all);
-        return 1 - Enumerable.Range(0, some)
+        int drawn = CountDrawn(late, all);
+        return 1 - Enumerable.Range(0, largeCount)
             .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));
     }
 
@@ -94,5 +97,6 @@ internal static class LateSelection
             .Select(pool => pool.GroupBy(node => nodes[node].Operator).ToArray());
     }
 
-    private static int Drawn(WrittenLate late, int operators) => (int)(operators * late.Share / StudyFormat.Everything);
+    private static int CountDrawn(WrittenLate late, int operators) =>
+        (int)(operators * late.Share / StudyFormat.Everything);
 }

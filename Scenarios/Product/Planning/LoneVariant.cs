@@ -8,7 +8,8 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal static class LoneVariant
 {
-    /// <summary>Leaves room for a number within the limits on a name's letters and bytes.</summary>
+    /// <summary>The most letters taken from a name. It leaves room for a number within the limits on a name's letters
+    /// and bytes.</summary>
     private const int LongestName = 60;
 
     /// <summary>The scenario's keys with its variant's overrides, and without other conditions.</summary>
@@ -32,7 +33,7 @@ internal static class LoneVariant
         written = WithParameters(written, layers);
         foreach (YamlEntry added in below.Concat(above).SelectMany(variant => variant.Additions)
             .Where(entry => entry.Key.Text is SetConfigFormat.Name))
-            written = Extended(written, added);
+            written = Append(written, added);
         if (scenario.Expansion is not null && above.Any(variant => variant.OverridesSets))
             written = written.With("sets", Entries(written.Find("sets"))
                 .Select(set => set.With(Overrides.Under(SetFormat.Section.Read(set), above).Keys)));
@@ -69,12 +70,12 @@ internal static class LoneVariant
     {
         written = scenario.InjectedFaults!.Into(written);
         if (scenario.Sets[0].Swept is [] && !Entries(written.Find("sets")).Any())
-            return WithEdited(written, scenario.Sets[0], scenario);
+            return WithEditedLists(written, scenario.Sets[0], scenario);
         return written.With("sets", Entries(written.Find("sets")).Zip(scenario.Sets,
-            (keys, set) => WithEdited(set.InjectedFaults?.IntoSet(keys) ?? keys, set, scenario)));
+            (keys, set) => WithEditedLists(set.InjectedFaults?.IntoSet(keys) ?? keys, set, scenario)));
     }
 
-    private static YamlMapping WithEdited(YamlMapping keys, ParameterSet set, Scenario scenario)
+    private static YamlMapping WithEditedLists(YamlMapping keys, ParameterSet set, Scenario scenario)
     {
         keys = keys with { Entries = [.. keys.Entries.Except(OverrideLayer.EntryEdits(keys).Entries)] };
         (IReadOnlyList<ModelVariant> below, IReadOnlyList<ModelVariant> above) = scenario.VariantLayers;
@@ -84,12 +85,12 @@ internal static class LoneVariant
     }
 
     /// <summary>Appends entries to a scenario's list, and to those with which its sets replace it.</summary>
-    private static YamlMapping Extended(YamlMapping keys, YamlEntry added)
+    private static YamlMapping Append(YamlMapping keys, YamlEntry added)
     {
         string key = added.Key.Text;
         YamlMapping[] sets = [.. Entries(keys.Find("sets"))];
         if (sets.Any(set => set.Find(key) is not null))
-            keys = keys.With("sets", sets.Select(set => set.Find(key) is null ? set : Extended(set, added)));
+            keys = keys.With("sets", sets.Select(set => set.Find(key) is null ? set : Append(set, added)));
         return keys.With(key, added.Value.SaysNothing ? null : Entries(keys.Find(key)).Concat(Entries(added.Value)));
     }
 

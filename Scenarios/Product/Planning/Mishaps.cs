@@ -5,10 +5,11 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds each kind of fault and mishap in a run's inputs, and removes it.</summary>
+/// <summary>Finds and removes everything that goes wrong in a run's inputs, such as faults, bugs and operators'
+/// mistakes. What remains is the run's <see cref="Controls">control</see>.</summary>
 internal static class Mishaps
 {
-    private const long Everybody = 1_000_000;
+    private const long AllPerMillion = 1_000_000;
     private const int Never = int.MaxValue;
 
     private static readonly Rule[] Rules =
@@ -38,10 +39,10 @@ internal static class Mishaps
         OfUpgrade(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
             upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
         // A rollout that nobody follows is a plan of its own.
-        OfRollouts(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < Everybody,
+        OfRollouts(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < AllPerMillion,
             rollout => rollout with { NeverPerMillion = 0 }),
-        OfStrays(Mishap.EarlyNodes, IsEarly),
-        OfStrays(Mishap.OutdatedNodes, IsOutdated),
+        OfDeviants(Mishap.EarlyNodes, IsEarly),
+        OfDeviants(Mishap.OutdatedNodes, IsOutdated),
         // Joiners that replace leavers are needed, and without an upgrade they cannot have the wrong software.
         new(Mishap.JoiningNodes,
             spec => spec.Upgrade is not null && spec.Nodes.Any(Joins)
@@ -68,18 +69,19 @@ internal static class Mishaps
             Rollouts = [.. upgrade.Rollouts.Select(rollout => isIn(rollout) ? remove(rollout) : rollout)],
         });
 
-    /// <summary>A rule for nodes that stray from the plan which the rest of their role follows.</summary>
-    private static Rule OfStrays(Mishap kind, Func<RunSpec, int, bool> strays) => new(kind,
-        spec => spec.Upgrade is not null && PeersOf(spec, strays).Count > 0,
-        spec => spec with { Upgrade = FollowPeers(spec, PeersOf(spec, strays)) });
+    /// <summary>A rule for nodes that deviate from the upgrade plan which the rest of their role follows.</summary>
+    private static Rule OfDeviants(Mishap kind, Func<RunSpec, int, bool> deviates) => new(kind,
+        spec => spec.Upgrade is not null && PeersOf(spec, deviates).Count > 0,
+        spec => spec with { Upgrade = FollowPeers(spec, PeersOf(spec, deviates)) });
 
-    /// <summary>For each stray node, the last founder of its role that follows the plan, if there is one.</summary>
-    private static Dictionary<int, int> PeersOf(RunSpec spec, Func<RunSpec, int, bool> strays)
+    /// <summary>For each deviating node, the last first-epoch node of its role that follows the plan, if there is one.
+    /// </summary>
+    private static Dictionary<int, int> PeersOf(RunSpec spec, Func<RunSpec, int, bool> deviates)
     {
         int[] founders = [.. Enumerable.Range(0, spec.Nodes.Count).Where(node => spec.Nodes[node].FirstEpoch == 0)];
         ILookup<Role, int> regular = founders.Where(node => !IsEarly(spec, node) && !IsOutdated(spec, node))
             .ToLookup(node => spec.Nodes[node].Role);
-        return founders.Where(node => strays(spec, node) && regular.Contains(spec.Nodes[node].Role))
+        return founders.Where(node => deviates(spec, node) && regular.Contains(spec.Nodes[node].Role))
             .ToDictionary(node => node, node => regular[spec.Nodes[node].Role].Last());
     }
 
@@ -99,8 +101,8 @@ internal static class Mishaps
             .Where(node => nodes.Contains(peers.GetValueOrDefault(node, node))));
     }
 
-    /// <summary>A scripted recovery answers the fallback mode that a fault causes, and would harm a healthy network.
-    /// </summary>
+    /// <summary>Removes a scripted recovery from epoch fallback mode. It answers a fault, and would harm a healthy
+    /// network.</summary>
     private static ProtocolSpec? WithoutRecovery(ProtocolSpec? protocol)
     {
         if (protocol is not { BeginsInFallback: false } || !protocol.Governance.Any(Recovers)) return protocol;

@@ -20,7 +20,7 @@ internal sealed class NodeGroups
     private readonly Scenario scenario;
     private readonly bool isOfOneSeed;
     private readonly List<NodeGroup> drawn = [];
-    private readonly List<WrittenSelector> waiting;
+    private readonly List<WrittenSelector> pending;
     private readonly NodeSelection selection;
 
     private NodeGroups(Scenario scenario, KeyedRandom? random, List<string>? draws)
@@ -32,11 +32,12 @@ internal sealed class NodeGroups
             Clusters = random is { } seed ? new(scenario, seed, drawn) : null,
             Draws = draws,
         };
-        waiting =
-            [.. Named(scenario).GroupBy(selector => selector.Group!.Text).Select(uses => DefinitionAmong([.. uses]))];
+        pending =
+            [.. GroupSelectors(scenario).GroupBy(selector => selector.Group!.Text)
+                .Select(uses => FindDefinition([.. uses]))];
     }
 
-    public static bool AreIn(Scenario scenario) => Named(scenario).Any();
+    public static bool AreIn(Scenario scenario) => GroupSelectors(scenario).Any();
 
     /// <param name="random">Null to rank the candidates by their position.</param>
     /// <param name="draws">Receives a line for each random choice; null to record none.</param>
@@ -44,14 +45,14 @@ internal sealed class NodeGroups
     public static IReadOnlyList<NodeGroup> List(Scenario scenario, KeyedRandom? random, List<string>? draws)
     {
         NodeGroups groups = new(scenario, random, draws);
-        while (groups.waiting.Count > 0) groups.DrawNext();
+        while (groups.pending.Count > 0) groups.DrawNext();
         return groups.drawn;
     }
 
-    private static IEnumerable<WrittenSelector> Named(Scenario scenario) =>
+    private static IEnumerable<WrittenSelector> GroupSelectors(Scenario scenario) =>
         Selectors.In(scenario).Where(selector => selector.Group is not null);
 
-    private WrittenSelector DefinitionAmong(WrittenSelector[] uses)
+    private WrittenSelector FindDefinition(WrittenSelector[] uses)
     {
         YamlScalar name = uses[0].Group!;
         if (scenario.Nodes.Any(node => Suggestions.IsSame(node.Name, name.Text)))
@@ -70,7 +71,7 @@ internal sealed class NodeGroups
 
     private ScenarioException Undefined(YamlScalar name)
     {
-        string[] others = [.. Named(scenario).Select(selector => selector.Group!.Text).Except([name.Text])];
+        string[] others = [.. GroupSelectors(scenario).Select(selector => selector.Group!.Text).Except([name.Text])];
         string advice = Suggestions.Closest(name.Text, others) is { } meant ? $"did you mean '{meant}'?"
             : $"write for instance '{{ group: {name.Text}, role: execution, count: 2 }}' once, and again in each set "
                 + "that replaces that list";
@@ -79,31 +80,31 @@ internal sealed class NodeGroups
 
     private void DrawNext()
     {
-        WrittenSelector next = waiting.Find(selector => !AwaitsGroup(selector)) ?? throw Circular();
+        WrittenSelector next = pending.Find(selector => !AwaitsGroup(selector)) ?? throw Circular();
         string name = next.Group!.Text;
         Pick pick = selection.Ranked(next with { Group = null }, $"choice of nodes: group {name}");
-        HashSet<int> avoided = isOfOneSeed ? [.. RivalsOf(name).Where(IsKnown).SelectMany(MembersOf)] : [];
+        HashSet<int> avoided = isOfOneSeed ? [.. FindConflicting(name).Where(IsKnown).SelectMany(MembersOf)] : [];
         bool isRandom = !pick.IsFixed || next.Cluster is not null
             || next.Except.Any(other => selection.FindGroup(other) is { IsRandom: true });
         drawn.Add(new NodeGroup(name, pick with { Ranked = [.. pick.Ranked.OrderBy(avoided.Contains)] }, isRandom));
-        waiting.Remove(next);
+        pending.Remove(next);
     }
 
     private bool IsWaiting(YamlScalar name) =>
-        waiting.Exists(selector => Suggestions.IsSame(selector.Group!.Text, name.Text));
+        pending.Exists(selector => Suggestions.IsSame(selector.Group!.Text, name.Text));
 
     /// <summary>Whether a selector's candidates depend on a group that is not drawn yet.</summary>
     private bool AwaitsGroup(WrittenSelector selector) => selector.Except.Any(IsWaiting) || AwaitsMembers(selector);
 
-    /// <summary>Whether such a group decides the members of the epoch in which a selector's cluster is formed.
-    /// </summary>
+    /// <summary>Whether a group that is not drawn yet decides the members of the epoch in which a selector's cluster is
+    /// formed.</summary>
     private bool AwaitsMembers(WrittenSelector selector) => selector.Cluster is not null
         && ClusterSelection.Deciding(ClusterSelection.EpochOf(selector, scenario), scenario)
             .Any(entry => entry.Selector.Except.Append(entry.Selector.Group).OfType<YamlScalar>().Any(IsWaiting));
 
-    private ScenarioException Circular() => waiting.Find(AwaitsMembers) is { } ofCluster
+    private ScenarioException Circular() => pending.Find(AwaitsMembers) is { } ofCluster
         ? ClusterSelection.Circular(ofCluster)
-        : waiting[0].At.Error("a group excludes itself, directly or through another; remove one name from 'except'");
+        : pending[0].At.Error("a group excludes itself, directly or through another; remove one name from 'except'");
 
     private bool IsKnown(WrittenSelector selector) =>
         (selector.Group is { } name ? !IsWaiting(name) : !selector.HasSize) && !AwaitsGroup(selector);
@@ -111,7 +112,7 @@ internal sealed class NodeGroups
     private int[] MembersOf(WrittenSelector selector) => selection.Resolve(selector, "").Members.ToArray();
 
     /// <summary>The selectors with which a group should share no node, as that could make the plan invalid.</summary>
-    private IEnumerable<WrittenSelector> RivalsOf(string group)
+    private IEnumerable<WrittenSelector> FindConflicting(string group)
     {
         IReadOnlyList<WrittenAct> acts = scenario.Upgrade?.Acts ?? [];
         return

@@ -3,13 +3,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Applies each <see cref="RoleFlag"/> by writing its key into the profile, scenario or set that has it.
-/// </summary>
+/// <summary>Turns the flow-go flags that a user pasted from a real node (<see cref="RoleFlag"/>) into scenario keys.
+/// Each key is written into the profile, scenario or set that has the flag.</summary>
 /// <remarks>A real node's flags need not fit a scaled-down network. A flag whose key would be refused is therefore left
 /// out, and the error becomes a warning.</remarks>
 internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<WrittenScenario, Scenario> resolve)
 {
-    private const int OfProfile = 0, OfScenario = 1, OfSets = 2;
+    /// <summary>Indexes into <see cref="layers"/>. The sets begin at the third.</summary>
+    private const int ProfileLayer = 0, ScenarioLayer = 1, FirstSetLayer = 2;
 
     /// <summary>The most sets that are tried one by one, since each trial resolves them all.</summary>
     private const int MaxTriedSets = 100;
@@ -24,23 +25,23 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     /// <exception cref="ScenarioException">The scenario has an error that no flag causes.</exception>
     public Scenario Resolved()
     {
-        List<Pasted> open = [.. All()];
-        LeaveOut(open, _ => OldPlanning.IgnoresRoleFlags, "these runs predate FlowSim 0.5.0");
-        LeaveOut(open, flags => flags.Flag.Section is ["protocol"] && !HasProtocol(flags.Layer),
+        List<Pasted> pending = [.. All()];
+        LeaveOut(pending, _ => OldPlanning.IgnoresRoleFlags, "these runs predate FlowSim 0.5.0");
+        LeaveOut(pending, flag => flag.Flag.Section is ["protocol"] && !HasProtocol(flag.Layer),
             "the scenario has no 'protocol' section");
         unapplied.AddRange(
-            from flags in open
-            where Written(flags) is { } key && !flags.Flag.AreSame(key, flags.Value)
-            select (flags, $"{string.Join('.', flags.Path)} is written as {FlowText.Format(Written(flags)!)}"));
-        open.RemoveAll(flags => Written(flags) is not null);
+            from flag in pending
+            where FindWrittenKey(flag) is { } key && !flag.Flag.AreSame(key, flag.Value)
+            select (flag, $"{string.Join('.', flag.Path)} is written as {FlowText.Format(FindWrittenKey(flag)!)}"));
+        pending.RemoveAll(flag => FindWrittenKey(flag) is not null);
         Scenario scenario;
         try
         {
-            scenario = With(open);
+            scenario = ResolveWith(pending);
         }
-        catch (ScenarioException) when (open.Count > 0)
+        catch (ScenarioException) when (pending.Count > 0)
         {
-            if (WithFitting(open) is not { } fitting) throw;
+            if (ResolveWithFitting(pending) is not { } fitting) throw;
             scenario = fitting;
         }
 
@@ -48,83 +49,85 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
     }
 
     private YamlNode? FlagsIn(int layer) =>
-        layer < OfSets ? layers[layer].Find(ModelFormat.Parameters.Key) : layers[layer];
+        layer < FirstSetLayer ? layers[layer].Find(ModelFormat.Parameters.Key) : layers[layer];
 
     private IEnumerable<Pasted> All() =>
         from layer in layers.Index()
         from entry in Flags.OfRoles(FlagsIn(layer.Index))
         select new Pasted(layer.Index, entry.Flag, entry.Flag.ValueOf(entry.Value));
 
-    private YamlNode? Written(Pasted flags) => flags.Path.Aggregate((YamlNode?)layers[flags.Layer],
+    private YamlNode? FindWrittenKey(Pasted flag) => flag.Path.Aggregate((YamlNode?)layers[flag.Layer],
         (node, key) => (node as YamlMapping)?.Find(key)) is { SaysNothing: false } value ? value : null;
 
     /// <summary>Whether epochs are prepared on chain. Writing a key must not turn that on.</summary>
     private bool HasProtocol(int layer) => text.Study is not null
         || (layers[layer].Find(ModelFormat.Protocol.Key) ?? text.Model.Find(ModelFormat.Protocol.Key)) is not null;
 
-    private void LeaveOut(List<Pasted> open, Predicate<Pasted> isIdle, string why)
+    private void LeaveOut(List<Pasted> pending, Predicate<Pasted> isIdle, string why)
     {
-        unapplied.AddRange(open.FindAll(isIdle).Where(flags => flags.Layer != OfProfile).Select(flags => (flags, why)));
-        open.RemoveAll(isIdle);
+        unapplied.AddRange(pending.FindAll(isIdle).Where(flag => flag.Layer != ProfileLayer)
+            .Select(flag => (flag, why)));
+        pending.RemoveAll(isIdle);
     }
 
     /// <summary>Adds flags one by one. A refused flag is tried again, since a later one may widen its range.</summary>
-    private Scenario? WithFitting(List<Pasted> open)
+    private Scenario? ResolveWithFitting(List<Pasted> pending)
     {
-        Scenario? best = Tried([], out _);
+        Scenario? best = TryResolve([], out _);
         if (best is { Pipeline: null } && best.Sets.All(set => set.Pipeline is null))
-            LeaveOut(open, flags => flags.Flag.Section is ["pipeline", ..], "the scenario has no transactions");
+            LeaveOut(pending, flag => flag.Flag.Section is ["pipeline", ..], "the scenario has no transactions");
         List<Pasted> applied = [];
         List<(Pasted Flag, string Why)> refused = [];
         do
         {
             refused.Clear();
-            foreach (Pasted flags in open)
+            foreach (Pasted flag in pending)
             {
-                if (Tried([.. applied, flags], out string why) is { } better)
-                    (best, applied) = (better, [.. applied, flags]);
-                else refused.Add((flags, why));
+                if (TryResolve([.. applied, flag], out string why) is { } better)
+                    (best, applied) = (better, [.. applied, flag]);
+                else refused.Add((flag, why));
             }
         }
-        while (open.RemoveAll(applied.Contains) > 0);
+        while (pending.RemoveAll(applied.Contains) > 0);
 
-        foreach ((Pasted flags, string why) in refused)
+        foreach ((Pasted flag, string why) in refused)
         {
-            Pasted? knownFlags = InFittingSets(flags, applied);
-            if (knownFlags is not null) best = With(applied = [.. applied, knownFlags]);
-            unapplied.Add((knownFlags ?? flags, why));
+            Pasted? restricted = RestrictToFittingSets(flag, applied);
+            if (restricted is not null) best = ResolveWith(applied = [.. applied, restricted]);
+            unapplied.Add((restricted ?? flag, why));
         }
 
         return best;
     }
 
-    /// <summary>A flag of all sets, without the sets that it does not fit; null if it fits none.</summary>
-    private Pasted? InFittingSets(Pasted flag, List<Pasted> applied)
+    /// <summary>Restricts a flag of the profile or scenario to the sets that it fits; null if it fits none.</summary>
+    private Pasted? RestrictToFittingSets(Pasted flag, List<Pasted> applied)
     {
-        if (flag is not { Layer: < OfSets, Flag: { Section: ["pipeline", ..], Field.Default: not null } }
+        if (flag is not { Layer: < FirstSetLayer, Flag: { Section: ["pipeline", ..], Field.Default: not null } }
             || text.Sets.Count is 1 or > MaxTriedSets) return null;
         flag = flag with { Except = [.. text.Sets.Select(set => set.Name)] };
         foreach (WrittenSet set in text.Sets)
         {
             Pasted wider = flag with { Except = [.. flag.Except.Except([set.Name])] };
-            if (Tried([.. applied, wider], out _) is not null) flag = wider;
+            if (TryResolve([.. applied, wider], out _) is not null) flag = wider;
         }
 
         return flag.Except.Length < text.Sets.Count ? flag : null;
     }
 
-    /// <summary>A set that keeps the profile's or default value if a flag does not fit it.</summary>
-    private WrittenSet Exempted(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name)
+    /// <summary>Gives a set the profile's or default value, if a flag does not fit it.</summary>
+    private WrittenSet Exempt(WrittenSet set, Pasted flag) => !flag.Except.Contains(set.Name)
         ? set
         : set.With(Overrides.Merged(Yaml.Mapping().Put(
-            Written(flag with { Layer = OfProfile }) ?? Yaml.Word(flag.Flag.Field.Default!), flag.Path), set.Sections));
+            FindWrittenKey(flag with { Layer = ProfileLayer }) ?? Yaml.Word(flag.Flag.Field.Default!), flag.Path),
+                set.Sections));
 
-    private Scenario? Tried(List<Pasted> flags, out string why)
+    private Scenario? TryResolve(List<Pasted> flags, out string why)
     {
         try
         {
             why = "";
-            return With(flags);
+            return ResolveWith(flags);
         }
         catch (ScenarioException wrong)
         {
@@ -133,38 +136,40 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         }
     }
 
-    private Scenario With(List<Pasted> flags)
+    private Scenario ResolveWith(List<Pasted> flags)
     {
-        YamlMapping[] made = [.. layers];
-        foreach (Pasted flag in flags) made[flag.Layer] = made[flag.Layer].Put(flag.Value, flag.Path);
-        if (made.Length > OfSets)
-            made[OfScenario] = made[OfScenario].With("sets", new YamlList(made[OfSets].At, made[OfSets..]));
-        WrittenScenario read = flags.Count == 0 ? text : ScenarioFormat.Section.Read(made[OfScenario]);
+        YamlMapping[] edited = [.. layers];
+        foreach (Pasted flag in flags) edited[flag.Layer] = edited[flag.Layer].Put(flag.Value, flag.Path);
+        if (edited.Length > FirstSetLayer)
+            edited[ScenarioLayer] =
+                edited[ScenarioLayer].With("sets", new YamlList(edited[FirstSetLayer].At, edited[FirstSetLayer..]));
+        WrittenScenario read = flags.Count == 0 ? text : ScenarioFormat.Section.Read(edited[ScenarioLayer]);
         Scenario scenario = resolve(text with
         {
             Source = read.Source,
             Model = read.Model,
-            Sets = [.. read.Sets.Select(set => flags.Aggregate(set, Exempted))
+            Sets = [.. read.Sets.Select(set => flags.Aggregate(set, Exempt))
                 .Select(set => set.RoleFlags is null ? set : set with { RoleFlags = null })],
-            ProfileWithFlags = profile with { Model = made[OfProfile] },
+            ProfileWithFlags = profile with { Model = edited[ProfileLayer] },
         });
         return flags.Count == 0 ? scenario : scenario with { WithFlagKeys = read.Source };
     }
 
-    private IEnumerable<string> Warnings() => Unapplied(flags =>
-        (flags.Layer == OfProfile ? $"{flags.Value.At.File}, " : "")
-        + FormattableString.Invariant($"line {flags.Value.At.Line}: "));
+    private IEnumerable<string> Warnings() => DescribeUnapplied(flag =>
+        (flag.Layer == ProfileLayer ? $"{flag.Value.At.File}, " : "")
+        + FormattableString.Invariant($"line {flag.Value.At.Line}: "));
 
     /// <summary>The warnings for reports, which name sets instead of lines.</summary>
-    private IEnumerable<string> Sentences() => Unapplied(flags => InSet(flags.Layer))
+    private IEnumerable<string> Sentences() => DescribeUnapplied(flag => InSet(flag.Layer))
         .Concat(layers.SelectMany(
             (_, layer) => Flags.Warnings(FlagsIn(layer)).Select(candidate => InSet(layer) + candidate)))
         .Select(candidate => Analysis.Report.MetricFormatter.Capitalized(candidate)
             + (candidate.EndsWith('?') ? "" : "."));
 
-    private string InSet(int layer) => layer < OfSets ? "" : $"in {FlowText.Format(layers[layer].Find("name")!)}, ";
+    private string InSet(int layer) =>
+        layer < FirstSetLayer ? "" : $"in {FlowText.Format(layers[layer].Find("name")!)}, ";
 
-    private IEnumerable<string> Unapplied(Func<Pasted, string> place) =>
+    private IEnumerable<string> DescribeUnapplied(Func<Pasted, string> place) =>
         from entry in unapplied
         let sets = entry.Flag.Except is [] ? "" : $" to {Words.List(entry.Flag.Except)}"
         group $"--{entry.Flag.Flag.Name}" by (Place: place(entry.Flag), Why: $"{sets}: {entry.Why}") into same
@@ -178,7 +183,7 @@ internal sealed class PastedFlags(WrittenScenario text, Profile profile, Func<Wr
         public string[] Except { get; init; } = [];
 
         /// <summary>A set has its parameters at the top level.</summary>
-        public string[] Path => Layer < OfSets && Flag.Section is ["sync"]
+        public string[] Path => Layer < FirstSetLayer && Flag.Section is ["sync"]
             ? [ModelFormat.Parameters.Key, .. Flag.Section, Flag.Field.Key]
             : [.. Flag.Section, Flag.Field.Key];
     }

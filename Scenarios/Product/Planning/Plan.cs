@@ -10,20 +10,20 @@ namespace FlowSim.Scenarios.Planning;
 public sealed record PlannedRun
 {
     /// <summary>The run's hashes. Lazy, because hashing is slow and a shard needs only some of them.</summary>
-    private readonly Lazy<(string Asked, string Id)> names;
-    private readonly Lazy<string> olderAsked;
-    private readonly Lazy<string?> writtenAsked;
+    private readonly Lazy<(string Inputs, string Id)> hashes;
+    private readonly Lazy<string> thirdReleaseHash;
+    private readonly Lazy<string?> writtenTimeoutHash;
 
     internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool checksInvariants)
     {
         (Scenario, Set, Spec, ChecksInvariants) = (scenario, set, spec, checksInvariants);
-        names = new(() =>
+        hashes = new(() =>
         {
-            string asked = RunId.HashInputs(spec, scenario.WarmupViews);
-            return (asked, RunId.Recorded(asked, checksInvariants));
+            string inputs = RunId.HashInputs(spec, scenario.WarmupViews);
+            return (inputs, RunId.Recorded(inputs, checksInvariants));
         });
-        olderAsked = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
-        writtenAsked = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
+        thirdReleaseHash = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
+        writtenTimeoutHash = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
     }
 
     /// <summary>The scenario, which also defines the warm-up and expectations.</summary>
@@ -39,10 +39,10 @@ public sealed record PlannedRun
     internal bool ChecksInvariants { get; init; }
 
     /// <summary>The hash of the run's inputs, independent of the build.</summary>
-    internal string InputHash => names.Value.Asked;
+    internal string InputHash => hashes.Value.Inputs;
 
     /// <summary>The run's cache key. Planned runs with the same id are simulated once.</summary>
-    internal string Id => names.Value.Id;
+    internal string Id => hashes.Value.Id;
 
     /// <summary>The hash of the run's inputs, then that hash as older releases computed it.</summary>
     internal IEnumerable<string> InputHashesOfAllReleases
@@ -50,8 +50,8 @@ public sealed record PlannedRun
         get
         {
             yield return InputHash;
-            if (writtenAsked.Value is { } written) yield return written;
-            yield return olderAsked.Value;
+            if (writtenTimeoutHash.Value is { } written) yield return written;
+            yield return thirdReleaseHash.Value;
         }
     }
 
@@ -61,7 +61,7 @@ public sealed record PlannedRun
     /// </summary>
     internal int Weight { get; init; } = 1;
 
-    /// <summary>What the run lacks as a <see cref="Controls">control</see>; null for any other run.</summary>
+    /// <summary>What was removed to make this run a <see cref="Controls">control</see>; null for any other.</summary>
     internal IReadOnlyList<Analysis.Result.Mishap>? RemovedMishaps { get; init; }
 
     internal bool IsControl => RemovedMishaps is not null;

@@ -24,16 +24,16 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
     public AnswerSubject Decide()
     {
         if (scenario.Map is not null) return AnswerSubject.Map;
-        if (scenario.ReportedArms.Count > 0) return OfRisks();
+        if (scenario.ReportedArms.Count > 0) return DecideForWindowMetrics();
         if (scenario.Grid is not null) return AnswerSubject.Scores;
         if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
         MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
             .. scenario.Limits.Select(written => written.Limit.Metric)];
-        if (named is []) return OfScript();
-        return named.Any(metric => metric.IsWindowMetric) ? OfRisks() : AnswerSubject.Metrics;
+        if (named is []) return DecideForScript();
+        return named.Any(metric => metric.IsWindowMetric) ? DecideForWindowMetrics() : AnswerSubject.Metrics;
     }
 
-    private AnswerSubject OfRisks()
+    private AnswerSubject DecideForWindowMetrics()
     {
         HashSet<string> primary = new(scenario.Criteria.Decides);
         if (primary.SetEquals(WindowMetrics.PrimaryOfRules)) return AnswerSubject.Rules;
@@ -43,11 +43,11 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         if (!primary.SetEquals(WindowMetrics.Primary) || Runs.Any(CanDiverge)) return AnswerSubject.Risk;
         if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
 
-        // That a single plan makes a change of results safe is itself the answer.
+        // For a single plan that changes execution results, the answer is that it is safe.
         return scenario.Sets.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
     }
 
-    private AnswerSubject OfScript()
+    private AnswerSubject DecideForScript()
     {
         if (Runs.Any(CanDiverge)) return AnswerSubject.Risk;
         if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;

@@ -19,17 +19,18 @@ internal static class PlannedWindow
     /// </summary>
     private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
 
-    private static readonly SimDuration Step = SimDuration.FromSeconds(10);
+    /// <summary>The window's ends are rounded to multiples of this.</summary>
+    private static readonly SimDuration Grain = SimDuration.FromSeconds(10);
 
     /// <summary>Rollout lengths are sampled with this many fixed seeds, so that the scenario's seeds cannot move the
     /// window.</summary>
     private const ulong ReferenceSeeds = 20;
 
     /// <summary>How much later than planned, in percent, the chain may reach a height while nodes restart.</summary>
-    private const int Lateness = 15;
+    private const int LatenessPercent = 15;
 
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
-    private const ulong NinetyNinth = ulong.MaxValue / 100 * 99;
+    private const ulong P99Draw = ulong.MaxValue / 100 * 99;
 
     /// <summary>The observation window of a scenario with an upgrade.</summary>
     /// <param name="runs">Its planned runs, at least one of each set.</param>
@@ -43,21 +44,21 @@ internal static class PlannedWindow
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
             .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
-        long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Step.Nanoseconds;
+        long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Grain.Nanoseconds;
         SimDuration settling = runs.Any(run => run.Spec.MayChangeSpeed) ? ImpactPeriods.Settling : SimDuration.Zero;
-        return new DivergenceWindow(SimTime.Zero + Step.Times(from), After(steps.Max(step => step.Until) + settling));
+        return new DivergenceWindow(SimTime.Zero + Grain.Times(from), After(steps.Max(step => step.Until) + settling));
     }
 
-    /// <summary>The end of a window whose last step is over at a time.</summary>
+    /// <summary>The end of a window whose last step ends at the given time.</summary>
     public static SimTime After(SimTime last) =>
-        SimTime.Zero + Step.Times(last.Nanoseconds / Step.Nanoseconds + 1) + DivergenceWindow.FollowUp;
+        SimTime.Zero + Grain.Times(last.Nanoseconds / Grain.Nanoseconds + 1) + DivergenceWindow.FollowUp;
 
     /// <summary>When a run's rollouts end, with their waits for a height, each other, and nodes that load their state.
     /// </summary>
     public static SimTime EndOfRollouts(PlannedRun run) => EndOfRollouts(run, _ => true);
 
     /// <summary>The same for some of the rollouts.</summary>
-    public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> counts)
+    public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> isIncluded)
     {
         SimTime last = SimTime.Zero, previous = SimTime.Zero;
         foreach (Rollout rollout in run.Spec.Upgrade?.Rollouts ?? [])
@@ -65,7 +66,7 @@ internal static class PlannedWindow
             SimTime from = SimTime.Max(rollout.From, LateTimeOf(rollout.NotBefore?.Value ?? 0, run));
             if (rollout.AwaitsPrevious) from = SimTime.Max(from, previous);
             SimTime end = from + LengthWithWaits(rollout, run.Spec);
-            if (counts(rollout)) last = SimTime.Max(last, end);
+            if (isIncluded(rollout)) last = SimTime.Max(last, end);
             previous = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
         }
 
@@ -81,8 +82,8 @@ internal static class PlannedWindow
     public static SimDuration RecoveryTime(RunSpec spec)
     {
         if (spec.Upgrade is not { Recoveries: [_, ..] recoveries, Operators: var operators }) return SimDuration.Zero;
-        return Slow(operators.SwapDelay) + Slow(operators.Downtime) + Slow(spec.Processing.LoadState) + recoveries.Max(
-            plan => plan.For + Slow(plan.Diagnosis) + plan.Steps.Select(step => step.After).DefaultIfEmpty().Max());
+        return P99(operators.SwapDelay) + P99(operators.Downtime) + P99(spec.Processing.LoadState) + recoveries.Max(
+            plan => plan.For + P99(plan.Diagnosis) + plan.Steps.Select(step => step.After).DefaultIfEmpty().Max());
     }
 
     /// <summary>The period from the first to the last planned image change; null if there is none.</summary>
@@ -90,11 +91,11 @@ internal static class PlannedWindow
     public static Window? ImageChanges(IReadOnlyList<PlannedRun> runs)
     {
         Window[] changes = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
-            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => Compute(run, run.Spec.Upgrade!))];
+            .Where(run => run.Spec.Upgrade is not null).SelectMany(run => ListChanges(run, run.Spec.Upgrade!))];
         return changes.Length == 0
             ? null : new Window(changes.Min(window => window.From), changes.Max(window => window.Until));
 
-        static IEnumerable<Window> Compute(PlannedRun run, UpgradeSpec upgrade) =>
+        static IEnumerable<Window> ListChanges(PlannedRun run, UpgradeSpec upgrade) =>
         [
             .. upgrade.Rollouts.Select(rollout => new Window(rollout.From, rollout.From + LengthOf(rollout, run.Spec))),
             .. upgrade.Acts.Where(act => act is OperatorAct.Swap or OperatorAct.Stage).Select(act => act.At)
@@ -126,7 +127,7 @@ internal static class PlannedWindow
         UpgradeSpec upgrade = run.Spec.Upgrade!;
         SimDuration load = LoadTime(run.Spec);
         SimDuration detour = upgrade.Strategy.InitialRange is null ? SimDuration.Zero
-            : (Slow(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(NinetyNinth) + load).Times(2);
+            : (P99(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(P99Draw) + load).Times(2);
         return StepsOf(run, load).Select(step => new Window(step.From, step.Until + detour));
     }
 
@@ -135,13 +136,13 @@ internal static class PlannedWindow
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         OperatorSpec operators = upgrade.Operators;
-        SimDuration startUp = upgrade.StartUpAt(NinetyNinth);
+        SimDuration startUp = upgrade.StartUpAt(P99Draw);
         SimDuration migration =
-            startUp + operators.Migrations.Select(role => Slow(role.Time)).DefaultIfEmpty().Max();
-        SimDuration swap = Slow(operators.SwapDelay) + migration + load;
-        // Catching up takes up to a quarter of the loading.
+            startUp + operators.Migrations.Select(role => P99(role.Time)).DefaultIfEmpty().Max();
+        SimDuration swap = P99(operators.SwapDelay) + migration + load;
+        // A node with a new disk loads its state and then catches up, which takes up to a quarter as long again.
         SimDuration reload = spec.Pipeline is null || OldPlanning.RestoresWithoutLoading ? load
-            : spec.LongestLoad(NinetyNinth, StateReload.NewDisk).Times(5, 4);
+            : spec.LongestLoad(P99Draw, StateReload.NewDisk).Times(5, 4);
         if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
             yield return new Window(SimTime.Zero, SimTime.Zero + load);
         foreach (Rollout rollout in upgrade.Rollouts)
@@ -156,9 +157,9 @@ internal static class PlannedWindow
         foreach (OperatorAct act in upgrade.Acts)
         {
             SimDuration down = act.Nodes.Members.ToArray().Select(node =>
-                Slow(operators.DowntimeOf(spec.Nodes[node].Role))).DefaultIfEmpty().Max();
-            SimDuration away = down + migration + Load(act.Nodes, act.ReplacesDisk);
-            yield return new Window(act.At, act.Restarts ? act.At + away : act.At);
+                P99(operators.DowntimeOf(spec.Nodes[node].Role))).DefaultIfEmpty().Max();
+            SimDuration offlineTime = down + migration + Load(act.Nodes, act.ReplacesDisk);
+            yield return new Window(act.At, act.Restarts ? act.At + offlineTime : act.At);
         }
 
         foreach (NodeFault fault in spec.NodeFaults)
@@ -178,11 +179,11 @@ internal static class PlannedWindow
         }
 
         if (upgrade.Late is { } late && ReturnOf(late, run) is var returned)
-            yield return new Window(returned, LateTimeOf(returned) + Slow(operators.Downtime) + swap);
+            yield return new Window(returned, LateTimeOf(returned) + P99(operators.Downtime) + swap);
         if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
         ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
         SimDuration restores = operators.Restores is not { } rate ? SimDuration.Zero
-            : RestoreTail(rate) + Slow(operators.DowntimeOf(Role.Execution)) + startUp
+            : RestoreTail(rate) + P99(operators.DowntimeOf(Role.Execution)) + startUp
                 + SimDuration.Max(load, Load(rate.Nodes, hasNewDisk: true));
         foreach (ulong activation in Activations(run))
         {
@@ -254,7 +255,7 @@ internal static class PlannedWindow
     }
 
     private static SimDuration LoadTime(RunSpec spec) =>
-        spec.Pipeline is null ? SimDuration.Zero : spec.LoadTimes.Max(Slow);
+        spec.Pipeline is null ? SimDuration.Zero : spec.LoadTimes.Max(P99);
 
     private static bool AllowsForWaits(Rollout rollout) => rollout.WaitsForCatchUp && !OldPlanning.WaitsOnlyForStarts;
 
@@ -264,8 +265,8 @@ internal static class PlannedWindow
     {
         SimDuration loading = LoadTime(spec).Times(LoadsInTurn(rollout, spec));
         if (!AllowsForWaits(rollout)) return LengthOf(rollout, spec) + loading;
-        int turns = Turns(rollout, spec);
-        SimDuration offline = Slow(spec.Upgrade!.Operators.Downtime).Times(turns) + loading;
+        int turns = CountBatches(rollout, spec);
+        SimDuration offline = P99(spec.Upgrade!.Operators.Downtime).Times(turns) + loading;
         SimDuration busy = spec.Pipeline is not { Workload: var workload } ? SimDuration.Zero
             : StudyNetwork.ExecutionTime(workload, spec.Processing, SimDuration.FromSeconds(1));
         return LengthOf(rollout, spec) + loading + RoleWaves.Replay(offline, busy, SimDuration.FromSeconds(1))
@@ -273,7 +274,7 @@ internal static class PlannedWindow
     }
 
     /// <summary>The most batches of a rollout's nodes that wait for each other.</summary>
-    private static int Turns(Rollout rollout, RunSpec spec)
+    private static int CountBatches(Rollout rollout, RunSpec spec)
     {
         int waves = int.Max(1, rollout.Waves.Count);
         if (rollout.MaxOfflinePerMillion is not { } limit) return waves;
@@ -291,14 +292,15 @@ internal static class PlannedWindow
     {
         int executors = rollout.Nodes.Members.ToArray().Count(node => spec.Nodes[node].Role == Role.Execution);
         if (!rollout.WaitsForCatchUp) return int.Min(executors, 1);
-        if (AllowsForWaits(rollout)) return int.Min(executors, Turns(rollout, spec));
+        if (AllowsForWaits(rollout)) return int.Min(executors, CountBatches(rollout, spec));
         return rollout.MaxOfflinePerMillion is null ? int.Min(executors, rollout.Waves.Count) : executors;
     }
 
+    /// <summary>When the chain reaches a view at the latest, allowing for the delay that restarts cause.</summary>
     private static SimTime LateTimeOf(ulong view, PlannedRun run) => LateTimeOf(PlannedLength.TimeOf(view, run.Set));
 
     private static SimTime LateTimeOf(SimTime planned) =>
-        SimTime.Zero + (planned - SimTime.Zero).Times(100 + Lateness, 100);
+        SimTime.Zero + (planned - SimTime.Zero).Times(100 + LatenessPercent, 100);
 
-    private static SimDuration Slow(Quantiles time) => new(time.Value(NinetyNinth));
+    private static SimDuration P99(Quantiles time) => new(time.Value(P99Draw));
 }

@@ -19,7 +19,7 @@ internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
 {
-    private readonly HashSet<int>[] held = [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
+    private readonly HashSet<int>[] taken = [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
     private readonly IReadOnlyList<int>[] order = [.. picks.Select(pick => pick.Ranked)];
 
     /// <summary>Whether two plan entries should share a node only as a last resort.</summary>
@@ -37,8 +37,8 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
             int[] first = [.. order[entry].Take(picks[entry].Count)];
             if (IsUnfit(entry, first) || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node)))
                 order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
-            else held[entry].UnionWith(first);
-            while (held[entry].Count < picks[entry].Count)
+            else taken[entry].UnionWith(first);
+            while (taken[entry].Count < picks[entry].Count)
             {
                 if (!TryAdd(entry, [])) throw tooFew(entry);
             }
@@ -46,30 +46,31 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
             bool IsUsed(int node) => Holders(entry, node, Avoids).Length > 0;
         }
 
-        return held;
+        return taken;
     }
 
     private bool TryAdd(int entry, HashSet<int> visited)
     {
         foreach (int node in order[entry])
         {
-            if (!held[entry].Contains(node) && Holders(entry, node, excludes).Length == 0) return held[entry].Add(node);
+            if (!taken[entry].Contains(node)
+                && Holders(entry, node, excludes).Length == 0) return taken[entry].Add(node);
         }
 
         foreach (int node in order[entry])
         {
             if (Holders(entry, node, excludes) is not [var other] || picks[other].IsFixed || !visited.Add(node))
                 continue;
-            held[other].Remove(node);
-            held[entry].Add(node);
+            taken[other].Remove(node);
+            taken[entry].Add(node);
             if (TryAdd(other, visited)) return true;
-            held[entry].Remove(node);
-            held[other].Add(node);
+            taken[entry].Remove(node);
+            taken[other].Add(node);
         }
 
         return false;
     }
 
     private int[] Holders(int entry, int node, Func<int, int, bool> matters) => [.. Enumerable.Range(0, picks.Count)
-        .Where(other => other != entry && held[other].Contains(node) && matters(entry, other))];
+        .Where(other => other != entry && taken[other].Contains(node) && matters(entry, other))];
 }

@@ -29,7 +29,7 @@ internal sealed class ResolvedUpgrade(
         {
             try
             {
-                return Attempt();
+                return TryResolve();
             }
             catch (ScenarioException refused) when (isOfOneSeed && hasDrawn)
             {
@@ -43,7 +43,7 @@ internal sealed class ResolvedUpgrade(
     /// <summary>Names the random stream of an <c>initial</c> entry (1-based).</summary>
     public static string PurposeOfInitial(int entry) => FormattableString.Invariant($"initial image {entry}");
 
-    private UpgradeSpec Attempt()
+    private UpgradeSpec TryResolve()
     {
         occurrences.Clear();
         int[] initial = new int[nodes.Count];
@@ -92,10 +92,10 @@ internal sealed class ResolvedUpgrade(
         !text.ImageTexts.SelectMany(image => image.Bugs).Any(bug => bug.Conditions?.Selector is not null) ? text.Images
         : [.. text.Images.Zip(text.ImageTexts, (image, written) => image with
         {
-            Bugs = [.. image.Bugs.Zip(written.Bugs, Resolved)],
+            Bugs = [.. image.Bugs.Zip(written.Bugs, ResolveBug)],
         })];
 
-    private Bug Resolved(Bug bug, WrittenBug written)
+    private Bug ResolveBug(Bug bug, WrittenBug written)
     {
         if (written.Conditions?.Selector is not { } selector) return bug;
         Pick pick = selection.Ranked(selector, $"choice of nodes: bug {written.Name.Text}",
@@ -136,7 +136,7 @@ internal sealed class ResolvedUpgrade(
     {
         Pick[] picks = [.. text.Acts.Select(PickOf)];
         OperatorAct[] acts = [.. text.Acts.Select(entry =>
-            entry.Make(SetOf([]), entry.Image is null ? null : IndexOf(entry.Image), FromOf(entry)))];
+            entry.Make(SetOf([]), entry.Image is null ? null : IndexOf(entry.Image), FindSourceNode(entry)))];
         var chosen = new RandomPicks(picks, (a, b) => OperatorRules.Collide(acts[a], acts[b]))
         {
             Avoids = (a, b) => acts[a] is OperatorAct.Restore && acts[b] is OperatorAct.Restore,
@@ -153,7 +153,7 @@ internal sealed class ResolvedUpgrade(
     private Pick PickOf(WrittenAct entry)
     {
         Pick pick = PickOf(entry.Nodes, $"mistake {entry.Kind}");
-        if (!entry.Nodes.IsDrawn || FromOf(entry) is not { } from) return pick;
+        if (!entry.Nodes.IsDrawn || FindSourceNode(entry) is not { } from) return pick;
         int[] others = [.. pick.Ranked.Where(node => node != from)];
         return others.Length < selection.Ranked(entry.Nodes, "").Count ? pick : pick with { Ranked = others };
     }
@@ -166,7 +166,8 @@ internal sealed class ResolvedUpgrade(
         return entry.Rate with { Nodes = SetOf(pick.Ranked.Take(pick.Count)) };
     }
 
-    /// <summary>An outage until the upgrade leaves out joiners, which may lack the blocks before it.</summary>
+    /// <summary>Resolves the nodes of <c>restarts</c>. A single outage that lasts until the upgrade leaves out joiners,
+    /// which may lack the blocks before it.</summary>
     private RestartPlan? RestartsOf(WrittenRestarts? entry)
     {
         if (entry is null) return null;
@@ -183,14 +184,14 @@ internal sealed class ResolvedUpgrade(
     private RecoveryPlan RecoveryOf(WrittenRecovery entry) => entry.Plan with
     {
         Steps = [.. entry.Steps.Select(step => new RecoveryStep(
-            Needing(step), step.After, step.Image is null ? null : IndexOf(step.Image), step.What))],
+            ChooseStepNodes(step), step.After, step.Image is null ? null : IndexOf(step.Image), step.What))],
     };
 
     /// <summary>The nodes that a recovery step selects, restricted to the step's role.</summary>
-    private NodeSet Needing(WrittenRecoveryStep step) => SetOf(Choose(step.Nodes, "recovery").Members.ToArray()
+    private NodeSet ChooseStepNodes(WrittenRecoveryStep step) => SetOf(Choose(step.Nodes, "recovery").Members.ToArray()
         .Where(node => step.Role is null || nodes[node].Role == step.Role));
 
-    private int? FromOf(WrittenAct entry) => entry.From is { } name
+    private int? FindSourceNode(WrittenAct entry) => entry.From is { } name
         ? selection.Resolve(new WrittenSelector(name.At, [name], null, null, null, null, null), "").Members[0]
         : null;
 
@@ -201,7 +202,8 @@ internal sealed class ResolvedUpgrade(
     }
 
     /// <summary>Ranks a selector's candidates and says how many to take: all, if no seed is given.</summary>
-    private Pick PickOf(WrittenSelector? selector, string what, Predicate<NodeSpec>? isAble = null, string ofWhat = "")
+    private Pick PickOf(WrittenSelector? selector, string what, Predicate<NodeSpec>? isAble = null,
+        string qualifier = "")
     {
         if (selector is null)
             return new Pick([.. Enumerable.Range(0, nodes.Count).Where(node => isAble?.Invoke(nodes[node]) ?? true)],
@@ -210,7 +212,7 @@ internal sealed class ResolvedUpgrade(
         int occurrence = occurrences[what] = occurrences.GetValueOrDefault(what) + 1;
         string purpose = FormattableString.Invariant($"choice of nodes: {what} {occurrence}")
             + (attempt == 0 ? "" : FormattableString.Invariant($", attempt {attempt}"));
-        Pick pick = selection.Ranked(selector, purpose, isAble, ofWhat);
+        Pick pick = selection.Ranked(selector, purpose, isAble, qualifier);
         return isOfOneSeed ? pick : pick with { Count = pick.Ranked.Count };
     }
 

@@ -27,6 +27,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
 
     private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
     {
+        // The layers, from the lowest: the profile, a snapshot, variants of the profile's assumptions, the scenario,
+        // and its own variants.
         WrittenScenario unexpanded = written = written with { State = written.State?.Read(files) };
         SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var position }
             ? new SnapshotLayer(saved, profile, position, written.Model)
@@ -145,8 +147,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
            select Expectation.Of(bound) with { NotIn = bound.HasConditions ? [] : [.. ListExempt(bound, written)] },
     ];
 
-    /// <summary>An expected downtime is a weighted sum, so its bound judges one of the terms only if it names that.
-    /// </summary>
+    /// <summary>The conditions in which an expectation without <c>in</c> does not apply. Expected downtime is a
+    /// weighted sum over the conditions with a probability, so its bound skips those.</summary>
     private static IEnumerable<string> ListExempt(WrittenLimit bound, WrittenScenario written)
     {
         if (OldPlanning.ExpectsOnlyInBaseCase) return written.Conditions.Select(condition => condition.Name.Text);

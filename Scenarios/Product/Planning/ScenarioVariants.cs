@@ -27,11 +27,11 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     internal SourceFiles? Files { get; init; }
 
     /// <summary>The name of the variant with these alternatives.</summary>
-    public static string NameOf(params IEnumerable<(string Assumption, string Instead)> otherwise) =>
-        string.Join(',', otherwise.Select(entry => new VariantPart(entry.Assumption, entry.Instead).Text));
+    public static string NameOf(params IEnumerable<(string Assumption, string Instead)> alternatives) =>
+        string.Join(',', alternatives.Select(entry => new VariantPart(entry.Assumption, entry.Instead).Text));
 
     /// <summary>A scenario's name in a variant; a null variant is the base case.</summary>
-    public static string NameIn(string scenario, string? world) => new ScenarioName(scenario, world).Text;
+    public static string NameIn(string scenario, string? variant) => new ScenarioName(scenario, variant).Text;
 
     /// <summary>Splits a name into the scenario and its variant, if any.</summary>
     public static (string Scenario, string? World) Parts(string name)
@@ -45,9 +45,9 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// other overrides rank above them.
     /// </summary>
     /// <exception cref="ScenarioException">The variant is unknown.</exception>
-    public (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(string? world)
+    public (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(string? variantName)
     {
-        ModelVariant[] all = [.. VariantPart.Decode(world).Select(part => Variant(part, world))];
+        ModelVariant[] all = [.. VariantPart.Decode(variantName).Select(part => Variant(part, variantName))];
         ModelVariant[] above = [.. all.Where(variant => !IsBelow(variant)).OrderBy(variant => variant.OverridesSets)];
         YamlMapping[] mappings = [.. above.Select(variant => variant.Model), scenario.Model];
         bool isPlaced =
@@ -64,8 +64,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         if (variant.Model.Find(section) is not YamlMapping pipeline
             || pipeline.Find(key) is not YamlList groups) return variant;
         string[] written = [.. mappings.SelectMany(keys => SwitchesIn(keys.Find(section)))];
-        YamlNode[] open = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
-        YamlMapping rest = pipeline.With(key, open.Length > 0 ? groups with { Items = open } : null);
+        YamlNode[] remaining = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
+        YamlMapping rest = pipeline.With(key, remaining.Length > 0 ? groups with { Items = remaining } : null);
         return variant with { Model = variant.Model.With(section, rest) };
     }
 
@@ -82,7 +82,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
 
     private static YamlMapping? NetworkOf(YamlMapping keys) => keys.Find(ModelFormat.Network.Key) as YamlMapping;
 
-    /// <summary>The sets that the parts of a model variant do not reach.</summary>
+    /// <summary>The sets that override a value of a model variant, which therefore does not apply to them.</summary>
     internal IEnumerable<CancelledOverride> CancelledIn(string? variantName, IReadOnlyList<WrittenSet> sets) =>
         from part in VariantPart.Decode(variantName)
         let variant = Variant(part, variantName)
@@ -102,7 +102,7 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     {
         SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
         if (part is not (var name, { } value))
-            return Named(part.Name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
+            return FindByName(part.Name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
         IReadOnlyList<Assumption> known = Assumed;
         if (Files is not null && !Assumed.Any(candidate => HasName(candidate.Name, name)))
         {
@@ -113,15 +113,15 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
                 .FirstOrDefault(variant => HasName(variant.Name, value)) is { } level) return level;
             bool isListed = input?.Count is not null && inputs.Any(candidate => HasName(candidate.Name, name));
             if (input is not null && !isListed && (!input.BelongsToStudy || scenario.Study is not null))
-                return WithValue(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
+                return CreateValueVariant(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
         }
 
-        Assumption assumption = Named(name, known, candidate => candidate.Name, NotAssumed, at);
-        return Named(value, assumption.Instead, variant => variant.Name, NotAssumed, at);
+        Assumption assumption = FindByName(name, known, candidate => candidate.Name, NotAssumed, at);
+        return FindByName(value, assumption.Instead, variant => variant.Name, NotAssumed, at);
     }
 
     /// <summary>The variant <c>INPUT=VALUE</c>.</summary>
-    private ModelVariant WithValue(InputPath input, YamlScalar value)
+    private ModelVariant CreateValueVariant(InputPath input, YamlScalar value)
     {
         if (input.Refusal is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
         YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
@@ -139,11 +139,11 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
             && keys.Contains(run.Key with { Scenario = run.Scenario.NameInFile }))];
     }
 
-    private static T Named<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf,
-        string lack, SourcePosition? at)
+    private static T FindByName<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf,
+        string errorPrefix, SourcePosition? at)
     {
         if (all.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
-        string problem = $"{lack} '{wanted}'; " + (all.Count > 0
+        string problem = $"{errorPrefix} '{wanted}'; " + (all.Count > 0
             ? Suggestions.Allowed(wanted, [.. all.Select(item => nameOf(item).Text)])
             : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
         throw at?.Error(problem) ?? new ScenarioException(problem);

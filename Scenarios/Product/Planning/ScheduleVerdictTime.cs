@@ -6,7 +6,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Estimates when a script that sets consensus parameters has run long enough to judge its schedule.</summary>
+/// <summary>Estimates how long a run must last before its drift from the epoch's schedule can be judged, if an image or
+/// a live change sets consensus parameters.</summary>
 /// <remarks>A verdict needs <see cref="DriftPeriods.JudgedViews"/> views after the last change, apart from those that
 /// are disturbed or make up lost time.</remarks>
 internal sealed class ScheduleVerdictTime(PlannedRun run)
@@ -59,7 +60,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         SimDuration quiet = Seconds((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
         foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(entry => entry.During.From))
         {
-            // The verdict is in by then, and a later fault does not withdraw it.
+            // The drift can be judged before this delay begins, and a later fault does not change that verdict.
             if (during.From >= SimTime.Max(changed, caughtUp) + quiet) break;
             double catchUp = mayDrift ? 0 : lostSeconds * fastest / (TargetSeconds - fastest);
             caughtUp = SimTime.Max(caughtUp, during.Until) + Seconds(Math.Min(catchUp, LongestCatchUpSeconds));
@@ -84,7 +85,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         bool AffectsConsensus(Rollout rollout) => HeightDelay.HasConsensus(spec, rollout.Nodes);
     }
 
-    /// <summary>What puts the epoch behind, and by how many seconds at most.</summary>
+    /// <summary>The periods that put the epoch behind its schedule, each with the most seconds that it loses.</summary>
     private IEnumerable<(Window During, double LostSeconds)> Delays(SimTime? restarted)
     {
         foreach (Window fault in HeightDelay.FaultsOfConsensus(spec).Distinct())

@@ -8,13 +8,15 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The length that a scripted upgrade needs: one for all its sets, conditions and seeds.</summary>
+/// <summary>Derives the default <c>duration</c> of a scripted upgrade from its planned steps. All sets, conditions and
+/// seeds get the same length.</summary>
 internal static class ScriptLength
 {
     /// <summary>Draws the nodes for planning, so that the scenario's seeds cannot change a run's length.</summary>
     private const ulong ReferenceSeed = 1;
 
-    /// <summary>Planning needs a length that holds all steps, and a longer one takes more epochs.</summary>
+    /// <summary>The run lengths that are tried in turn. Planning needs a length that holds all steps, and a longer one
+    /// takes more epochs.</summary>
     private static readonly long[] TrialHours = [2, 48, 30 * 24, 366 * 24];
 
     /// <summary>Time for cruise control to make up the views that restarts cost, and to measure afterwards.</summary>
@@ -27,7 +29,7 @@ internal static class ScriptLength
         WrittenScenario text, string? variant, Func<WrittenScenario, string?, Scenario> resolve)
     {
         if (text is not { Study: null, Length: (null, null, null) }) return text;
-        PlannedRun[] runs = InTrial(text, trial =>
+        PlannedRun[] runs = PlanWithTrialLength(text, trial =>
         [
             .. from name in DefaultVariants(text).Union([variant])
                let scenario = resolve(trial, name)
@@ -53,7 +55,8 @@ internal static class ScriptLength
         scenario.ScriptWindow is null ? keys : keys.With("duration", Yaml.Mapping(("time", scenario.Length.Time)));
 
     /// <summary>The plan's line on a default length, or on a written one that is too short; otherwise null.</summary>
-    /// <remarks>It is no note of <see cref="PlanRules"/>, as an answer judges the length by its runs.</remarks>
+    /// <remarks>This is not a note of <see cref="PlanRules"/>, because a report judges the length from the runs
+    /// themselves.</remarks>
     public static string? Line(IReadOnlyList<PlannedRun> runs)
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
@@ -90,7 +93,7 @@ internal static class ScriptLength
     }
 
     /// <summary>Plans with the first trial length that is valid.</summary>
-    private static PlannedRun[] InTrial(WrittenScenario text, Func<WrittenScenario, PlannedRun[]> plan)
+    private static PlannedRun[] PlanWithTrialLength(WrittenScenario text, Func<WrittenScenario, PlannedRun[]> plan)
     {
         ScenarioException? last = null;
         foreach (long hours in TrialHours)
@@ -110,7 +113,8 @@ internal static class ScriptLength
         throw last!;
     }
 
-    /// <summary>The times of what a run must also reach, although it moves no window of a written duration.</summary>
+    /// <summary>The times of other events that a run must reach, although they do not affect its divergence window.
+    /// </summary>
     private static IEnumerable<SimTime> OtherEvents(PlannedRun run)
     {
         RunSpec spec = run.Spec;

@@ -41,10 +41,10 @@ internal sealed class SetResolver
     public IReadOnlyList<ParameterSet> All(ScenarioGrid? grid)
     {
         if (grid is not null) RejectEditsOfGrid();
-        bool differ = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
+        bool nodesDiffer = Written.Any(set => set.Counts.Entries.Count > 0 || OwnNetwork(set) is not null
             || (InjectedFaults.AreIn(set.Environment) && TwinRegions(set).Length > 0));
         ParameterSet[] sets =
-            [.. Written.Select(set => Resolve(set) with { Population = differ ? PopulationOf(set) : null })];
+            [.. Written.Select(set => Resolve(set) with { Population = nodesDiffer ? PopulationOf(set) : null })];
         if (text.Map is { } map) return new ScenarioMap(map).Cells(sets);
         return grid?.Cells(sets[0], over => layers.Protocol([text.Sets[0].Protocol, .. over]), layers.Upgrade) ?? sets;
     }
@@ -54,14 +54,14 @@ internal sealed class SetResolver
     {
         try
         {
-            ParameterSet parameterSet = Resolve(SetFormat.Section.Read(SetFormat.Default(text.At)));
+            ParameterSet unswept = Resolve(SetFormat.Section.Read(SetFormat.Default(text.At)));
             return sets.FirstOrDefault(set => set is { Swept.Count: > 0, Written.Series: null }
                 && set.Swept.Select(level => InputList.FindByName(level.Key.Text)!).All(input =>
-                    input.TextIn(set) is { } value && value == input.TextIn(parameterSet)))?.Name;
+                    input.TextIn(set) is { } value && value == input.TextIn(unswept)))?.Name;
         }
         catch (ScenarioException)
         {
-            // The scenario's values need only fit together with those of each cell.
+            // The scenario's own values need not be valid together, as each cell overrides some of them.
             return null;
         }
     }
@@ -70,7 +70,7 @@ internal sealed class SetResolver
     {
         YamlScalar[] twins = TwinRegions(set);
         string key = FlowText.Format(Yaml.List(set.Counts, OwnNetwork(set), twins));
-        if (populations.TryGetValue(key, out SetPopulation? known)) return known;
+        if (populations.TryGetValue(key, out SetPopulation? cached)) return cached;
         (WrittenNetwork network, RttMatrix matrix) = NetworkOf(set);
         IReadOnlyList<NodeSpec> nodes =
             Population.Build(CommitteeFormat.Resized(Nodes, set), List, network, matrix, files);
@@ -98,7 +98,7 @@ internal sealed class SetResolver
     private (WrittenNetwork Text, RttMatrix Matrix) NetworkOf(WrittenSet set)
     {
         string key = FlowText.Format(Yaml.List(OwnNetwork(set)));
-        if (networks.TryGetValue(key, out var known)) return known;
+        if (networks.TryGetValue(key, out var cached)) return cached;
         WrittenNetwork network = layers.Read(NetworkFormat.Section, ModelFormat.Network, OwnNetwork(set));
         return networks[key] = (network, Population.MatrixOf(network, files));
     }
@@ -116,9 +116,9 @@ internal sealed class SetResolver
             [.. layers.Variants.Aggregate(set.LiveChangesIn(text, layers.Variants),
                 (lower, variant) => variant.Over(lower))];
         Timeline timeline = Timeline.Of(epoch, text.Length, Timeline.Fastest(parameters, live), text.At, extension);
-        ParameterSet made = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
-        PlanRules.Validate((text, made));
-        return made with
+        ParameterSet resolved = new(set.Name, set.NameAt.At, parameters, epoch, timeline) { LiveChanges = live };
+        PlanRules.Validate((text, resolved));
+        return resolved with
         {
             Protocol = set.Protocol is null ? null : layers.Protocol(set.Protocol),
             Processing = set.Processing is null ? null : layers.Processing(set.Processing),

@@ -6,8 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Finds the values in which a scenario's sets differ, including those that a set only inherits.</summary>
 internal static class SetValues
 {
-    /// <summary>Of a larger sweep, only the sets at its first combination are listed. Their names give the rest.
-    /// </summary>
+    /// <summary>A sweep with more sets lists only those at its first combination of levels. The others' names give
+    /// their values.</summary>
     private const int MaxSets = 50;
 
     /// <summary>Each set's value of each key that is not the same in all; null if there is no such key.</summary>
@@ -26,9 +26,9 @@ internal static class SetValues
             sets = [.. sets.Where(set => set.Levels.Count == 0 || set.Levels.SequenceEqual(first))];
         }
 
-        YamlMapping[] ownMappings = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
-        YamlMapping[] merged = [.. ownMappings.Select(keys => Overrides.Merged(inherited, keys))];
-        string[] written = [.. ownMappings.SelectMany(keys => Leaves(keys, "")).Distinct()];
+        YamlMapping[] ownKeys = [.. sets.Select(set => set.Parameters.With(set.Sections.With("flags", null)))];
+        YamlMapping[] merged = [.. ownKeys.Select(keys => Overrides.Merged(inherited, keys))];
+        string[] written = [.. ownKeys.SelectMany(keys => Leaves(keys, "")).Distinct()];
         (string Path, string[] Values)[] differing =
         [
             .. from path in written

@@ -6,8 +6,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Adds what was simulated to a sweep's levels: the whole nodes of a share, and the length of a period.
-/// </summary>
+/// <summary>Labels a sweep's levels by what was simulated, where that differs from what was written: a share becomes
+/// the whole nodes that it selects, and a period becomes its length.</summary>
 internal static class SimulatedLevels
 {
     /// <summary>Each set's level of each swept factor.</summary>

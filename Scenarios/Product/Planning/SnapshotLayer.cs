@@ -13,7 +13,7 @@ internal sealed class SnapshotLayer
     private readonly ProtocolSnapshot snapshot;
     private readonly Profile original;
     private readonly SourcePosition at;
-    private readonly YamlMapping mapping;
+    private readonly YamlMapping scenarioKeys;
     private readonly List<string> read = [];
     private readonly List<string> assumed = [];
     private readonly List<string> conflicts = [];
@@ -28,9 +28,9 @@ internal sealed class SnapshotLayer
         YamlMapping? scenario = null, bool takesMembers = true)
     {
         (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
-        mapping = scenario ?? new YamlMapping(at, []);
-        TakeLengths();
-        if (takesMembers) TakeMembers();
+        scenarioKeys = scenario ?? new YamlMapping(at, []);
+        ApplyLengths();
+        if (takesMembers) ApplyMembers();
         assumed.Add("latencies, processing times and node flags");
     }
 
@@ -55,10 +55,10 @@ internal sealed class SnapshotLayer
     /// <summary>What was read, assumed and overridden, as notes.</summary>
     public IReadOnlyList<string> Notes =>
     [
-        .. Note($"read {Position(snapshot)}", read, "; "),
-        .. Note($"assumed, with profile {original.Name}", assumed, ": "),
-        .. Note($"conflicts with profile {original.Name}; the snapshot's values (first) apply", conflicts, ": "),
-        .. Note("the scenario's own values (first) override the snapshot's", overridden, ": "),
+        .. FormatNote($"read {Position(snapshot)}", read, "; "),
+        .. FormatNote($"assumed, with profile {original.Name}", assumed, ": "),
+        .. FormatNote($"conflicts with profile {original.Name}; the snapshot's values (first) apply", conflicts, ": "),
+        .. FormatNote("the scenario's own values (first) override the snapshot's", overridden, ": "),
     ];
 
     /// <summary>Describes the snapshot's epoch, phase, view and time.</summary>
@@ -80,10 +80,10 @@ internal sealed class SnapshotLayer
         .Where(role => count(role.Role) > 0)
         .Select(role => FormattableString.Invariant($"{count(role.Role)} {role.Name}")));
 
-    private string[] Note(string heading, List<string> items, string separator) =>
+    private string[] FormatNote(string heading, List<string> items, string separator) =>
         items.Count == 0 ? [] : [$"{snapshot.File}: {heading}{separator}{string.Join("; ", items)}"];
 
-    private void TakeLengths()
+    private void ApplyLengths()
     {
         SnapshotEpoch epoch = snapshot.Epoch;
         (string Name, string Unit, ulong? Value)[] lengths =
@@ -99,7 +99,7 @@ internal sealed class SnapshotLayer
         Override(ModelFormat.Protocol, Yaml.Mapping(
             ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
             ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
-        ulong?[] used = LengthsOf(Profile.Model, mapping);
+        ulong?[] used = LengthsOf(Profile.Model, scenarioKeys);
         for (int i = 0; i < lengths.Length; i++)
         {
             (string name, string unit, ulong? value) = lengths[i];
@@ -113,8 +113,8 @@ internal sealed class SnapshotLayer
                 $"{name} {value:N0} {(value == 1 && unit is "views" ? "view" : unit)}"));
             if (used[i] is { } written && written != value)
                 overridden.Add(FormattableString.Invariant($"{name} {written:N0} vs {value:N0} {unit}"));
-            else if (before[i] is { } usual && usual != value)
-                conflicts.Add(FormattableString.Invariant($"{name} {value:N0} vs {usual:N0} {unit}"));
+            else if (before[i] is { } inProfile && inProfile != value)
+                conflicts.Add(FormattableString.Invariant($"{name} {value:N0} vs {inProfile:N0} {unit}"));
         }
 
         assumed.Add(snapshot.Next is { } next && next.Timing.Views != epoch.Timing.Views
@@ -125,7 +125,7 @@ internal sealed class SnapshotLayer
 
     /// <summary>Copies the snapshot's node and cluster counts, but no node IDs, so that generated names such as
     /// consensus-001 stay valid.</summary>
-    private void TakeMembers()
+    private void ApplyMembers()
     {
         if (snapshot.Active(Role.Consensus) == 0)
         {
@@ -135,15 +135,16 @@ internal sealed class SnapshotLayer
 
         string members = ByRole(snapshot.Active);
         read.Add($"members {members}");
-        WrittenNodes? usual = Section(NodesFormat.Shape, ModelFormat.Nodes, original.Model);
-        if (usual?.List is { } list)
+        WrittenNodes? inProfile = ReadSection(NodesFormat.Shape, ModelFormat.Nodes, original.Model);
+        if (inProfile?.List is { } list)
         {
             assumed.Add($"the members in {list.Text} instead of the snapshot's");
             return;
         }
 
-        bool hasOwn = mapping.Find(ModelFormat.Nodes.Key) is not null;
-        if (!hasOwn && snapshot.Clusters is { } clusters && original.Model.Find(ModelFormat.Pipeline.Key) is not null)
+        bool hasOwnNodes = scenarioKeys.Find(ModelFormat.Nodes.Key) is not null;
+        if (!hasOwnNodes && snapshot.Clusters is { } clusters
+            && original.Model.Find(ModelFormat.Pipeline.Key) is not null)
         {
             Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", Clusters = clusters)));
             read.Add(Words.Count(clusters, "cluster"));
@@ -151,26 +152,29 @@ internal sealed class SnapshotLayer
 
         Dictionary<Role, int> counts =
             NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
-        PipelineSpec? pipeline = Section(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, mapping)?.Spec;
+        PipelineSpec? pipeline =
+            ReadSection(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, scenarioKeys)?.Spec;
         foreach ((Role role, int min, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
         {
             if (counts[role] >= min) continue;
-            if (!hasOwn)
+            if (!hasOwnNodes)
                 assumed.Add($"{Words.Count(min, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
             counts[role] = min;
         }
 
         Nodes = Yaml.Mapping([.. NodesFormat.Roles.Select(role => (role.Name, counts[role.Role]))]);
         Override(ModelFormat.Nodes, Nodes);
-        if (hasOwn) Compare(Section(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, mapping), members);
-        else if (usual is not null && ByRole(usual) != members)
-            conflicts.Add($"members {members} vs {ByRole(usual)}");
-        if (!hasOwn && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
+        if (hasOwnNodes)
+            NoteOverriddenMembers(ReadSection(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, scenarioKeys),
+                members);
+        else if (inProfile is not null && ByRole(inProfile) != members)
+            conflicts.Add($"members {members} vs {ByRole(inProfile)}");
+        if (!hasOwnNodes && snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
             .DistinctBy(member => member.Weight).Count() > 1)
             assumed.Add("equal weights (the file's differ; to simulate them, also give it as 'nodes')");
     }
 
-    private void Compare(WrittenNodes? written, string members)
+    private void NoteOverriddenMembers(WrittenNodes? written, string members)
     {
         if (written?.List is { } list)
         {
@@ -188,8 +192,8 @@ internal sealed class SnapshotLayer
 
     private ulong?[] LengthsOf(params YamlMapping[] layers)
     {
-        EpochPlan? epoch = Section(EpochFormat.Section, ModelFormat.Epoch, layers);
-        ProtocolSpec? protocol = Section(ProtocolFormat.Section, ModelFormat.Protocol, layers)?.Spec;
+        EpochPlan? epoch = ReadSection(EpochFormat.Section, ModelFormat.Epoch, layers);
+        ProtocolSpec? protocol = ReadSection(ProtocolFormat.Section, ModelFormat.Protocol, layers)?.Spec;
         return
         [
             epoch?.Views, (ulong?)epoch?.TargetSeconds, protocol?.StakingViews, protocol?.DkgPhaseViews,
@@ -199,7 +203,7 @@ internal sealed class SnapshotLayer
 
     /// <summary>Reads a section from merged layers; null if absent or incomplete. The error is reported later, where
     /// the section is used.</summary>
-    private T? Section<T>(YamlShape<T> shape, Field field, params YamlMapping[] layers)
+    private T? ReadSection<T>(YamlShape<T> shape, Field field, params YamlMapping[] layers)
         where T : class
     {
         try

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class WrittenSize
 {
     /// <summary>Counts are capped at this value, so that their products cannot overflow.</summary>
-    private const long Enough = 1_000_000_000;
+    private const long MaxCount = 1_000_000_000;
 
     /// <summary>Rejects a file with too many sets, arms or runs.</summary>
     /// <param name="file">The whole file.</param>
@@ -28,13 +28,13 @@ internal static class WrittenSize
             .Where(other => other.World is not null).ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
-        foreach (YamlMapping scenario in Under(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
+        foreach (YamlMapping scenario in ItemsOf(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
         {
             long seeds = Math.Max(minSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
-            long own = Times(SetsOf(scenario), CountVariants(scenario,
+            long setCount = Multiply(CountSets(scenario), CountVariants(scenario,
                 variants[Scalars.CanonicalSetName(TextOf(scenario.Find("name")))]));
-            runs += (decimal)own * Math.Min(seeds, Enough);
-            if (scenario.Find("grid") is null && scenario.Find("map") is null) sets += own;
+            runs += (decimal)setCount * Math.Min(seeds, MaxCount);
+            if (scenario.Find("grid") is null && scenario.Find("map") is null) sets += setCount;
         }
 
         RunLimits.ValidateRuns(file.At.File, runs);
@@ -46,9 +46,9 @@ internal static class WrittenSize
     /// chance.</summary>
     private static long CountVariants(YamlMapping scenario, IEnumerable<string?> requested)
     {
-        IReadOnlyList<YamlNode> conditions = Under(scenario, "conditions");
+        IReadOnlyList<YamlNode> conditions = ItemsOf(scenario, "conditions");
         string[] named = [.. conditions.Select(node => Scalars.CanonicalName(TextOf(Find(node, "name"))))
-            .Concat(Under(scenario, "challenge").Select(TextOf)).Concat(requested.OfType<string>())
+            .Concat(ItemsOf(scenario, "challenge").Select(TextOf)).Concat(requested.OfType<string>())
             .Distinct()];
         long variants =
             named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
@@ -58,15 +58,15 @@ internal static class WrittenSize
     }
 
     /// <summary>The number of parameter sets in a scenario, including generated ones.</summary>
-    private static long SetsOf(YamlMapping scenario)
+    private static long CountSets(YamlMapping scenario)
     {
-        IReadOnlyList<YamlNode> sets = Under(scenario, "sets");
+        IReadOnlyList<YamlNode> sets = ItemsOf(scenario, "sets");
         long cells = scenario.Find(SweepFormat.Sweep.Key) is YamlMapping { Entries: { Count: > 0 } factors }
-            ? Times([.. factors.Select(factor => ValuesIn(factor.Value))])
+            ? Multiply([.. factors.Select(factor => ValuesIn(factor.Value))])
             : 0;
         if (scenario.Find(StudyFormat.Key.Key) is YamlMapping study)
         {
-            long arms = Times(Math.Max(1, cells), sets.DefaultIfEmpty().Sum(set =>
+            long arms = Multiply(Math.Max(1, cells), sets.DefaultIfEmpty().Sum(set =>
                 StrategiesIn(Find(set, StudyFormat.InSet.Key), study)));
             bool hasOrderings = OrderingFormat.Key.IsSetIn(study);
             RunLimits.ValidateArms(arms, hasOrderings, study.At);
@@ -74,9 +74,9 @@ internal static class WrittenSize
         }
 
         return scenario.Find("grid") is { } grid
-            ? Times(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"))
-            : scenario.Find("map") is { } map ? Times(Levels(Find(map, "x")), Levels(Find(map, "y")))
-            : SweepFactors.AreCrossed(scenario) ? Times(Math.Max(1, sets.Count), Math.Max(1, cells))
+            ? Multiply(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"))
+            : scenario.Find("map") is { } map ? Multiply(Levels(Find(map, "x")), Levels(Find(map, "y")))
+            : SweepFactors.AreCrossed(scenario) ? Multiply(Math.Max(1, sets.Count), Math.Max(1, cells))
             : Math.Max(1, sets.Count + cells);
 
         static long Levels(YamlNode? axis) => ((string[])["sets", "share", "values"]).Max(key => Count(axis, key));
@@ -101,12 +101,12 @@ internal static class WrittenSize
 
     private static bool HasRules(YamlNode? study) => Find(Find(study, "change"), ReleaseRules.Key.Key) is not null;
 
-    private static long Times(params long[] counts) =>
-        counts.Aggregate(1L, (product, count) => Math.Min(Enough, product * Math.Min(Enough, count)));
+    private static long Multiply(params long[] counts) =>
+        counts.Aggregate(1L, (product, count) => Math.Min(MaxCount, product * Math.Min(MaxCount, count)));
 
-    private static long Count(YamlNode? section, string key) => Math.Max(1, Under(section, key).Count);
+    private static long Count(YamlNode? section, string key) => Math.Max(1, ItemsOf(section, key).Count);
 
-    private static IReadOnlyList<YamlNode> Under(YamlNode? section, string key) =>
+    private static IReadOnlyList<YamlNode> ItemsOf(YamlNode? section, string key) =>
         Find(section, key) is { SaysNothing: false } list ? list.Each : [];
 
     private static YamlNode? Find(YamlNode? section, string key) => (section as YamlMapping)?.Find(key);

@@ -155,7 +155,7 @@ internal static class QueueDifference
     /// <summary>Describes the first difference between two records of one run; null if they agree.</summary>
     /// <param name="fresh">The record from the timing wheel.</param>
     /// <param name="repeated">The record from the other queue.</param>
-    public static Failure? AfterEachRun(PlannedRun run, RunRecord fresh, RunRecord repeated)
+    public static Failure? Between(PlannedRun run, RunRecord fresh, RunRecord repeated)
     {
         if (fresh.Digest == repeated.Digest
             && fresh.Checkpoints.SequenceEqual(repeated.Checkpoints))

@@ -6,44 +6,45 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A scenario's faults, random outages and Byzantine nodes in sentences.</summary>
+/// <summary>Words a scenario's faults, random outages and Byzantine nodes for a report's assumptions, with one sentence
+/// for each kind of fault and the periods in which it applies.</summary>
 internal static class FaultAssumptions
 {
     private const int MaxPeriods = 4, MaxVariants = 2;
 
-    private static readonly NodeSet Nobody = new(0, []);
+    private static readonly NodeSet NoNodes = new(0, []);
 
     public static IEnumerable<string> Describe(Scenario scenario, IEnumerable<WrittenFault> faults) =>
-        [.. Sentences(scenario, faults), .. OfLosses(faults)];
+        [.. Sentences(scenario, faults), .. DescribeLossModel(faults)];
 
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
     public static IEnumerable<string> Timed(Scenario scenario) =>
     [
         .. BySet(scenario, effective => Sentences(effective, effective.Faults)),
-        .. OfLosses(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
+        .. DescribeLossModel(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
     ];
 
     /// <summary>The random outages and Byzantine nodes of all sets.</summary>
     public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndByzantine);
 
-    /// <summary>The sentences that hold in every set, and then the others with their sets. Of many, the last stands
-    /// for all.</summary>
+    /// <summary>The sentences that hold in every set, and then the others, each with its sets. If there are many
+    /// others, only the last is given, as an example.</summary>
     private static IEnumerable<string> BySet(Scenario scenario, Func<Scenario, IEnumerable<string>> sentences)
     {
         if (scenario.Sets.All(set => set.InjectedFaults is null)) return sentences(scenario);
         (string Name, string[] Sentences)[] sets = [.. scenario.Sets.Select(set =>
-            (set.Name, sentences(Alone(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
-        ILookup<string, string> holders = sets
+            (set.Name, sentences(ScenarioOf(scenario, set with { Faults = [], Liars = [] })).ToArray()))];
+        ILookup<string, string> setsByText = sets
             .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
             .ToLookup(entry => entry.Text, entry => entry.Name);
-        string[] shared = [.. sets[0].Sentences.Where(text => holders[text].Count() == sets.Length)];
-        var groups = holders.ExceptBy(shared, same => same.Key).ToArray();
+        string[] shared = [.. sets[0].Sentences.Where(text => setsByText[text].Count() == sets.Length)];
+        var groups = setsByText.ExceptBy(shared, same => same.Key).ToArray();
         if (groups.Length <= MaxVariants)
             return [.. shared, .. groups.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
         return [.. shared, $"They vary by set. In {groups[^1].First()}, {MetricFormatter.InLowerCase(groups[^1].Key)}"];
     }
 
-    private static Scenario Alone(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
+    private static Scenario ScenarioOf(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
 
     private static IEnumerable<string> Sentences(Scenario scenario, IEnumerable<WrittenFault> faults)
     {
@@ -53,7 +54,7 @@ internal static class FaultAssumptions
         }
     }
 
-    private static IEnumerable<string> OfLosses(IEnumerable<WrittenFault> faults)
+    private static IEnumerable<string> DescribeLossModel(IEnumerable<WrittenFault> faults)
     {
         LinkFault[] onLinks = [.. OnLinks(faults)];
         if (onLinks.Any(fault => fault is LinkFault.Loss { LosesAll: false }))
@@ -74,7 +75,7 @@ internal static class FaultAssumptions
     }
 
     private static IEnumerable<LinkFault> OnLinks(IEnumerable<WrittenFault> faults) =>
-        faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, Nobody, Nobody));
+        faults.OfType<WrittenFault.Link>().Select(link => link.Make(link.During, NoNodes, NoNodes));
 
     private static IEnumerable<string> OutagesAndByzantine(Scenario scenario)
     {
@@ -86,7 +87,7 @@ internal static class FaultAssumptions
             yield return $"{Clause(scenario, byzantine.Who, "are Byzantine", isByzantine: true)} ({byzantine.Kind}).";
     }
 
-    /// <summary>What follows a time that compression has not converted.</summary>
+    /// <summary>The remark that follows a time which is simulated, and not real; empty without compression.</summary>
     public static string Clock(Scenario scenario) => scenario.Compression is null ? "" : " (simulated time)";
 
     public static string Period(Window during)
@@ -96,8 +97,8 @@ internal static class FaultAssumptions
         return $"from {from} to {StudyText.Span(during.Until - SimTime.Zero)}";
     }
 
-    /// <summary>When alike faults apply, after a space. Those that overlap may add up, so each has its own phrase.
-    /// </summary>
+    /// <summary>Words the periods of equal faults, after a space. Overlapping faults may add up, so each gets its own
+    /// phrase.</summary>
     private static IEnumerable<string> Periods(Scenario scenario, Window[] periods)
     {
         Window[] all = [.. periods.OrderBy(window => window.From)];
@@ -112,9 +113,9 @@ internal static class FaultAssumptions
     private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
     {
         WrittenFault.AtNodes nodes =>
-            Clause(scenario, nodes.Who, nodes.Make(fault.During, Nobody).Effect.Wording.Description),
+            Clause(scenario, nodes.Who, nodes.Make(fault.During, NoNodes).Effect.Wording.Description),
         WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
-            + NetworkText.EffectOf(link.Make(fault.During, Nobody, Nobody)),
+            + NetworkText.EffectOf(link.Make(fault.During, NoNodes, NoNodes)),
         WrittenFault.Partition partition => "The network is split between "
             + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : Phrase(scenario, side))]),
         _ => $"The fault '{fault.Written}' applies",
@@ -123,15 +124,16 @@ internal static class FaultAssumptions
     private static string End(Scenario scenario, string word, WrittenSelector? nodes) =>
         nodes is null ? "" : $" {word} {Phrase(scenario, nodes)}";
 
-    /// <summary>A share in whole nodes. If those differ between the sets, it is only their upper bound.</summary>
+    /// <summary>Words a selector, with a share as whole nodes. If that number differs between sets, it says "up to" the
+    /// share.</summary>
     private static string Phrase(Scenario scenario, WrittenSelector who, bool isByzantine = false)
     {
         if (who.SharePerMillion is null) return SelectorPhrase.Describe(who);
-        if (Taken(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Describe(who, nodes);
+        if (FindCommonShare(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Describe(who, nodes);
         return $"up to {SelectorPhrase.Describe(who)}";
     }
 
-    private static NodeShare? Taken(Scenario scenario, WrittenSelector who, bool isByzantine)
+    private static NodeShare? FindCommonShare(Scenario scenario, WrittenSelector who, bool isByzantine)
     {
         NodeShare?[] shares = [.. scenario.Sets.DistinctBy(set => set.Population?.Nodes)
             .Select(set => NodeSelection.ShareOf(who, scenario.In(set), isByzantine)).Distinct()];
@@ -141,7 +143,7 @@ internal static class FaultAssumptions
     private static string Clause(Scenario scenario, WrittenSelector who, string predicate, bool isByzantine = false)
     {
         string subject = Phrase(scenario, who, isByzantine);
-        bool isOne = (who.Count ?? Taken(scenario, who, isByzantine)?.Count) == 1;
+        bool isOne = (who.Count ?? FindCommonShare(scenario, who, isByzantine)?.Count) == 1;
         if (who is { Names: { } names, Role: null, IsDrawn: false })
         {
             isOne = names.Count == 1;

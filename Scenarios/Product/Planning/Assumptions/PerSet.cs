@@ -35,17 +35,19 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
         Number(item => value(item)?.Nanoseconds, time => StudyText.Interval(new SimDuration(time)));
 
     /// <summary>The same for a range of times. Many ranges give the one that covers them all.</summary>
-    public string? Range(Func<T, SimDuration> least, Func<T, SimDuration> most)
+    public string? Range(Func<T, SimDuration> shortest, Func<T, SimDuration> longest)
     {
         if (items.Count == 0) return null;
-        string[] ranges = [.. items.Select(item => Between(least(item), most(item)))];
+        string[] ranges = [.. items.Select(item => Between(shortest(item), longest(item)))];
         bool areFew = ranges.Distinct().Count() <= MaxValues;
-        return Phrase(ranges, areFew ? Alternatives.Format(ranges) : Between(items.Min(least), items.Max(most)));
+        return Phrase(ranges, areFew ? Alternatives.Format(ranges) : Between(items.Min(shortest), items.Max(longest)));
 
         static string Between(SimDuration from, SimDuration to) =>
             from == to ? StudyText.Interval(to) : $"{StudyText.Interval(from)} to {StudyText.Interval(to)}";
     }
 
+    /// <summary>Words the values with their sets, or as <paramref name="unnamed"/> if naming the sets would be too
+    /// long.</summary>
     private string? Phrase(string?[] values, string unnamed)
     {
         if (values.All(value => value is null)) return null;
@@ -54,15 +56,15 @@ internal sealed class PerSet<T>(IReadOnlyList<T> items, Func<T, string> setOf)
             .Select(same => (same.Key, Sets: same.ToArray())).OrderBy(same => same.Sets.Length > MaxNames)];
         if (groups.Length == 1) return unnamed;
 
-        var given = Array.FindAll(groups, group => group.Value is not null);
-        bool isInAll = given.Length == groups.Length;
+        var withValue = Array.FindAll(groups, group => group.Value is not null);
+        bool isInAll = withValue.Length == groups.Length;
         bool isSwept = groups.Sum(group => group.Sets.Length) > items.DistinctBy(setOf).Count();
-        bool isShort = given.Length <= MaxValues
-            && given.SkipLast(isInAll ? 1 : 0).All(entry => entry.Sets.Length <= MaxNames);
+        bool isShort = withValue.Length <= MaxValues
+            && withValue.SkipLast(isInAll ? 1 : 0).All(entry => entry.Sets.Length <= MaxNames);
         if (!isSwept && !isShort && groups is [{ Value: null, Sets: { Length: <= MaxNames } lacking }, _])
             return $"{unnamed} (not in {Words.List(lacking)})";
         if (isSwept || !isShort) return isInAll ? unnamed : $"{unnamed} (in some sets)";
-        return Analysis.Report.Strings.Joined(given.Select(entry =>
+        return Analysis.Report.Strings.Joined(withValue.Select(entry =>
             $"{entry.Value} (in {(entry.Sets.Length > MaxNames ? "the other sets" : Words.List(entry.Sets))})"), "or");
     }
 }

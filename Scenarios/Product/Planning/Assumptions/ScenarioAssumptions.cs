@@ -6,19 +6,21 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The rows of an answer's assumptions: those of a scenario, and what each condition changes.</summary>
+/// <summary>Builds the table of assumptions that a report shows: a row of sentences for each topic, such as the load or
+/// the operators, and a row for what each condition changes.</summary>
 internal static class ScenarioAssumptions
 {
     private const string RatePath = "pipeline.workload.rate";
 
+    /// <summary>The topics, in the order of their rows.</summary>
     private static readonly string[] Labels =
     [
         "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "load", "schedule",
         "period", "network",
     ];
 
-    /// <summary>The keys whose values the sentences give, with the label of those sentences.</summary>
-    private static readonly (string Key, string Label)[] Worded =
+    /// <summary>The keys whose values some sentence already states, each with that sentence's topic.</summary>
+    private static readonly (string Key, string Label)[] WordedKeys =
     [
         ("change.chunks-affected", "release"), ("change.bug", "bug"), ("restarts.every", "nodes"),
         ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
@@ -32,20 +34,21 @@ internal static class ScenarioAssumptions
     public static IReadOnlyList<AssumptionRow> List(Scenario scenario,
         Scenario[] conditions, IEnumerable<string> release)
     {
-        AssumptionRow[] usual = Sentences(scenario);
+        AssumptionRow[] baseRows = Sentences(scenario);
         bool mayHaveBug = conditions.Any(variant => !variant.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
         List<AssumptionRow> rows =
         [
             .. release.Under("release").Concat(FaultAssumptions.Timed(scenario).Under("faults", keys: ""))
-                .Concat(usual).GroupBy(assumption => (assumption.Label, IsStated: IsStated(scenario, assumption)),
+                .Concat(baseRows).GroupBy(assumption => (assumption.Label, IsStated: IsStated(scenario, assumption)),
                     assumption => mayHaveBug && assumption == StudyAssumptions.NoBug
                         ? "The base case has no bug." : assumption.Text)
                 .OrderBy(same => Array.IndexOf(Labels, same.Key.Label))
                 .Select(
                     same => new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated }),
         ];
-        if (Settings(scenario.VariantLayers.Above, usual) is { } own) Add(scenario, own);
-        foreach (Scenario variant in conditions) Add(variant, string.Join(' ', Changes(scenario, usual, variant)));
+        if (DescribeOtherKeys(scenario.VariantLayers.Above, baseRows) is { } own) Add(scenario, own);
+        foreach (Scenario variant in conditions)
+            Add(variant, string.Join(' ', DescribeChanges(scenario, baseRows, variant)));
         return rows;
 
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
@@ -53,7 +56,7 @@ internal static class ScenarioAssumptions
         {
             string name = variant.Variant!;
             bool isStated = scenario.Conditions.Contains(name)
-                && Sentences(variant).Except(usual).All(assumption => IsStated(variant, assumption));
+                && Sentences(variant).Except(baseRows).All(assumption => IsStated(variant, assumption));
             rows.Insert(rows.FindIndex(row => row.Label is "network"),
                 new(rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name, text)
                 { IsStated = isStated });
@@ -72,6 +75,7 @@ internal static class ScenarioAssumptions
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
     }
 
+    /// <summary>Makes rows of sentences, under the label of a topic.</summary>
     public static IEnumerable<AssumptionRow> Under(this IEnumerable<string> sentences,
         string label, string? keys = null) =>
         sentences.Select(text => new AssumptionRow(label, text) { Keys = keys });
@@ -79,7 +83,8 @@ internal static class ScenarioAssumptions
     public static IEnumerable<AssumptionRow> Under(this IEnumerable<AssumptionRow> sentences, string label) =>
         sentences.Select(assumption => assumption with { Label = label });
 
-    /// <summary>A sentence that only puts some keys in words.</summary>
+    /// <summary>Marks a sentence that only restates the given keys. It counts as stated by the user if the file has
+    /// them all.</summary>
     public static AssumptionRow Wording(this string sentence, params string[] keys) =>
         new("", sentence) { Keys = string.Join(' ', keys) };
 
@@ -106,36 +111,36 @@ internal static class ScenarioAssumptions
             .. Load(scenario, sets).Under("load"),
             .. LiveChangeAssumptions.Describe(scenario, sets).Under("changes", keys: ""),
             .. Schedule(sets).Under("schedule", keys: ""), Network(scenario, sets) with { Label = "network" },
-            .. scenario.IsStudy ? scenario.StudyAssumptionRows : Scripted(scenario, sets),
+            .. scenario.IsStudy ? scenario.StudyAssumptionRows : DescribeScriptedUpgrade(scenario, sets),
         ];
     }
 
     private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
         new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
-    private static List<string> Changes(Scenario scenario, AssumptionRow[] usual, Scenario variant)
+    private static List<string> DescribeChanges(Scenario scenario, AssumptionRow[] baseRows, Scenario variant)
     {
         ModelVariant[] layers = [.. variant.VariantLayers.Above
             .ExceptBy(scenario.VariantLayers.Above.Select(candidate => candidate.Name.At),
                 candidate => candidate.Name.At)];
         List<AssumptionRow> changed = [.. Sentences(variant)];
-        foreach (AssumptionRow assumption in usual) changed.Remove(assumption);
+        foreach (AssumptionRow assumption in baseRows) changed.Remove(assumption);
         List<string> sentences = [.. FaultAssumptions.Describe(variant, layers.SelectMany(layer => layer.Faults))];
         if (sentences.Count > 0 && FaultAssumptions.Timed(scenario).Any())
             sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
         sentences.AddRange(changed.Select(assumption => assumption.Text));
-        if (Settings(layers, changed) is { } settings) sentences.Add(settings);
+        if (DescribeOtherKeys(layers, changed) is { } settings) sentences.Add(settings);
         if (sentences.Count == 0) sentences.Add("It changes nothing.");
         if (layers is [{ Chance.Share: var chance }])
             sentences.Add($"This happens in {Scalars.Percent.TextOf(chance)} of upgrades.");
         return sentences;
     }
 
-    /// <summary>A sentence with the written keys that no other sentence tells; null for none.</summary>
-    private static string? Settings(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> told)
+    /// <summary>A sentence that lists the written keys that no other sentence covers; null for none.</summary>
+    private static string? DescribeOtherKeys(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> existing)
     {
         string[] worded =
-            [.. Worded.Where(entry => told.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
+            [.. WordedKeys.Where(entry => existing.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
                 .Select(entry => entry.Key)];
         string[] settings = [.. layers.SelectMany(variant => Leaves(variant.Model, "").Concat(Leaves(variant.Study, ""))
             .Concat(variant.Cleared.Select(key => $"{key} to []")))];
@@ -175,39 +180,40 @@ internal static class ScenarioAssumptions
         bool isStudyDefault = scenario.IsStudy && !IsWritten(scenario, RatePath);
         if (!isStudyDefault && !IsWritten(scenario, "pipeline.workload")) yield break;
 
-        WrittenPipeline? List(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
+        WrittenPipeline? PipelineOf(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
-        if (all.Number(set => List(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate) yield break;
+        if (all.Number(set => PipelineOf(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate)
+            yield break;
         bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
         string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
         string load =
             rate is "0" ? "no transactions" : $"{rate} {(rate is "1" ? "request" : "requests")} per second{origin}";
         yield return $"Clients send {load}.".Wording(RatePath);
-        string? steps = all.Text(set => List(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
+        string? steps = all.Text(set => PipelineOf(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
             ? Words.List([.. loadSteps.Select(step =>
                 $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.Period(step.During)}")])
             : null);
         if (steps is not null) yield return $"The rate changes to {steps}{FaultAssumptions.Clock(scenario)}.".Wording();
     }
 
-    private static IEnumerable<AssumptionRow> Scripted(Scenario scenario, PerSet<ParameterSet> all)
+    private static IEnumerable<AssumptionRow> DescribeScriptedUpgrade(Scenario scenario, PerSet<ParameterSet> all)
     {
         WrittenUpgrade? Upgrade(ParameterSet set) => set.Upgrade ?? scenario.Upgrade;
-        WrittenOperator ListAll(ParameterSet set) => Upgrade(set)!.WrittenOperator;
+        WrittenOperator OperatorsOf(ParameterSet set) => Upgrade(set)!.WrittenOperator;
         PerSet<ParameterSet> sets = all.Where(set => Upgrade(set) is not null);
-        if (OperatorAssumptions.Time(sets, set => ListAll(set).Spec.Downtime) is not { } downtime) return [];
+        if (OperatorAssumptions.Time(sets, set => OperatorsOf(set).Spec.Downtime) is not { } downtime) return [];
 
         string clock = FaultAssumptions.Clock(scenario);
         List<AssumptionRow> nodes = [];
-        if (sets.Time(set => ListAll(set).Restarts?.Plan.MeanUptime) is { } restarts)
+        if (sets.Time(set => OperatorsOf(set).Restarts?.Plan.MeanUptime) is { } restarts)
             nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".Wording());
-        if (sets.Time(set => ListAll(set).Restarts?.Plan.Lasting) is { } offline)
+        if (sets.Time(set => OperatorsOf(set).Restarts?.Plan.Lasting) is { } offline)
             nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
-        if (sets.Time(set => ListAll(set).Restores?.Rate.MeanBetween) is { } restores)
+        if (sets.Time(set => OperatorsOf(set).Restores?.Rate.MeanBetween) is { } restores)
             nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
         nodes.AddRange(OperatorAssumptions.Restore(sets.Where(set => MayRestore(Upgrade(set)!)),
             set => (set.Processing ?? scenario.Processing).LoadState));
-        if (sets.Text(set => Listed(ListAll(set).Spec.Crashes.Select(Crash))) is { } crashes)
+        if (sets.Text(set => Listed(OperatorsOf(set).Spec.Crashes.Select(DescribeCrashes))) is { } crashes)
             nodes.Add($"On average, {crashes}{clock}.".Wording());
         string? diagnosis = OperatorAssumptions.Time(
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
@@ -215,10 +221,11 @@ internal static class ScenarioAssumptions
         if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
         recovery.AddRange(OperatorAssumptions.Reload(
             sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
-        string? swapDelay = OperatorAssumptions.Time(sets, set => ListAll(set).Spec.SwapDelay);
+        string? swapDelay = OperatorAssumptions.Time(sets, set => OperatorsOf(set).Spec.SwapDelay);
         List<AssumptionRow> operators = [.. OperatorAssumptions.Habits("upgrade", swapDelay, downtime + clock)];
         // A grid's mistakes are its cases, which its results name.
-        if (scenario.Grid is null && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(Mistake))) is { } mistakes)
+        if (scenario.Grid is null
+            && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(DescribeMistake))) is { } mistakes)
             operators.Add($"By mistake, they carry out {mistakes}{clock}.".Wording());
         return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
     }
@@ -229,12 +236,12 @@ internal static class ScenarioAssumptions
     private static bool MayRollBack(WrittenUpgrade upgrade) => upgrade.Runbook is not null
         || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
 
-    private static string Crash(Upgrades.CrashRate rate) =>
+    private static string DescribeCrashes(Upgrades.CrashRate rate) =>
         $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";
 
-    private static string Mistake(WrittenAct act) =>
+    private static string DescribeMistake(WrittenAct act) =>
         $"'{act.Kind}' on {SelectorPhrase.Describe(act.Nodes)} at {StudyText.Span(act.At - SimTime.Zero)}"
         + (act.Image is { } image ? $" with image {image.Text}" : "");
 
-    private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] some ? Words.List(some) : null;
+    private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] texts ? Words.List(texts) : null;
 }

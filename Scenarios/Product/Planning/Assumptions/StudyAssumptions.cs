@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The assumptions that set an upgrade study's rates.</summary>
+/// <summary>Words the assumptions on which an upgrade study's rates depend, as in "On average, each node restarts every
+/// 30 d."</summary>
 /// <param name="variants">The study's sets under one condition, in real time.</param>
 /// <param name="all">Its sets under all conditions, which share a schedule.</param>
 /// <param name="first">The first set, for the times of that schedule.</param>
@@ -23,17 +24,17 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     /// <summary>One entry for each sentence.</summary>
     public AssumptionRow[] Sentences() =>
     [
-        .. Release().Under("release"), .. Bug().Under("bug").DefaultIfEmpty(NoBug), .. Nodes().Under("nodes"),
-        .. Habits().Concat(WaveSizes()).Concat(Rollout()).Under("operators"), .. Hcu().Under("hcu"),
-        .. StudySporks.Assumptions(sets).Under("spork"),
+        .. DescribeRelease().Under("release"), .. DescribeBug().Under("bug").DefaultIfEmpty(NoBug),
+        .. DescribeNodes().Under("nodes"),
+        .. DescribeOperators().Concat(DescribeWaveSizes()).Concat(DescribeRollout()).Under("operators"),
+        .. DescribeHcu().Under("hcu"), .. StudySporks.Assumptions(sets).Under("spork"),
         .. OperatorAssumptions.Recovery(sets, variant => variant.Study.Runbook).Under("recovery"),
         .. OperatorAssumptions.Reload(sets.Where(variant => MayRollBack(variant.Study)),
-            variant => variant.Network.Reload)
-            .Under("recovery"),
-        .. Period().Under("period"), .. Network().Under("network"),
+            variant => variant.Network.Reload).Under("recovery"),
+        .. DescribePeriod().Under("period"), .. DescribeNetwork().Under("network"),
     ];
 
-    private IEnumerable<string> Period()
+    private IEnumerable<string> DescribePeriod()
     {
         bool hasRollout = all.Any(variant => variant.Study.HasWaves || variant.Study.OwnWaves is not null);
         SimDuration time = hasRollout ? first.AfterRollout : first.WindowUntil - first.ActivationTime;
@@ -42,7 +43,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
             + (hasRollout ? "rollout." : "activation.");
     }
 
-    private IEnumerable<AssumptionRow> Release()
+    private IEnumerable<AssumptionRow> DescribeRelease()
     {
         string change = variants.All(variant => variant.Study.ChangedChunks == 0 && !ChangesSystemChunk(variant))
             ? "The release is meant to change no execution result."
@@ -58,7 +59,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     private static bool ChangesSystemChunk(StudyVariant variant) =>
         variant.Study is { ChangesResults: true, Change.ChangesSystemChunk: true };
 
-    private IEnumerable<string> Bug()
+    private IEnumerable<string> DescribeBug()
     {
         if (sets.Text(variant => variant.Study.Change.Bug is null ? null : "A bug") is not { } bug) yield break;
         yield return $"{bug} {BugText.Describe([.. variants.Where(variant => variant.Study.Change.Bug is not null)])}.";
@@ -68,7 +69,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
     }
 
-    private IEnumerable<AssumptionRow> Nodes()
+    private IEnumerable<AssumptionRow> DescribeNodes()
     {
         List<string> events = [];
         if (sets.Time(variant => StudyText.OrdinaryRestarts(variant.Study)) is { } restarts)
@@ -92,7 +93,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
         string? joiners = sets.Number(variant => variant.Network.Joiners.Count is > 0 and var count ? count : null);
         if (joiners is null) yield break;
-        yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{JoinTime()}.";
+        yield return (joiners is "1" ? "One new node joins" : $"{joiners} new nodes join") + $"{DescribeJoinTime()}.";
         string? chance = sets.Where(variant => variant.Network.Joiners.Count > 0 && !IsOnlySpork(variant.Study))
             .Number(variant => variant.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
         if (chance is not (null or "0%"))
@@ -100,8 +101,9 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
                 .Wording($"{Section}.joiners.on-old-image");
     }
 
-    /// <summary>When nodes join decides their exposure under hcu. By default, the longest rollout sets it.</summary>
-    private string JoinTime()
+    /// <summary>Words when nodes join, which decides their exposure under <c>hcu</c>. By default, the longest rollout
+    /// sets that time.</summary>
+    private string DescribeJoinTime()
     {
         static SimDuration Length(StudyVariant variant) => variant.Waves.CanaryLead + variant.Waves.Length;
         SimDuration? written = all.Max(variant => variant.Study.Joiners?.Before?.Time);
@@ -114,7 +116,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     }
 
     /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
-    private IEnumerable<AssumptionRow> Habits() => OperatorAssumptions.Habits(Section,
+    private IEnumerable<AssumptionRow> DescribeOperators() => OperatorAssumptions.Habits(Section,
         OperatorAssumptions.Time(sets.Where(variant => AwaitsOperators(variant.Study)),
             variant => OperatorsOf(variant).SwapDelay),
         OperatorAssumptions.Time(sets.Where(variant => Restarts(variant.Study) || HasBug),
@@ -140,25 +142,25 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     private static bool StartsExecutors(WrittenStudy study) =>
         study.Rollout.Roles.Listed.Contains(Role.Execution) || study is not { Restarts: null, Restores: null };
 
-    /// <summary>Where sets differ in their waves, the time with mixed versions can explain more than a wave's size.
-    /// </summary>
-    private IEnumerable<AssumptionRow> WaveSizes()
+    /// <summary>States the waves' size and duration if sets differ in their waves. The time with mixed versions can
+    /// matter more than a wave's size.</summary>
+    private IEnumerable<AssumptionRow> DescribeWaveSizes()
     {
-        static bool Rolls(StudyVariant variant) =>
+        static bool HasExecutionWaves(StudyVariant variant) =>
             variant.Study is { GoesOneByOne: false, OwnWaves: null } && variant.Study.HasWavesOf(Role.Execution);
 
-        StudyVariant[] rolling = Array.FindAll(variants, Rolls);
+        StudyVariant[] rolling = Array.FindAll(variants, HasExecutionWaves);
         if (rolling.DistinctBy(variant => string.Join(',', variant.Study.Rollout.Due)).Count() < 2) yield break;
 
-        string? size = sets.Where(Rolls).Number(variant => variant.Waves.Get(Role.Execution).Sizes.Max());
+        string? size = sets.Where(HasExecutionWaves).Number(variant => variant.Waves.Get(Role.Execution).Sizes.Max());
         yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
-            + $"{sets.Where(Rolls).Time(variant => variant.Waves.Length)}.";
+            + $"{sets.Where(HasExecutionWaves).Time(variant => variant.Waves.Length)}.";
         if (rolling.All(variant => variant.Waves.Length == rolling[0].Waves.Length
             && variant.Study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }))
             yield return "Without a 'soak' between the waves, the restarts spread over that time for any wave size.";
     }
 
-    private IEnumerable<AssumptionRow> Rollout()
+    private IEnumerable<AssumptionRow> DescribeRollout()
     {
         if (sets.Time(variant => variant.Waves.IsLengthened ? variant.Waves.Over : null) is { } over)
             yield return $"The waves take {over} instead of 'over', as they wait for each node to catch up.";
@@ -172,23 +174,23 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         if (sets.Text(variant => variant.Study.Rollout.Phase == RolloutPhase.None
             ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";
-        if (!variants.Any(variant => SeemsToMeetDkg(variant.Study.Rollout))) yield break;
+        if (!variants.Any(variant => MayBeExpectedInDkg(variant.Study.Rollout))) yield break;
         yield return variants.Any(variant => variant.Study.Rollout.Phase == RolloutPhase.Dkg)
             ? "Upgrades avoid the DKG, except with phase dkg."
             : "Upgrades avoid the DKG.";
     }
 
-    private static bool SeemsToMeetDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
+    private static bool MayBeExpectedInDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
         && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
 
     private static bool IsOnlySpork(WrittenStudy study) => study is { HasSpork: true, Strategies.Count: 1 };
 
     private static bool IsHcu(StudyVariant variant) => variant.Study.Strategies.Contains(StrategySetup.Hcu);
 
-    private IEnumerable<AssumptionRow> Hcu()
+    private IEnumerable<AssumptionRow> DescribeHcu()
     {
         PerSet<StudyVariant> hcu = sets.Where(IsHcu);
-        if (hcu.Text(variant => VerifierWindow(variant)) is { } window)
+        if (hcu.Text(variant => DescribeVerifierWindow(variant)) is { } window)
             yield return $"Verification nodes restart {window}.".Wording($"{Section}.verifier-restarts");
         if (hcu.Time(variant => variant.Study.Drain?.Window) is { } drain)
             yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
@@ -202,7 +204,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
                 .Wording($"{Section}.restarts.returns-with");
     }
 
-    private static string? VerifierWindow(StudyVariant variant)
+    private static string? DescribeVerifierWindow(StudyVariant variant)
     {
         if (!variant.Study.TimesVerifiers) return null;
         (SimDuration before, SimDuration after) = variant.VerifierRestarts;
@@ -213,6 +215,6 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         return $"from {StudyText.Interval(before)} before the height to {end} after it";
     }
 
-    private IEnumerable<string> Network() => StudyDetails.ReducedRoles(variants[0].Network) is [] ? []
+    private IEnumerable<string> DescribeNetwork() => StudyDetails.ReducedRoles(variants[0].Network) is [] ? []
         : ["A scaled-down network is too small to judge quorum loss, DKG failure, halt times or lost transactions."];
 }

@@ -3,7 +3,8 @@ using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>What a reader needs beyond the <see cref="StudyAssumptions"/>, none of which this repeats.</summary>
+/// <summary>Words the details that follow an upgrade study's <see cref="StudyAssumptions"/> in a report, such as its
+/// schedule and its compression. It repeats none of the assumptions.</summary>
 internal static class StudyDetails
 {
     /// <summary>A paragraph each on the other values, the schedule, the strategies, the nodes and the clock.</summary>
@@ -15,14 +16,16 @@ internal static class StudyDetails
             variant => StudyArms.SetOf(variant.Set));
         IEnumerable<string>[] paragraphs =
         [
-            StudyValues.Describe(sets), Schedule(first).Concat(Sharing(ownStudies)), Disks(sets),
-            UnderHcu(first, sets).Concat(Strategies(first, sets)).Concat(Recovery(first)),
-            StudySporks.Details(first), [Counts(first.Network, sets)], Reduction(first.Network), Clock(first),
+            StudyValues.Describe(sets), DescribeSchedule(first).Concat(DescribeSharing(ownStudies)),
+            DescribeDisks(sets),
+            DescribeHcu(first, sets).Concat(DescribeStrategies(first, sets)).Concat(DescribeRecovery(first)),
+            StudySporks.Details(first), [DescribeCounts(first.Network, sets)], DescribeReduction(first.Network),
+            DescribeClock(first),
         ];
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
 
-    private static IEnumerable<string> Schedule(UncompressedStudy real)
+    private static IEnumerable<string> DescribeSchedule(UncompressedStudy real)
     {
         (_, StudySchedule schedule, StudyClock clock, _) = real;
         string RealSpan(SimDuration simulated) => Span(StudySchedule.Seconds(clock.Real(simulated)));
@@ -57,7 +60,7 @@ internal static class StudyDetails
         _ => "committed phase",
     };
 
-    private static IEnumerable<string> Sharing(UncompressedStudy[] studies)
+    private static IEnumerable<string> DescribeSharing(UncompressedStudy[] studies)
     {
         if (studies.Length == 1) yield break;
         yield return $"These are the times of set '{studies[0].Variant.Set.Name}'. All arms share one divergence "
@@ -67,14 +70,14 @@ internal static class StudyDetails
     }
 
     /// <summary>Which image a node that starts finds on its disk.</summary>
-    private static IEnumerable<string> Disks(PerSet<StudyVariant> sets)
+    private static IEnumerable<string> DescribeDisks(PerSet<StudyVariant> sets)
     {
         if (sets.Text(variant => variant.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
             yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
                 + "changes that.";
     }
 
-    private static IEnumerable<string> UnderHcu(UncompressedStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> DescribeHcu(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
         PerSet<StudyVariant> hcu = sets.Where(variant => variant.Study.Strategies.Contains(StrategySetup.Hcu));
         if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
@@ -95,7 +98,7 @@ internal static class StudyDetails
     private static string? DrainHazards(StudyVariant variant) =>
         variant.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
 
-    private static IEnumerable<string> Strategies(UncompressedStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> DescribeStrategies(UncompressedStudy real, PerSet<StudyVariant> sets)
     {
         foreach (string sentence in
             StudyProcedures.Assumptions(real.Simulated.Variants.Select(variant => variant.Real)))
@@ -123,7 +126,7 @@ internal static class StudyDetails
                 + "releases compare nodes with the sealed chain, so their rates differ.";
     }
 
-    private static IEnumerable<string> Recovery(UncompressedStudy real)
+    private static IEnumerable<string> DescribeRecovery(UncompressedStudy real)
     {
         if (real.All.All(study => study.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
@@ -136,19 +139,19 @@ internal static class StudyDetails
     /// States the numbers of execution and verification nodes. Divergence rates depend on them, because the verifiers
     /// per chunk and receipts per seal are fixed.
     /// </summary>
-    private static string Counts(StudyNetwork network, PerSet<StudyVariant> sets)
+    private static string DescribeCounts(StudyNetwork network, PerSet<StudyVariant> sets)
     {
         Role[] roles = [Role.Execution, Role.Verification];
-        int[] own = [.. roles.Select(role => network.CountOf(role))];
-        int[] usual = [.. roles.Select(network.CountInProfile).OfType<int>()];
+        int[] simulated = [.. roles.Select(role => network.CountOf(role))];
+        int[] inProfile = [.. roles.Select(network.CountInProfile).OfType<int>()];
         string? perChunk = sets.Number(variant => variant.Network.PipelineSpec.Verification.PerChunk);
-        string counts = FormattableString.Invariant($"{own[0]} execution and {own[1]} verification nodes ")
+        string counts = FormattableString.Invariant($"{simulated[0]} execution and {simulated[1]} verification nodes ")
             + $"({perChunk} {(perChunk is "1" ? "verifier" : "verifiers")} per chunk)";
-        if (!own.SequenceEqual(usual))
-            return $"Rates hold only for {counts}" + (usual is [var execution, var verification]
+        if (!simulated.SequenceEqual(inProfile))
+            return $"Rates hold only for {counts}" + (inProfile is [var execution, var verification]
                 ? FormattableString.Invariant($"; {network.Profile.Name} has {execution} and {verification}.")
                 : ".");
-        string[] assumed = [.. roles.Zip(own).Where(role => network.Profile.AssumedCounts.Contains(role.First))
+        string[] assumed = [.. roles.Zip(simulated).Where(role => network.Profile.AssumedCounts.Contains(role.First))
             .Select(role => FormattableString.Invariant($"the {role.Second}"))];
         return $"{counts}, as in {network.Profile.Name}" + (assumed.Length == 0 ? "."
             : $"; {Words.List(assumed)} {(assumed.Length == 1 ? "is an assumption" : "are assumptions")}.");
@@ -163,7 +166,7 @@ internal static class StudyDetails
         return reduced is [Role.Access] ? [] : reduced;
     }
 
-    private static IEnumerable<string> Reduction(StudyNetwork network)
+    private static IEnumerable<string> DescribeReduction(StudyNetwork network)
     {
         string[] fewer = [.. ReducedRoles(network).Select(role =>
             FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
@@ -175,7 +178,7 @@ internal static class StudyDetails
         yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";
     }
 
-    private static IEnumerable<string> Clock(UncompressedStudy real)
+    private static IEnumerable<string> DescribeClock(UncompressedStudy real)
     {
         if (real.Clock.Sentence is not { } sentence) yield break;
         yield return real.Clock.Factor == 1 ? sentence

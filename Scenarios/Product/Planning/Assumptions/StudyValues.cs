@@ -3,7 +3,7 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The resolved values of a study's keys that neither its premises nor its schedule state.</summary>
+/// <summary>Lists the values of a study's keys that neither its assumptions nor its schedule state.</summary>
 internal static class StudyValues
 {
     /// <summary>Each key with its value; null where that is the default.</summary>
@@ -50,7 +50,8 @@ internal static class StudyValues
     /// <summary>In a study, all roles share every gate, so <c>true</c> means <c>shared</c>.</summary>
     private static string? WordOf(RolloutGate? gate) => (gate == RolloutGate.Shared ? RolloutGate.Health : gate)?.Word;
 
-    /// <summary>A premise gives only the median of a time that is drawn at random.</summary>
+    /// <summary>A distribution as it is written, since the assumptions give only its median; null for a fixed time.
+    /// </summary>
     private static string? Distribution(WrittenStudy study, string key) =>
         study.Operators.Find(key) is YamlMapping distribution ? FlowText.Format(distribution) : null;
 }

@@ -22,7 +22,7 @@ internal static class IneffectiveDifference
         from layer in layers
         from key in WrittenKey.AllIn(layer.Keys)
         where !key.HasKeys && !others.Any(other => IsIn(key, other))
-        select run.Obstacle(layer, key) is not null;
+        select run.FindUnmetNeed(layer, key) is not null;
 
     /// <summary>Whether a layer has a key's value, or that of a list or section around it.</summary>
     private static bool IsIn(WrittenKey key, KeyLayer layer) =>

@@ -32,12 +32,12 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
     /// asked for.</param>
     public Lazy<IReadOnlyList<IneffectiveKey>> Add(IReadOnlyList<Scenario> variants)
     {
-        Lazy<KeyVerdicts> ownLazy = new(() => new KeyVerdicts(variants, Resolved));
-        scenarios.Add(ownLazy);
+        Lazy<KeyVerdicts> verdicts = new(() => new KeyVerdicts(variants, TryResolve));
+        scenarios.Add(verdicts);
         return new(() => IsGenerated ? [] :
         [
-            .. ownLazy.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
-                .Where(key => !scenarios.Exists(other => other != ownLazy && other.Value.Uses(key))).Select(Describe),
+            .. verdicts.Value.Idle.Where(key => !IsExpanded(variants[0], key.Key))
+                .Where(key => !scenarios.Exists(other => other != verdicts && other.Value.Uses(key))).Select(Describe),
         ]);
     }
 
@@ -74,7 +74,7 @@ internal sealed class IneffectiveKeySearch(SourceFiles files, int format)
         && (files.Root.Text.Contains($"# {ExpandedFile.Heading(scenario.NameInFile)}")
             || files.Root.Text.Contains($"# {ExpandedFile.OfVariant(scenario.NameInFile)}"));
 
-    private Scenario? Resolved(WrittenScenario text, string? variant)
+    private Scenario? TryResolve(WrittenScenario text, string? variant)
     {
         try
         {

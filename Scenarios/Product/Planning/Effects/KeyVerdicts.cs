@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>A key of a scenario, or the same key in all its sets and variants, and what keeps it from the runs.
-/// </summary>
+/// <summary>Whether a written key takes effect in any run and, if not, why. The same key in all of a scenario's sets
+/// and variants has one verdict.</summary>
 internal sealed class KeyVerdict(WrittenKey first)
 {
     /// <summary>The first key that is written.</summary>
@@ -28,7 +28,7 @@ internal sealed class KeyVerdicts
 {
     private readonly Dictionary<(bool IsCompared, string Path), KeyVerdict> verdicts = [];
 
-    private readonly Dictionary<KeyLayer, WrittenKey[]> judged = [];
+    private readonly Dictionary<KeyLayer, WrittenKey[]> keysByLayer = [];
 
     private readonly KeyLayer common;
 
@@ -98,8 +98,8 @@ internal sealed class KeyVerdicts
     {
         foreach (KeyLayer layer in layers)
         {
-            if (!judged.TryGetValue(layer, out WrittenKey[]? keys))
-                judged[layer] = keys = [.. WrittenKey.AllIn(layer.Keys).Where(key => IsJudged(layer, key))];
+            if (!keysByLayer.TryGetValue(layer, out WrittenKey[]? keys))
+                keysByLayer[layer] = keys = [.. WrittenKey.AllIn(layer.Keys).Where(key => IsJudged(layer, key))];
             foreach (WrittenKey key in keys)
             {
                 // The user chose a challenge as a whole, so its keys share one verdict.
@@ -109,16 +109,17 @@ internal sealed class KeyVerdicts
                 verdict.Origins.Add(key.Origin);
                 if (verdict.IsUsed) continue;
                 bool isReferenced = key.Field.Shape is RelativeDuration && referenced.Contains(key.Name);
-                KeyNeed? obstacle = isReferenced ? null : run.Obstacle(layer, key);
-                verdict.IsUsed = obstacle is null;
-                if (obstacle is null) continue;
-                verdict.UnmetNeeds.Add(obstacle);
+                KeyNeed? unmet = isReferenced ? null : run.FindUnmetNeed(layer, key);
+                verdict.IsUsed = unmet is null;
+                if (unmet is null) continue;
+                verdict.UnmetNeeds.Add(unmet);
                 verdict.Writers.Add((layer, run.Set));
             }
         }
     }
 
-    /// <summary>Whether the user could leave a key out, and expects something of its value.</summary>
+    /// <summary>Whether a key's effect is checked: the user could have left it out, and gave it a value other than the
+    /// inherited one.</summary>
     private bool IsJudged(KeyLayer layer, WrittenKey key)
     {
         if (layer.Writer == KeyWriter.Challenge) return !key.HasKeys;

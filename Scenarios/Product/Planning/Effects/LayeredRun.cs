@@ -40,11 +40,11 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
                 continue;
             }
 
-            WrittenSet ownSet = scenario.Map is not null ? set.Written!
+            WrittenSet written = scenario.Map is not null ? set.Written!
                 : inputs.Sets[cells.Length > 0 ? 0 : index];
-            if (!sets.ContainsKey(ownSet)) sets[ownSet] = KeyLayer.Of(ownSet);
+            if (!sets.ContainsKey(written)) sets[written] = KeyLayer.Of(written);
             KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
-            yield return new LayeredRun(scenario, set, ownSet, [.. shared, sets[ownSet], .. cell]);
+            yield return new LayeredRun(scenario, set, written, [.. shared, sets[written], .. cell]);
         }
     }
 
@@ -57,13 +57,13 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
         select level;
 
     /// <summary>What keeps a key of one of the layers from taking effect here; null if nothing does.</summary>
-    public KeyNeed? Obstacle(KeyLayer layer, WrittenKey key)
+    public KeyNeed? FindUnmetNeed(KeyLayer layer, WrittenKey key)
     {
         // A variant that a set overrides has a finding of its own.
         if (layer.Writer == KeyWriter.Scenario
             && layers.Any(upper => upper.Writer == KeyWriter.Set && key.IsReplacedBy(upper.Keys)))
             return NotOverridden;
-        return Unmet(layer, key);
+        return FindUnmetCondition(layer, key);
     }
 
     /// <summary>The layers of the variants that the scenario defines, or lists under <c>challenge</c>.</summary>
@@ -88,14 +88,15 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
            select (KeyLayer[])[strategy, layer],
     ];
 
-    private KeyNeed? Unmet(KeyLayer layer, WrittenKey key)
+    private KeyNeed? FindUnmetCondition(KeyLayer layer, WrittenKey key)
     {
-        if (key.Parent is { } parent && Unmet(layer, parent) is { } outer) return outer;
+        if (key.Parent is { } parent && FindUnmetCondition(layer, parent) is { } outer) return outer;
         if (key.Needs.Count == 0) return null;
         int? image = Facts.Spec.Upgrade?.Images.Index()
             .Where(entry => entry.Item.Name == key.Image).Select(entry => (int?)entry.Index)
             .FirstOrDefault();
-        // Without the image or the pipeline, these runs are not made from the key, and others decide.
+        // If these runs lack the image or the pipeline, the key is not their input, so it does not count as
+        // ineffective.
         if ((key.Image is not null && image is null) || (key.Root is "pipeline" && Facts.Spec.Pipeline is null))
             return null;
         KeyUse use = new(Facts, key.Field, key.Value)

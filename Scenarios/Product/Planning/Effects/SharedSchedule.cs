@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Tests whether a key moves a study's schedule, which allows time even for what does not happen.</summary>
+/// <summary>Tests whether a key moves a study's schedule. The schedule reserves time even for events that do not
+/// happen, so a key that is otherwise unused can still change the runs.</summary>
 internal static class SharedSchedule
 {
     /// <summary>Whether the study has another schedule without a key, or cannot be planned.</summary>

@@ -44,13 +44,13 @@ internal static class OrderingExpansion
     public static WrittenScenario Expand(WrittenScenario text)
     {
         YamlMapping written = text.Source!;
-        RejectOthers(written, ScenarioKeys);
+        RejectOtherKeys(written, ScenarioKeys);
         foreach (YamlNode set in written.Find("sets")?.Each ?? [])
-            RejectOthers(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
+            RejectOtherKeys(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
         (string Name, OrderingArm Arm, WrittenSet Set)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
         RunLimits.ValidateArms(arms.Length, hasOrderings: true, text.Study!.At);
         HashSet<string> taken = [];
-        arms = [.. arms.Select(arm => arm with { Name = Free(arm.Name) })];
+        arms = [.. arms.Select(arm => arm with { Name = MakeUnique(arm.Name) })];
         YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
         if (OldPlanning.RestoresWithoutLoading)
@@ -74,7 +74,7 @@ internal static class OrderingExpansion
         };
 
         // Appends a number to a duplicate name. Sets called a+b and a-b would otherwise get the same name.
-        string Free(string name) => Enumerable.Range(1, arms.Length)
+        string MakeUnique(string name) => Enumerable.Range(1, arms.Length)
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
             .First(taken.Add);
     }
@@ -82,7 +82,7 @@ internal static class OrderingExpansion
     private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario text, WrittenSet set)
     {
         YamlNode merged = Overrides.Study(text, set);
-        RejectOthers(merged, StudyFormat.Key);
+        RejectOtherKeys(merged, StudyFormat.Key);
         WrittenStudy study = StudyFormat.Key.Read(merged);
         StudySporks.ValidateOrderings(study, text.Study!.Orderings!.At);
         if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectCappedSwaps(study);
@@ -111,15 +111,15 @@ internal static class OrderingExpansion
             yield return "Under rolling, activation is the moment at which all other nodes restart together.";
     }
 
-    private static void RejectOthers(YamlNode? section, Field field)
+    private static void RejectOtherKeys(YamlNode? section, Field field)
     {
         Field[] allowed =
             [.. field.Shape.Forms.SelectMany(form => form.Fields).Where(candidate => candidate.AppliesToOrderings)];
-        RejectOthers(section, [.. allowed.Select(candidate => candidate.Key)]);
-        foreach (Field inner in allowed) RejectOthers((section as YamlMapping)?.Find(inner.Key), inner);
+        RejectOtherKeys(section, [.. allowed.Select(candidate => candidate.Key)]);
+        foreach (Field inner in allowed) RejectOtherKeys((section as YamlMapping)?.Find(inner.Key), inner);
     }
 
-    private static void RejectOthers(YamlNode? section, string[] allowed)
+    private static void RejectOtherKeys(YamlNode? section, string[] allowed)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry => !entry.Value.SaysNothing
             && entry.Value is not YamlScalar { Text: Field.None or CompressionFormat.Auto }
@@ -152,7 +152,8 @@ internal static class PlanCriteria
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
 
     private static YamlMapping Criterion(
-        string name, string text, params (string Metric, string Key, int Limit)[] all) =>
+        string name, string caseName, params (string Metric, string Key, int Limit)[] all) =>
         Mapping(("name", name),
-            ("all", all.Select(limit => Mapping(("case", text), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
+            ("all", all.Select(limit =>
+                Mapping(("case", caseName), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
 }

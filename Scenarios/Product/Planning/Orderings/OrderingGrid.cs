@@ -34,7 +34,7 @@ internal static class OrderingGrid
 
     private const int ActivationSeconds = 56, EndSeconds = 218;
 
-    private static readonly string[] Subjects = [.. Ordering.Roles.Select(NodeOf)];
+    private static readonly string[] TestedNodes = [.. Ordering.Roles.Select(NodeOf)];
 
     /// <summary>
     /// A fourth verifier that leaves after the first epoch. It ensures three verifiers in that epoch even if the tested
@@ -126,7 +126,7 @@ internal static class OrderingGrid
     {
         (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
         string image = ordering.IsImageNew ? New : Old;
-        YamlMapping nodes = UpgradePlan.Named(isAlone ? [NodeOf(ordering.Role)] : Subjects);
+        YamlMapping nodes = UpgradePlan.Named(isAlone ? [NodeOf(ordering.Role)] : TestedNodes);
         bool joins = ordering.Event == OrderingEvent.Join;
         bool isOffline = joins || (ordering.Event == OrderingEvent.Restart && ordering.State < ordering.Time);
         bool missesRollout = !joins && BeginOf(ordering) == 0;

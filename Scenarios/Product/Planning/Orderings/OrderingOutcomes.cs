@@ -12,14 +12,14 @@ namespace FlowSim.Scenarios.Planning;
 /// </summary>
 internal static class OrderingOutcomes
 {
-    private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Known = [];
+    private static readonly ConcurrentDictionary<(OrderingArm, string), Lazy<OrderingOutcome[]>> Cache = [];
 
     /// <summary>
     /// Simulates one order of upgrade events in this process and returns the node's outcome. The execution and
     /// verification roles share one cached run.
     /// </summary>
     public static OrderingOutcome Run(OrderingArm arm, Ordering ordering) =>
-        Known.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
+        Cache.GetOrAdd((arm, ordering.Name), _ => new Lazy<OrderingOutcome[]>(() =>
         {
             Measurement run = Simulate(arm, OrderingGrid.Case(ordering));
             return [.. Ordering.Roles.Select(role => In(run, ordering with { Role = role }))];
@@ -48,11 +48,11 @@ internal static class OrderingOutcomes
             && nodeCase.Divergence is { } divergence
             && !(divergence.RepairedAt?.TotalSeconds < OrderingGrid.BeginOf(ordering)));
 
-    public static Measurement Simulate(OrderingArm arm, YamlMapping mapping)
+    public static Measurement Simulate(OrderingArm arm, YamlMapping gridCase)
     {
         YamlMapping scenario = Yaml.Mapping(("name", "ordering"), ("question", "Is this ordering safe?"),
                 ("profile", "mainnet-2026"), ("seeds", Yaml.List(1)))
-            .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [mapping]));
+            .With(OrderingGrid.Keys([OrderingGrid.Strategy(arm.Strategy.Name, arm)], [gridCase]));
         PlannedRun run = Plan.Of(ScenarioFile.Of("ordering.yaml",
             BlockText.Format(Yaml.Mapping(("format", 2), ("scenarios", Yaml.List(scenario))))),
                 checksInvariants: false)[0];

@@ -6,9 +6,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Finds the forms of a bound with <c>than</c> that would pass large regressions, and rewrites its entry.
+/// <summary>Finds the bounds with <c>than</c> that would let large regressions pass, and suggests a corrected entry.
+/// There are two mistakes: bounding only the better side, and writing a percentage that is read as percentage points.
 /// </summary>
-/// <remarks>Every warning of a bound gives the same entry, which has none of the forms.</remarks>
+/// <remarks>All warnings on one bound suggest the same entry, which corrects both mistakes.</remarks>
 /// <param name="siblings">All entries under the bound's key.</param>
 internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLimit> siblings)
 {
@@ -28,15 +29,15 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     /// <summary>The only end, if it is on the better side, and no other entry bounds the worse one.</summary>
     private BoundEnd? WrongSide => bound.Ends is [{ Key: Min or Max } only] && WorseSide is { } worse
-        && only.Key != worse && !siblings.Any(other => Bounds(other, worse)) ? only : null;
+        && only.Key != worse && !siblings.Any(other => CoversSide(other, worse)) ? only : null;
 
     /// <summary>The first percentage that means points without saying so.</summary>
-    private BoundEnd? Points =>
+    private BoundEnd? AmbiguousEnd =>
         AmountFormat.Whole(metric) is null ? null : bound.Ends.FirstOrDefault(IsPlainPercentage);
 
     /// <summary>Whether all ends can become relative. Beside an amount in the metric's unit, none can.</summary>
     private bool MeansRelative =>
-        Points is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
+        AmbiguousEnd is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
 
     /// <summary>Adds their warnings to the entries under one key.</summary>
     public static WrittenLimit[] Mark(IReadOnlyList<WrittenLimit> bounds) => [.. bounds.Select(entry =>
@@ -63,7 +64,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
                 $"add '{WorseSide}: {Field.None}' to allow that");
         }
 
-        if (Points is not { } points) yield break;
+        if (AmbiguousEnd is not { } points) yield break;
         IEnumerable<string> literal =
             bound.Ends.Where(IsPlainPercentage).Select(end => $"'{end.Key}: {InPoints(end)}'");
         yield return Warning("percentage-points",
@@ -80,7 +81,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     /// <summary>Whether another entry bounds one side of the same change, in at least the same sets and conditions.
     /// </summary>
-    private bool Bounds(WrittenLimit other, string side) =>
+    private bool CoversSide(WrittenLimit other, string side) =>
         other.Limit.Metric == metric && other.Than?.Text == bound.Than!.Text
         && (other.Set is null || other.Set.Text == bound.Set?.Text)
         && (other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.HoldsIn(name.Text))))
@@ -90,7 +91,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     {
         if (bound.Ends.FirstOrDefault(boundEnd => boundEnd.Key == entry.Key.Text) is not { } end) return entry;
         string text = end.Written.Text;
-        if (Points is not null && IsPlainPercentage(end))
+        if (AmbiguousEnd is not null && IsPlainPercentage(end))
             text = MeansRelative ? text + BoundEnd.Relative : InPoints(end);
         if (WrongSide is null) return entry with { Value = Yaml.Word(text) };
         string sign = WorseSide is Min && !end.IsZero ? "-" : "";

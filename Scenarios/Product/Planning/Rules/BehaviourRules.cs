@@ -28,20 +28,21 @@ internal static class BehaviourRules
                 change.Height <= rollout.NotBefore
                 || PlannedLength.TimeOf(change.Height.Value, run.Set) <= rollout.From);
             Behaviour ownBehaviour = upgrade.Images[rollout.Image].ForEveryBlock;
+            // Warn only if the image's rules differ from those in force, and belong to a height that is still ahead.
             if (!rollout.Restarts || rollout.Procedure is not null || RolesIn(rollout, run) is not [_, ..] roles
                 || !Differ(ownBehaviour, upgrade.Images[passed[true].LastOrDefault()?.Image ?? 0].ForEveryBlock)
                 || passed[false].FirstOrDefault(change => upgrade.Images[change.Image].ForEveryBlock == ownBehaviour)
                     is not { Height.Value: var height }) continue;
             if (MaxVersionRules.RangeBelow(run, new Height(height)) is { } range
                 && upgrade.Images[rollout.Image].Exceeds(range)) continue;
-            SimTime due = PlannedLength.TimeOf(height, run.Set);
-            if (roles is [Role.Verification] && rollout.From + (rollout.Pace.Everybody ?? default) >= due)
+            SimTime planned = PlannedLength.TimeOf(height, run.Set);
+            if (roles is [Role.Verification] && rollout.From + (rollout.Pace.Everybody ?? default) >= planned)
                 continue;
             string stop = roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";
             yield return new Note(Invariant($"early rollout {text.FromAt.Line}"),
                 Invariant($"line {text.FromAt.Line}: {string.Join(" and ", roles.Select(NodesFormat.NameOf))} nodes ")
                 + $"get '{text.Image.Text}' from {PlannedLength.Format(rollout.From)} on, before "
-                + Invariant($"height {height} (planned for {PlannedLength.Format(due)}). ")
+                + Invariant($"height {height} (planned for {PlannedLength.Format(planned)}). ")
                 + "Under 'hcu' they then apply the new rules to old blocks and diverge; roll out only the other "
                 + "roles, as in 'of: { role: consensus }', and let these change at the height, with "
                 + $"'releases: [ {{ image: {text.Image.Text}, at: 0s }} ]'{stop}");
@@ -56,29 +57,29 @@ internal static class BehaviourRules
         foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
         {
             (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
-            (Behaviour behaviour, Behaviour due) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
+            (Behaviour behaviour, Behaviour expected) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
                 ? (UntiedOnlyIn(image, upgrade.Images[0]), UntiedOnlyIn(upgrade.Images[0], image))
-                : (AtFirst(image, run), AtFirst(upgrade.Images[0], run));
-            (string tie, string handles) = Tie(run, condition.Key, image);
+                : (InitialBehaviourOf(image, run), InitialBehaviourOf(upgrade.Images[0], run));
+            (string fix, string versions) = AdviseActivation(run, condition.Key, image);
             int entry = image.Behaviours.ToList().FindIndex(imageBehaviour => imageBehaviour.Behaviour == behaviour);
-            if (Differ(behaviour, due) && upgrade.Images.Take(index).All(
+            if (Differ(behaviour, expected) && upgrade.Images.Take(index).All(
                 earlier => earlier.Behaviours.All(imageBehaviour => imageBehaviour.Behaviour != behaviour)))
             {
                 int line = (entry < 0 ? written.Name : written.Behaviours[entry].Name).At.Line;
                 yield return new Note($"untied {image.Name}", Invariant($"line {line}: ") + (entry < 0
                     ? $"'{image.Name}' lacks the behaviour of '{upgrade.Images[0].Name}' for blocks before the "
                         + "activation, so nodes that get it in time diverge; list that behaviour last, after one with "
-                        + tie
+                        + fix
                     : $"'{written.Behaviours[entry].Name.Text}' is not tied to the activation, so under '{kind.Name}' "
-                        + $"nodes with '{image.Name}' apply it to earlier blocks too, and diverge; write {tie} in the "
-                        + "behaviour") + handles);
+                        + $"nodes with '{image.Name}' apply it to earlier blocks too, and diverge; write {fix} in the "
+                        + "behaviour") + versions);
             }
 
             foreach (WrittenImageBehaviour never in
                 written.Behaviours.Where(imageBehaviour => IsNeverActive(imageBehaviour.Value, run)))
             {
                 yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
-                    + $"'{never.Name.Text}' never applies, as governance never activates its version; write {tie}");
+                    + $"'{never.Name.Text}' never applies, as governance never activates its version; write {fix}");
             }
         }
     }
@@ -92,15 +93,15 @@ internal static class BehaviourRules
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
         // In an upgrade study the late stop is requested explicitly, so it needs no warning.
         if (run.Scenario.Expansion is not null) yield break;
-        Image[] left = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
+        Image[] stale = [.. Enumerable.Range(0, run.Spec.Nodes.Count).Where(node => Executes(run.Spec.Nodes[node].Role)
                 && !upgrade.Rollouts.Any(rollout => rollout.Nodes.Contains(node) && rollout.NeverPerMillion == 0))
             .Select(upgrade.FirstOf).Distinct()];
         foreach (SpecifiedChange.FromVersion change in ChangesOf(run).OfType<SpecifiedChange.FromVersion>())
         {
-            Behaviour due = upgrade.Images[change.Image].BehaviourFor(change.Version);
-            foreach (Image old in left.Where(image => image.Protocol is var handles
-                && handles.NewestRead < change.Version && change.Version <= handles.NewestMade
-                && Differ(image.BehaviourFor(change.Version), due)))
+            Behaviour expected = upgrade.Images[change.Image].BehaviourFor(change.Version);
+            foreach (Image old in stale.Where(image => image.Protocol is var versions
+                && versions.NewestRead < change.Version && change.Version <= versions.NewestMade
+                && Differ(image.BehaviourFor(change.Version), expected)))
             {
                 yield return new Note($"stops late {old.Name}", $"'{old.Name}' stops only after the "
                     + Invariant($"first block of protocol version {change.Version}, so nodes that still run it can ")
@@ -128,7 +129,7 @@ internal static class BehaviourRules
         behaviour != other && (behaviour.ChangesChunks || other.ChangesChunks);
 
     /// <summary>How an image executes the first blocks of the run.</summary>
-    private static Behaviour AtFirst(Image image, PlannedRun run) => image.FirstOf(entry =>
+    private static Behaviour InitialBehaviourOf(Image image, PlannedRun run) => image.FirstOf(entry =>
         entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
@@ -157,7 +158,7 @@ internal static class BehaviourRules
     /// <summary>
     /// Advice for a warning: the activation key to add to a behaviour, and any version range to add to its image.
     /// </summary>
-    private static (string Tie, string Handles) Tie(PlannedRun run, string key, Image image)
+    private static (string Fix, string Versions) AdviseActivation(PlannedRun run, string key, Image image)
     {
         if (key is "from-version") return ($"'{key}: {RequestedBoundaries(run).FirstOrDefault()}'", "");
         if (ChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change && key is "from-height")

@@ -21,9 +21,10 @@ internal static class BoundRules
         ["collection-load", "execution-load", "sealing-load", BlockShares.Min.Name, ScheduleDrift.Drift.Name];
 
     /// <summary>Warns of each limit, expectation, map outcome and scoreboard condition that cannot fail.</summary>
-    public static IEnumerable<Note> CannotFail(PlannedRun[] sets) => Unpaired(sets[0].Scenario).Concat(TooWide(sets));
+    public static IEnumerable<Note> CannotFail(PlannedRun[] sets) =>
+        FindUnpaired(sets[0].Scenario).Concat(FindTooWide(sets));
 
-    private static IEnumerable<Note> TooWide(PlannedRun[] sets)
+    private static IEnumerable<Note> FindTooWide(PlannedRun[] sets)
     {
         Scenario scenario = sets[0].Scenario;
         IEnumerable<(string What, SourcePosition At, Limit Limit, bool IsOfDifference)> bounds =
@@ -47,7 +48,7 @@ internal static class BoundRules
     }
 
     /// <summary>Warns of each limit whose reference is the only set.</summary>
-    private static IEnumerable<Note> Unpaired(Scenario scenario) =>
+    private static IEnumerable<Note> FindUnpaired(Scenario scenario) =>
         from limit in scenario is { Variant: null, Tune: null, Sets.Count: 1 } ? scenario.Limits : []
         where limit.Than is not null
         select new Note(Invariant($"cannot fail {limit.At.Line}"),

@@ -19,7 +19,7 @@ internal static class ClusterRules
                 if (ClusterSelection.EpochOf(selector, scenario) <= last) continue;
                 throw selector.At.Error(
                     Invariant($"there is no cluster {selector.Cluster}; clusters count from 0 and on ")
-                    + $"through the epochs, and the run ends in {Numbers(last, run)}");
+                    + $"through the epochs, and the run ends in {DescribeEpoch(last, run)}");
             }
         }
     }
@@ -29,12 +29,12 @@ internal static class ClusterRules
         from fault in run.EffectiveScenario.Faults
         from selector in Selectors.OfFault(fault).OfType<WrittenSelector>()
         where selector.Cluster is not null
-        let own = ClusterSelection.EpochOf(selector, run.EffectiveScenario)
+        let epoch = ClusterSelection.EpochOf(selector, run.EffectiveScenario)
         let first = EpochAt(fault.During.From, run)
-        where own < first || own > EpochAt(fault.During.Until, run)
+        where epoch < first || epoch > EpochAt(fault.During.Until, run)
         select new Note($"cluster of the {fault.Name}",
             Invariant($"the {fault.Name} takes the nodes of cluster {selector.Cluster}, which exists only in epoch ")
-            + Invariant($"{own}; it is planned to begin in {Numbers(first, run)}"));
+            + Invariant($"{epoch}; it is planned to begin in {DescribeEpoch(first, run)}"));
 
     /// <summary>The planned epoch at a time, or at the run's end. A spork starts the next one early.</summary>
     private static int EpochAt(SimTime time, PlannedRun run)
@@ -49,7 +49,7 @@ internal static class ClusterRules
             int.Min((int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(at, run.Set)), run.Spec.Epochs.Count - 1);
     }
 
-    private static string Numbers(int epoch, PlannedRun run)
+    private static string DescribeEpoch(int epoch, PlannedRun run)
     {
         int perEpoch = run.Spec.Pipeline!.Clusters.Count, first = epoch * perEpoch;
         return Invariant($"epoch {epoch}, which has ") + (perEpoch == 1

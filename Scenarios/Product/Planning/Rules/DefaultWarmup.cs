@@ -10,8 +10,9 @@ namespace FlowSim.Scenarios.Planning;
 /// first such event. Otherwise a halt during the warm-up would go unnoticed.</remarks>
 internal static class DefaultWarmup
 {
-    private const ulong Max = 100;
-    private const ulong OneOf = 10;
+    /// <summary>The warm-up has at most this many views, and at most a tenth of the run.</summary>
+    private const ulong MaxViews = 100;
+    private const ulong RunDivisor = 10;
 
     /// <summary>The warm-up length shared by all sets of a scenario.</summary>
     /// <param name="text">The scenario, with the faults and live changes of all its conditions.</param>
@@ -22,7 +23,7 @@ internal static class DefaultWarmup
     public static ulong Compute(WrittenScenario text, WrittenUpgrade? upgrade, WrittenProtocol? protocol,
         IReadOnlyList<ParameterSet> sets, WrittenPipeline? pipeline)
     {
-        ulong views = ulong.Min(Max, sets.Min(set => set.Timeline.PlannedViews) / OneOf);
+        ulong views = ulong.Min(MaxViews, sets.Min(set => set.Timeline.PlannedViews) / RunDivisor);
         SimDuration view = sets.Max(set => set.Epoch.TargetView);
         SimTime end = sets.Max(set => set.Timeline.Stop.Time);
         WrittenFault[] faults = [.. InjectedFaults.AllFaults(text)];
@@ -33,7 +34,7 @@ internal static class DefaultWarmup
         return sets.SelectMany(set => Faults(set.Faults, end).Concat(Steps(set.Pipeline ?? pipeline))
                 .Concat(Upgrades(set.Upgrade ?? upgrade, set.Protocol ?? protocol, set)))
             .Concat(Faults(faults, end)).Concat(Changes(changes))
-            .Select(next => Before(next, view)).Append(views).Min();
+            .Select(next => WarmupBefore(next, view)).Append(views).Min();
     }
 
     /// <summary>Warns about events that begin during the warm-up, unless only periods are judged, which cover them.
@@ -50,7 +51,8 @@ internal static class DefaultWarmup
                 $"the {next.Name} begins at {PlannedLength.Format(next.From)}, in the first "
                 + FormattableString.Invariant($"{views} views, which are warm-up and excluded from means; write ")
                 + "'warmup-views: "
-                + FormattableString.Invariant($"{Before(next, run.Set.Epoch.TargetView)}', or a later {next.Kind}")));
+                + FormattableString.Invariant(
+                    $"{WarmupBefore(next, run.Set.Epoch.TargetView)}', or a later {next.Kind}")));
     }
 
     private static bool JudgesOnlyPeriods(Scenario scenario) => scenario.Criteria is { Decides.Count: > 0 } criteria
@@ -62,7 +64,7 @@ internal static class DefaultWarmup
     private static IEnumerable<Event> Steps(WrittenPipeline? pipeline) =>
         (pipeline?.Spec.Workload.Steps ?? []).Take(1).Select(step => new Event("step", "load step", step.During.From));
 
-    /// <summary>The live changes but those that all nodes have from the start.</summary>
+    /// <summary>The live changes, except those that all nodes have from the start.</summary>
     private static IEnumerable<Event> Changes(IEnumerable<WrittenLiveChange> changes) => changes
         .Where(change => change.At + change.Over > SimTime.Zero)
         .Select(change => new Event("change", change.Name, change.At));
@@ -94,7 +96,7 @@ internal static class DefaultWarmup
     private static Event Written(string kind, int line, SimTime from) =>
         new(kind, FormattableString.Invariant($"{kind} in line {line}"), from);
 
-    private static ulong Before(Event next, SimDuration view) =>
+    private static ulong WarmupBefore(Event next, SimDuration view) =>
         (ulong)((next.From - SimTime.Zero).Nanoseconds / view.Nanoseconds) / 2;
 
     /// <summary>A fault or upgrade step, with its start time.</summary>

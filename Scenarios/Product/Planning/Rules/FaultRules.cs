@@ -6,8 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates the timing of faults.</summary>
 internal static class FaultRules
 {
-    private const double Alike = 1.05;
-    private static readonly SimDuration Room = SimDuration.FromSeconds(60);
+    private const double SimilarLengthRatio = 1.05;
+    private static readonly SimDuration TimeAfterFault = SimDuration.FromSeconds(60);
     private static readonly SimTime Latest = SimTime.FromSeconds(365 * 86_400);
 
     /// <summary>Rejects overlapping or adjacent crashes of one node.</summary>
@@ -62,7 +62,7 @@ internal static class FaultRules
     public static SimTime NeededEnd(WrittenFault fault)
     {
         SimTime last = fault.During.Until == SimTime.Never ? fault.During.From : fault.During.Until;
-        return SimTime.Min(last, Latest) + Room;
+        return SimTime.Min(last, Latest) + TimeAfterFault;
     }
 
     /// <summary>Warns if a fixed-length fault is compared across runs of different lengths.</summary>
@@ -75,7 +75,7 @@ internal static class FaultRules
         (SimTime shortest, SimTime longest) = (first.End, last.End);
         bool lastsThroughout = sets.SelectMany(run => run.EffectiveScenario.Faults).All(fault =>
             fault.During.From == SimTime.Zero && fault.During.Until >= longest);
-        if (lastsThroughout || Seconds(longest) < Alike * Seconds(shortest)) yield break;
+        if (lastsThroughout || Seconds(longest) < SimilarLengthRatio * Seconds(shortest)) yield break;
         yield return new Note("unequal lengths",
             $"the runs of {first.Set.Name} are planned to last {PlannedLength.Format(shortest)} and those of "
             + $"{last.Set.Name} {PlannedLength.Format(longest)}, so the same fault covers a larger share of the "

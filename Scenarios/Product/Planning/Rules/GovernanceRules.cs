@@ -13,8 +13,8 @@ internal static class GovernanceRules
     public static void Boundaries(PlannedUpgrade plan)
     {
         if (plan.Scenario.Protocol is not { } protocol) return;
-        SortedList<ulong, SemanticVersion> standing = [];
-        HashSet<ulong> known = [];
+        SortedList<ulong, SemanticVersion> inForce = [];
+        HashSet<ulong> announced = [];
         ulong freeze = protocol.Spec.FreezePeriod;
         for (int i = 0; i < plan.Governance.Count; i++)
         {
@@ -30,15 +30,15 @@ internal static class GovernanceRules
                     plan.PlannedLength.Validate(at, "boundary height", boundary.Height.Value);
                     RejectBeyondTheEnd(plan, boundary.Height.Value);
                     RejectFrozen(plan, at, boundary.Height.Value, freeze);
-                    known.Add(boundary.Height.Value);
-                    standing[boundary.Height.Value] = version;
-                    RejectDisorder(plan, at, standing);
+                    announced.Add(boundary.Height.Value);
+                    inForce[boundary.Height.Value] = version;
+                    RejectDisorder(plan, at, inForce);
                     break;
                 case ContractCall.DeleteBoundary { Height.Value: var height }:
-                    if (known.Add(height))
+                    if (announced.Add(height))
                         throw at.Error("no earlier action sets a boundary at height "
                             + FormattableString.Invariant($"{height}; there is nothing to delete"));
-                    standing.Remove(height);
+                    inForce.Remove(height);
                     break;
             }
         }
@@ -50,7 +50,7 @@ internal static class GovernanceRules
         SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
         if (!plan.HasStops && plan.Spec.Strategy.Awaits != AwaitedEvent.VersionBoundary)
             throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' no node stops at a version boundary; "
-                + Removal(plan) + OtherStrategy.Or(plan, "hcu"));
+                + AdviseRemoval(plan) + OtherStrategy.Or(plan, "hcu"));
         // A boundary is useless if every image meets its minimum version, unless it changes a maximum version.
         if (plan.Spec.Strategy.InitialRange is null
             && plan.Spec.Images.All(image => image.Version?.CompareTo(version) >= 0))
@@ -65,7 +65,7 @@ internal static class GovernanceRules
     }
 
     /// <summary>The advice to remove an activation. Releases cannot stay without one.</summary>
-    private static string Removal(PlannedUpgrade plan) =>
+    private static string AdviseRemoval(PlannedUpgrade plan) =>
         plan.Text.Releases.Count > 0 && plan.Governance.Count(act => act.NewSoftwareFrom is not null) == 1
             ? "remove this action and 'releases'"
             : "remove this action";
@@ -100,13 +100,13 @@ internal static class GovernanceRules
     }
 
     private static void RejectDisorder(PlannedUpgrade plan, SourcePosition at,
-        SortedList<ulong, SemanticVersion> standing)
+        SortedList<ulong, SemanticVersion> inForce)
     {
-        for (int i = 1; i < standing.Count; i++)
+        for (int i = 1; i < inForce.Count; i++)
         {
-            if (standing.Values[i].CompareTo(standing.Values[i - 1]) >= 0 || plan.Text.Specified.Count > 0) continue;
-            throw at.Error(FormattableString.Invariant($"version {standing.Values[i]} at height {standing.Keys[i]} is ")
-                + FormattableString.Invariant($"older than {standing.Values[i - 1]} at height {standing.Keys[i - 1]}, ")
+            if (inForce.Values[i].CompareTo(inForce.Values[i - 1]) >= 0 || plan.Text.Specified.Count > 0) continue;
+            throw at.Error(FormattableString.Invariant($"version {inForce.Values[i]} at height {inForce.Keys[i]} is ")
+                + FormattableString.Invariant($"older than {inForce.Values[i - 1]} at height {inForce.Keys[i - 1]}, ")
                 + "so the beacon is invalid and fails every block's system transaction, which also advances the "
                 + "epoch; write ascending versions, or add 'specified' to simulate this");
         }
@@ -117,7 +117,7 @@ internal static class GovernanceRules
     public static void Versions(PlannedUpgrade plan)
     {
         if (plan.Scenario.Protocol is not { } protocol) return;
-        (ulong newest, ulong ofExecution) = (protocol.Spec.Version, 0);
+        (ulong newest, ulong newestExecution) = (protocol.Spec.Version, 0);
         foreach (WrittenGovernance act in plan.Governance)
         {
             if (act.Call is not ContractCall.Emit { Event: ServiceEvent.Activation upgrade }) continue;
@@ -125,16 +125,16 @@ internal static class GovernanceRules
             bool isOfExecution = upgrade is ServiceEvent.ExecutionVersionUpgrade;
             if (isOfExecution && plan.Spec.Strategy.Awaits != AwaitedEvent.ExecutionVersion)
                 throw at.Error($"under '{plan.Text.WrittenStrategy.Name}' there is no separate execution version; "
-                    + Removal(plan) + OtherStrategy.Or(plan, "component-versions"));
+                    + AdviseRemoval(plan) + OtherStrategy.Or(plan, "component-versions"));
             plan.PlannedLength.Validate(at, "activation view", upgrade.ActiveView.Value);
             if (plan.Text.Specified.Count == 0)
             {
                 RejectTooSoon(at, upgrade.ActiveView.Value, protocol.Spec.SafetyThreshold);
                 RejectJump(at, upgrade.NewVersion, isOfExecution ? 0 : protocol.Spec.Version,
-                    isOfExecution ? ofExecution : newest);
+                    isOfExecution ? newestExecution : newest);
             }
 
-            if (isOfExecution) ofExecution = ulong.Max(ofExecution, upgrade.NewVersion);
+            if (isOfExecution) newestExecution = ulong.Max(newestExecution, upgrade.NewVersion);
             else newest = ulong.Max(newest, upgrade.NewVersion);
         }
     }
@@ -162,18 +162,18 @@ internal static class GovernanceRules
     public static IEnumerable<Note> ConsensusStops(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { } upgrade) yield break;
-        SimDuration away = OperatorRules.Typical(upgrade.Operators.SwapDelay);
+        SimDuration swapDelay = OperatorRules.Typical(upgrade.Operators.SwapDelay);
         int all = run.Spec.Nodes.Count(node => node.Role == Role.Consensus);
-        int spare = all - (int)Quorum.ToCertify((ulong)all);
+        int tolerated = all - (int)Quorum.ToCertify((ulong)all);
         foreach (IGrouping<Height, (Height At, int Node, SimTime When)> boundary in Stops(run).GroupBy(stop => stop.At))
         {
             int max = boundary.Max(stop => boundary.Count(other =>
-                other.When <= stop.When && stop.When < other.When + away));
-            if (max <= spare) continue;
+                other.When <= stop.When && stop.When < other.When + swapDelay));
+            if (max <= tolerated) continue;
             yield return new Note("consensus stops", FormattableString.Invariant($"after height {boundary.Key.Value}, ")
                 + FormattableString.Invariant($"{max} of {all} consensus nodes are offline at once if ")
-                + $"a swap takes the median {GoDuration.Format(away)}; a QC needs more than two thirds, so "
-                + "finalization stalls until enough are back" + Advice(all, spare, away, run.Set));
+                + $"a swap takes the median {GoDuration.Format(swapDelay)}; a QC needs more than two thirds, so "
+                + "finalization stalls until enough are back" + AdviseStaggering(all, tolerated, swapDelay, run.Set));
         }
     }
 
@@ -203,10 +203,11 @@ internal static class GovernanceRules
     /// Suggests a block range over which to stagger the consensus nodes' stops. The range allows twice the median time
     /// to replace a node's image, since half the replacements take longer than the median.
     /// </summary>
-    private static string Advice(int all, int spare, SimDuration away, ParameterSet set)
+    private static string AdviseStaggering(int all, int tolerated, SimDuration swapDelay, ParameterSet set)
     {
-        if (spare == 0) return "";
-        ulong blocks = 2 * (PlannedLength.ViewAt(SimTime.Zero + away, set) + 1) * (ulong)(all - 1) / (ulong)spare;
+        if (tolerated == 0) return "";
+        ulong blocks =
+            2 * (PlannedLength.ViewAt(SimTime.Zero + swapDelay, set) + 1) * (ulong)(all - 1) / (ulong)tolerated;
         return FormattableString.Invariant($"; stagger their stops, as in 'consensus: 0..{blocks}'");
     }
 }

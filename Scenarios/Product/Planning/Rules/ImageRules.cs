@@ -22,7 +22,7 @@ internal static class ImageRules
     /// <summary>Rejects image behaviours that can never apply, and different behaviours with the same name.</summary>
     public static void Behaviours(PlannedUpgrade plan)
     {
-        Dictionary<string, WrittenImageBehaviour> known = [];
+        Dictionary<string, WrittenImageBehaviour> byName = [];
         foreach (WrittenImage image in plan.Text.ImageTexts)
         {
             for (int i = 0; i < image.Behaviours.Count; i++)
@@ -35,8 +35,8 @@ internal static class ImageRules
                     throw entry.Name.At.Error("this behaviour never applies: the first matching entry wins, and the "
                         + FormattableString.Invariant($"one in line {earlier.Name.At.Line} matches the same blocks; ")
                         + "reorder or remove one");
-                if (known.TryAdd(entry.Name.Text, entry)) continue;
-                WrittenImageBehaviour first = known[entry.Name.Text];
+                if (byName.TryAdd(entry.Name.Text, entry)) continue;
+                WrittenImageBehaviour first = byName[entry.Name.Text];
                 if (entry.Value.Behaviour == first.Value.Behaviour) continue;
                 string what = entry.Value.Behaviour.Difference == first.Value.Behaviour.Difference
                     ? "a different sensitivity"
@@ -80,14 +80,14 @@ internal static class ImageRules
     /// <summary>Every bug must be able to trigger, and bugs with the same name must be equal.</summary>
     public static void Bugs(PlannedUpgrade plan)
     {
-        Dictionary<string, WrittenBug> known = [];
+        Dictionary<string, WrittenBug> byName = [];
         foreach (WrittenImage image in plan.Text.ImageTexts)
         {
             foreach (WrittenBug bug in image.Bugs)
             {
                 RejectIdleBug(plan, image, bug);
-                if (known.TryAdd(bug.Name.Text, bug)) continue;
-                WrittenBug first = known[bug.Name.Text];
+                if (byName.TryAdd(bug.Name.Text, bug)) continue;
+                WrittenBug first = byName[bug.Name.Text];
                 if (bug.Value.Difference != first.Value.Difference)
                     throw bug.Name.At.Error($"'{bug.Name.Text}' has another 'difference' in line "
                         + FormattableString.Invariant($"{first.Name.At.Line}; rename one, or make them equal"));
@@ -107,7 +107,7 @@ internal static class ImageRules
         if (bug.FromAt is { } from) plan.PlannedLength.Validate(from, "height", bug.Value.From.Value);
         if (bug.VersionAt is not { } at) return;
         ulong version = bug.Value.ProtocolVersion!.Value;
-        RejectUnasked(plan, at, version);
+        RejectUnusedVersion(plan, at, version);
         if (!image.Image.Protocol.Reads(version))
             throw at.Error(FormattableString.Invariant($"the image does not support protocol state version {version} ")
                 + FormattableString.Invariant($"and exits at such a block; allowed: {image.Image.Protocol.Oldest} to ")
@@ -123,13 +123,15 @@ internal static class ImageRules
         {
             if (plan.Nodes[node].FirstEpoch > 0) continue;
             WrittenImage image = plan.Text.ImageTexts[plan.Spec.Initial[node]];
-            RejectUnable(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state", "protocol-versions");
+            RejectUnsupported(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state",
+                "protocol-versions");
             if (plan.Nodes[node].Role is Role.Execution or Role.Verification)
-                RejectUnable(image, image.Image.Execution, 0, "execution", "execution-versions");
+                RejectUnsupported(image, image.Image.Execution, 0, "execution", "execution-versions");
         }
     }
 
-    private static void RejectUnable(WrittenImage image, VersionSupport support, ulong first, string what, string key)
+    private static void RejectUnsupported(WrittenImage image, VersionSupport support, ulong first, string what,
+        string key)
     {
         if (support.Reads(first)) return;
         (ulong oldest, ulong newest) = (ulong.Min(support.Oldest, first), ulong.Max(support.NewestRead, first));
@@ -167,7 +169,7 @@ internal static class ImageRules
             else if (change is SpecifiedChange.FromVersion fromVersion)
             {
                 RejectDisorder(at, "version", fromVersion.Version, version);
-                RejectUnasked(plan, at, fromVersion.Version);
+                RejectUnusedVersion(plan, at, fromVersion.Version);
                 version = fromVersion.Version;
             }
         }
@@ -181,7 +183,7 @@ internal static class ImageRules
     }
 
     /// <summary>Refuses a version of the protocol state that no block ever has.</summary>
-    private static void RejectUnasked(PlannedUpgrade plan, SourcePosition at, ulong version)
+    private static void RejectUnusedVersion(PlannedUpgrade plan, SourcePosition at, ulong version)
     {
         SortedSet<ulong> versions = [];
         if (plan.Scenario.Protocol is { } protocol) versions.Add(protocol.Spec.Version);
@@ -197,9 +199,9 @@ internal static class ImageRules
         if (versions.Count == 0)
             throw at.Error("without a protocol section blocks have no version; write a height");
         if (version <= versions.Max) return;
-        string known = string.Join(", ", versions.Select(number => FormattableString.Invariant($"{number}")));
+        string listed = string.Join(", ", versions.Select(number => FormattableString.Invariant($"{number}")));
         throw at.Error(FormattableString.Invariant($"no block ever has version {version}; the initial version and ")
-            + FormattableString.Invariant($"those that the upgrade activates are {known}"));
+            + FormattableString.Invariant($"those that the upgrade activates are {listed}"));
     }
 
     /// <summary>Warns about images that no node gets in any set or grid cell.</summary>
@@ -230,7 +232,8 @@ internal static class ImageRules
             {
                 Image newest = given.Where(entry => entry.At < at && entry.Nodes.Contains(node))
                     .Select(entry => entry.Image)
-                    .Concat(upgrade.Releases.Where(release => release.At < at && IsHeld(nodes[node].Role, upgrade))
+                    .Concat(upgrade.Releases.Where(release =>
+                        release.At < at && MayStopAsOutdated(nodes[node].Role, upgrade))
                         .Select(release => release.Image))
                     .Select(number => upgrade.Images[number]).Append(upgrade.FirstOf(node))
                     .MaxBy(candidate => candidate.Schema)!;
@@ -247,7 +250,7 @@ internal static class ImageRules
     }
 
     /// <summary>Whether nodes of a role can exit as outdated and then receive a released image.</summary>
-    private static bool IsHeld(Role role, UpgradeSpec upgrade) =>
+    private static bool MayStopAsOutdated(Role role, UpgradeSpec upgrade) =>
         upgrade.Strategy.Awaits == AwaitedEvent.ProtocolVersion
         || upgrade.Images.Any(image => upgrade.Strategy.StopOf(role, image, default) is not null);
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Plan rules for <c>set-config</c>.</summary>
 internal static class LiveChangeRules
 {
-    private static readonly SimDuration Room = SimDuration.FromSeconds(60);
+    private static readonly SimDuration TimeAfterChange = SimDuration.FromSeconds(60);
 
     /// <summary>Rejects a value that every node would refuse (module/updatable_configs/validation). A refusal that
     /// depends on the node, or on its restarts, happens in the run.</summary>
@@ -32,7 +32,7 @@ internal static class LiveChangeRules
         .Select(change => new Note($"late {change.Name}", $"{TooLate(change)}; write an earlier time, or "
             + $"'duration: {{ time: {PlannedLength.Format(NeededEnd(change))} }}' or longer"));
 
-    public static SimTime NeededEnd(WrittenLiveChange change) => change.At + change.Over + Room;
+    public static SimTime NeededEnd(WrittenLiveChange change) => change.At + change.Over + TimeAfterChange;
 
     /// <summary>The changes that have not reached all their nodes before a time.</summary>
     public static IEnumerable<WrittenLiveChange> EndingAfter(PlannedRun run, SimTime end) =>
@@ -49,7 +49,7 @@ internal static class LiveChangeRules
     public static IEnumerable<Note> Limits(PlannedRun run)
     {
         Parameters parameters = run.Set.Parameters;
-        HashSet<Note> told = [.. ParameterRules.LimitsOf(run.Set)];
+        HashSet<Note> reported = [.. ParameterRules.LimitsOf(run.Set)];
         foreach (var together in run.Set.LiveChanges.OrderBy(change => change.At).GroupBy(change => change.At))
         {
             CruiseControlConfig cruise = together.SelectMany(change => change.Values)
@@ -59,7 +59,7 @@ internal static class LiveChangeRules
                 ? [CrossedLimits(cruise)]
                 : ParameterRules.LimitsOf(run.Set with { Parameters = parameters });
             string name = together.Last().Name;
-            foreach (Note note in notes.Where(told.Add))
+            foreach (Note note in notes.Where(reported.Add))
                 yield return new Note($"{note.Topic}: {name}", $"after the {name}, {note.Text}");
         }
     }

@@ -43,12 +43,12 @@ internal static class MaxVersionRules
         foreach (VersionBoundary boundary in Boundaries(run))
         {
             VersionBoundary before = RangeBelow(run, boundary.Height)!.Value;
-            if (ImageOf(upgrade, boundary) is not { } next || ImageOf(upgrade, before) is not { } due
-                || next.Exceeds(before) || !BehaviourRules.Differ(next.ForEveryBlock, due.ForEveryBlock)) continue;
-            string maximum = due.Version!.ToMaximum();
+            if (ImageOf(upgrade, boundary) is not { } next || ImageOf(upgrade, before) is not { } old
+                || next.Exceeds(before) || !BehaviourRules.Differ(next.ForEveryBlock, old.ForEveryBlock)) continue;
+            string maximum = old.Version!.ToMaximum();
             bool isPatch = !next.Version!.Exceeds(maximum);
             string write = isPatch ? MaxVersionFormat.Exact : maximum;
-            string advice = !next.Version.Exceeds(due.Version.WithoutBuild().ToString()) ? "give it a higher version"
+            string advice = !next.Version.Exceeds(old.Version.WithoutBuild().ToString()) ? "give it a higher version"
                 : (isPatch ? "patches are free under a major and minor version, so " : "") + (before.Height.Value > 0
                     ? Invariant($"write 'max-version: {write}' in the boundary at height {before.Height.Value}")
                     : isPatch && !boundary.HasExactMax() ? $"write 'max-version: {write}'"
@@ -104,13 +104,13 @@ internal static class MaxVersionRules
     /// <summary>The version boundaries that remain after all governance actions, by height.</summary>
     private static IList<VersionBoundary> Boundaries(PlannedRun run)
     {
-        SortedList<Height, VersionBoundary> standing = [];
+        SortedList<Height, VersionBoundary> inForce = [];
         foreach (ContractCall call in BehaviourRules.GovernanceCalls(run))
         {
-            if (call is ContractCall.SetBoundary { Boundary: var set }) standing[set.Height] = set;
-            else if (call is ContractCall.DeleteBoundary delete) standing.Remove(delete.Height);
+            if (call is ContractCall.SetBoundary { Boundary: var set }) inForce[set.Height] = set;
+            else if (call is ContractCall.DeleteBoundary delete) inForce.Remove(delete.Height);
         }
 
-        return standing.Values;
+        return inForce.Values;
     }
 }

@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that every epoch has enough nodes of each role.</summary>
+/// <summary>Checks that every epoch has enough nodes of each role, and warns if ejections or lasting faults leave too
+/// few.</summary>
 internal static class MemberRules
 {
     private const string EndSooner = "the fault outlasts the run, so write an earlier end, or a longer run";
@@ -17,7 +18,7 @@ internal static class MemberRules
     private const int MinExecutors = 2;
 
     /// <summary>The newest consensus-only profile.</summary>
-    private const string Plain = "mainnet-2024";
+    private const string ConsensusOnlyProfile = "mainnet-2024";
 
     /// <summary>The pipeline must have enough nodes of each role.</summary>
     public static void TooFewNodes(Scenario scenario)
@@ -26,14 +27,14 @@ internal static class MemberRules
             .Select(set => (set.Pipeline ?? scenario.Pipeline, set.Population)).Distinct())
         {
             if (pipeline is null
-                || Shortage(pipeline.Spec, population?.Nodes ?? scenario.Nodes) is not var (role, need))
+                || FindShortage(pipeline.Spec, population?.Nodes ?? scenario.Nodes) is not var (role, need))
                 continue;
             if (population?.Written.Find(CountKey.For(role).Key) is { } count)
                 throw count.At.Error($"the pipeline {need}");
             if (pipeline.At.File == scenario.NodesAt.File)
                 throw pipeline.At.Error($"the pipeline {need}");
             throw scenario.NodesAt.Error($"profile {scenario.Profile} has transactions, so it {need}; add nodes, or "
-                + $"use 'profile: {Plain}', whose blocks are empty");
+                + $"use 'profile: {ConsensusOnlyProfile}', whose blocks are empty");
         }
     }
 
@@ -41,16 +42,16 @@ internal static class MemberRules
     public static void ThinEpochs(ResolvedScenario resolved)
     {
         if (!resolved.IsResolvedForSeed || resolved.Scenario.Protocol is not { Members.Count: > 0 } protocol) return;
-        foreach (int epoch in Changes(protocol))
+        foreach (int epoch in EpochsWithChanges(protocol))
         {
             NodeSpec[] members = [.. resolved.Nodes.Where(node => node.FirstEpoch <= epoch && epoch <= node.LastEpoch)];
-            if (Shortage(resolved.Scenario.Pipeline!.Spec, members) is var (_, need))
+            if (FindShortage(resolved.Scenario.Pipeline!.Spec, members) is var (_, need))
                 throw protocol.At.Error(FormattableString.Invariant($"epoch {epoch} {need}"));
         }
     }
 
     /// <summary>The epochs in which the membership may change, including epoch 0.</summary>
-    private static SortedSet<int> Changes(WrittenProtocol protocol) =>
+    private static SortedSet<int> EpochsWithChanges(WrittenProtocol protocol) =>
         [0, .. protocol.Members.Select(entry => entry.Joins),
             .. protocol.Members.Select(entry => entry.LeavesAfter + 1).OfType<int>()];
 
@@ -65,7 +66,7 @@ internal static class MemberRules
     ];
 
     /// <summary>The first role that has too few nodes, with the reason; null if all have enough.</summary>
-    private static (Role Role, string Need)? Shortage(PipelineSpec spec, IReadOnlyList<NodeSpec> nodes)
+    private static (Role Role, string Need)? FindShortage(PipelineSpec spec, IReadOnlyList<NodeSpec> nodes)
     {
         foreach ((Role role, int min, string why) in Needs(spec))
         {
@@ -141,11 +142,11 @@ internal static class MemberRules
     /// <summary>Warns if permanent faults and vote-withholding nodes leave no quorum.</summary>
     public static IEnumerable<Note> NoQuorum(PlannedRun run)
     {
-        NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => Lasts(fault.During, run))];
-        LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => Lasts(fault.During, run))];
-        ByzantineBehaviour[] silent = [.. run.Spec.Liars.Where(behaviour => behaviour.WithholdsVotes)];
+        NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => OutlastsRun(fault.During, run))];
+        LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => OutlastsRun(fault.During, run))];
+        ByzantineBehaviour[] withholders = [.. run.Spec.Liars.Where(behaviour => behaviour.WithholdsVotes)];
         IEnumerable<SimTime> begins = atNodes.Select(fault => fault.During.From)
-            .Concat(onLinks.Select(fault => fault.During.From)).Concat(silent.Select(_ => SimTime.Zero))
+            .Concat(onLinks.Select(fault => fault.During.From)).Concat(withholders.Select(_ => SimTime.Zero))
             .Where(begin => begin < run.End).Distinct().Order();
         foreach (SimTime since in begins)
         {
@@ -153,17 +154,17 @@ internal static class MemberRules
             (int, ulong)[] members = [.. run.Spec.Nodes.Index().Where(node => node.Item.IsMemberIn(epoch))
                 .Select(node => (node.Index, node.Item.Weight))];
             ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Item2);
-            NodeFault[] away = [.. atNodes.Where(fault => fault.During.From <= since)];
+            NodeFault[] offline = [.. atNodes.Where(fault => fault.During.From <= since)];
             LinkFault[] cuts = [.. onLinks.Where(fault => fault.During.From <= since)];
-            ulong reached = Voters(members, silent).Max(voters => ConnectedWeight.Max(voters, away, cuts));
+            ulong reached = Voters(members, withholders).Max(voters => ConnectedWeight.Max(voters, offline, cuts));
             if (total == 0 || reached >= Quorum.ToCertify(total)) continue;
             return [new Note("no quorum for good",
                 $"from {PlannedLength.Format(since)} to the end of the run at most "
                 + FormattableString.Invariant($"{100m * reached / total:0.#} % of the consensus weight can vote ")
                 + "together, and a QC needs more than two thirds: finalization halts; "
-                + (silent.Length > 0
+                + (withholders.Length > 0
                     ? "write fewer vote-withholders, or fewer nodes with faults"
-                    : away.Select(fault => fault.During).Concat(cuts.Select(fault => fault.During))
+                    : offline.Select(fault => fault.During).Concat(cuts.Select(fault => fault.During))
                         .Any(during => during.Until != SimTime.Never) ? EndSooner
                     : $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
                         + $"{PlannedLength.Format(since + SimDuration.FromSeconds(60))}', or fewer nodes"))];
@@ -173,18 +174,18 @@ internal static class MemberRules
     }
 
     /// <summary>Whether a fault outlasts the run, which continues during an outage if it has a runbook.</summary>
-    private static bool Lasts(Window during, PlannedRun run) => during.Until == SimTime.Never
+    private static bool OutlastsRun(Window during, PlannedRun run) => during.Until == SimTime.Never
         || (during.Until >= run.Spec.Stop.Time && (run.Spec.Upgrade?.Runbook is null
             || during.Until - run.Spec.Stop.Time >= Upgrades.Runbook.LongestExtension));
 
     /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
     /// </summary>
     private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members,
-        ByzantineBehaviour[] silent)
+        ByzantineBehaviour[] withholders)
     {
-        bool IsSilent(int node) => silent.Any(behaviour => behaviour.Nodes.Contains(node));
-        return members.Select(member => member.Node).Where(IsSilent).DefaultIfEmpty(-1).Select(leader =>
-            Array.ConvertAll(members, member => IsSilent(member.Node) && member.Node != leader
+        bool Withholds(int node) => withholders.Any(behaviour => behaviour.Nodes.Contains(node));
+        return members.Select(member => member.Node).Where(Withholds).DefaultIfEmpty(-1).Select(leader =>
+            Array.ConvertAll(members, member => Withholds(member.Node) && member.Node != leader
                 ? (member.Node, 0)
                 : member));
     }
@@ -194,17 +195,17 @@ internal static class MemberRules
     {
         if (run.Spec.Pipeline is not { } pipeline) return [];
         NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway
-            && fault.During.From < run.End && Lasts(fault.During, run))];
+            && fault.During.From < run.End && OutlastsRun(fault.During, run))];
         foreach (SimTime since in lasting.Select(fault => fault.During.From).Distinct().Order())
         {
             NodeFault[] begun = [.. lasting.Where(fault => fault.During.From <= since)];
             string advice = begun.All(fault => fault.During.Until == SimTime.Never)
                 ? "write an end for the fault, or fewer nodes"
                 : EndSooner;
-            bool IsAway(int node) => begun.Any(fault => fault.Nodes.Contains(node));
+            bool IsOffline(int node) => begun.Any(fault => fault.Nodes.Contains(node));
             string from = $"from {PlannedLength.Format(since)} to the end of the run ";
             int[] executors = MembersAt(run, Role.Execution, since);
-            int left = executors.Count(node => !IsAway(node));
+            int left = executors.Count(node => !IsOffline(node));
             if (left < int.Min(executors.Length, pipeline.Sealing.RequiredExecutors))
             {
                 return [new Note("too few to execute", from + FormattableString.Invariant($"{left} of ")
@@ -216,14 +217,16 @@ internal static class MemberRules
 
             if (run.Spec.SwitchesOf(Role.Consensus).Any(ownPipeline => ownPipeline.HasEmergencySealing)) continue;
             int[] verifiers = MembersAt(run, Role.Verification, since);
-            int away = verifiers.Count(IsAway);
+            int offline = verifiers.Count(IsOffline);
             int required = run.Spec.AllRequiredApprovals.Min();
-            double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, away, verifiers.Length);
+            // The mean number of chunks per chunk that cannot get its approvals. It is compared with the run's views.
+            double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, offline, verifiers.Length);
             if (chunks > (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds) continue;
             string which = chunks < 1 + 1e-9
                 ? "every chunk"
                 : FormattableString.Invariant($"one chunk in {chunks:0}");
-            return [new Note("too few to verify", from + FormattableString.Invariant($"{away} of {verifiers.Length} ")
+            return [new Note("too few to verify",
+                from + FormattableString.Invariant($"{offline} of {verifiers.Length} ")
                 + $"verification nodes are offline, including {(required > 1 ? "too many" : "all")} verifiers of "
                 + $"{which}: sealing halts at the first such chunk; {advice}")];
         }
@@ -239,11 +242,12 @@ internal static class MemberRules
             && fault.Effect.KeepsAway && fault.During.From < run.End && fault.During.Until == SimTime.Never)];
         return (from since in lasting.Select(fault => fault.During.From).Order()
                 let members = MembersAt(run, Role.Collection, since)
-                let away = members.Where(node =>
+                let offline = members.Where(node =>
                     lasting.Any(fault => fault.During.From <= since && fault.Nodes.Contains(node))).ToArray()
-                where away.Length > 0 && 3 * Weight(away) >= Weight(members)
+                where offline.Length > 0 && 3 * Weight(offline) >= Weight(members)
                 select new Note("too few to collect", $"from {PlannedLength.Format(since)} to the end of the run "
-                    + FormattableString.Invariant($"{away.Length} of {members.Length} collection nodes are offline: ")
+                    + FormattableString.Invariant(
+                        $"{offline.Length} of {members.Length} collection nodes are offline: ")
                     + "a cluster has no quorum, and collects no transactions; write an end for the fault, or fewer "
                     + "nodes")).Take(1);
 
@@ -251,8 +255,9 @@ internal static class MemberRules
     }
 
     /// <summary>The probability that fewer than <c>required</c> of a chunk's random verifiers are online.</summary>
-    private static double FewerOnline(int required, int drawn, int away, int of) =>
-        drawn > of ? 0 : MathNet.Numerics.Distributions.Hypergeometric.CDF(of, of - away, drawn, required - 1);
+    private static double FewerOnline(int required, int drawn, int offline, int verifiers) =>
+        drawn > verifiers ? 0
+            : MathNet.Numerics.Distributions.Hypergeometric.CDF(verifiers, verifiers - offline, drawn, required - 1);
 
     /// <summary>The members of a role at a given time, assuming that views meet their target time.</summary>
     internal static int[] MembersAt(PlannedRun run, Role role, SimTime at)

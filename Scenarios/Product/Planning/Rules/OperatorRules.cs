@@ -37,8 +37,8 @@ internal static class OperatorRules
         {
             (WrittenAct text, OperatorAct act) = (plan.Text.Acts[i], plan.Spec.Acts[i]);
             plan.PlannedLength.Validate(text.AtAt, act.At);
-            if (act is OperatorAct.Restore restore) ValidateSigners(plan, text, restore);
-            if (act is OperatorAct.CopyDisk clone) RejectOthersDisks(plan, text, clone);
+            if (act is OperatorAct.Restore restore) ValidateRestore(plan, text, restore);
+            if (act is OperatorAct.CopyDisk clone) RejectInvalidCopy(plan, text, clone);
             if (act is OperatorAct.ForgetMigration forget) RejectNothingToForget(plan, text, forget);
             if (!plan.IsSettled(text.Nodes)) continue;
             for (int j = 0; j < i; j++)
@@ -97,7 +97,7 @@ internal static class OperatorRules
             + "'schema', so there is no migration to forget; list the image with the migration first");
     }
 
-    private static void ValidateSigners(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
+    private static void ValidateRestore(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
     {
         if (restore.Backup == SimTime.Zero)
             throw text.AtAt.Error("at 0s there is nothing on disk to back up; write a later 'backup'");
@@ -111,7 +111,7 @@ internal static class OperatorRules
     }
 
     /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
-    private static void RejectOthersDisks(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
+    private static void RejectInvalidCopy(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
     {
         NodeSpec from = plan.Nodes[clone.From];
         foreach (int index in clone.Nodes.Members)
@@ -267,17 +267,17 @@ internal static class OperatorRules
     public static IEnumerable<Note> LateRecovery(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Recoveries.Count: > 0 } upgrade) return [];
-        SimDuration each = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
+        SimDuration perNode = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
         SimDuration load = reloads ? run.Spec.LongestLoad(1UL << 63, StateReload.RollBack) : SimDuration.Zero;
-        SimDuration min = upgrade.Recoveries.Min(plan =>
+        SimDuration shortest = upgrade.Recoveries.Min(plan =>
             (plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For) + Typical(plan.Diagnosis)
-            + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + each);
-        return SimTime.Zero + min < run.End ? [] : [new Note("recovery after the end",
-            $"operators typically resolve an incident after {GoDuration.Format(min)}, but the run ends at "
+            + plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After) + perNode);
+        return SimTime.Zero + shortest < run.End ? [] : [new Note("recovery after the end",
+            $"operators typically resolve an incident after {GoDuration.Format(shortest)}, but the run ends at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration'"
-            + (SimTime.Zero + each + load < run.End ? ", or shorter times under 'recovery'" : ""))];
+            + (SimTime.Zero + perNode + load < run.End ? ", or shorter times under 'recovery'" : ""))];
     }
 
     /// <summary>The median of a duration distribution.</summary>

@@ -49,8 +49,8 @@ internal static class ParameterRules
         if (!cruise.Enabled)
         {
             if (timeout <= cruise.FallbackProposalDelay)
-                yield return Short(set, "the proposal delay (cruise-ctl-fallback-proposal-duration)",
-                    cruise.FallbackProposalDelay, LongerTimeout(set, "cruise-ctl-fallback-proposal-duration",
+                yield return WarnOfShortTimeout(set, "the proposal delay (cruise-ctl-fallback-proposal-duration)",
+                    cruise.FallbackProposalDelay, AdviseLongerTimeout(set, "cruise-ctl-fallback-proposal-duration",
                         cruise.FallbackProposalDelay));
             yield break;
         }
@@ -72,30 +72,31 @@ internal static class ParameterRules
                 + $"cruise control keeps views to at least {Text(cruise.MinViewDuration)}, so epochs end late; write a "
                 + "shorter 'cruise-ctl-min-view-duration', or a longer target");
         if (timeout <= longest && target <= longest)
-            yield return Short(set, "cruise control's maximum view duration", longest, FitFor(set, longest));
+            yield return WarnOfShortTimeout(set, "cruise control's maximum view duration", longest,
+                AdviseFit(set, longest));
     }
 
-    private static Note Short(ParameterSet set, string what, SimDuration than, string advice) =>
+    private static Note WarnOfShortTimeout(ParameterSet set, string what, SimDuration viewTime, string advice) =>
         new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, no later "
-            + $"than {what}, {Text(than)}, so healthy views can fail; write {advice}");
+            + $"than {what}, {Text(viewTime)}, so healthy views can fail; write {advice}");
 
     /// <summary>
     /// Advice for a timeout at or below the maximum view duration: lower that maximum if the target view time allows,
     /// otherwise raise the timeout.
     /// </summary>
-    private static string FitFor(ParameterSet set, SimDuration longest)
+    private static string AdviseFit(ParameterSet set, SimDuration longest)
     {
         SimDuration fit = RoundedUp(set.Epoch.TargetView + RoomToSlowDown);
-        if (fit >= longest) return LongerTimeout(set, "cruise-ctl-max-view-duration", longest);
+        if (fit >= longest) return AdviseLongerTimeout(set, "cruise-ctl-max-view-duration", longest);
         string timeout = set.Parameters.Pacemaker.MinTimeout >= fit + RoomToArrive ? ", which fits"
             : $" and 'hotstuff-min-timeout: {Text(fit + RoomToArrive)}' or more, which fit";
         return $"'cruise-ctl-max-view-duration: {Text(fit)}'{timeout} the target view time of "
             + Text(set.Epoch.TargetView);
     }
 
-    private static string LongerTimeout(ParameterSet set, string flag, SimDuration than)
+    private static string AdviseLongerTimeout(ParameterSet set, string flag, SimDuration viewTime)
     {
-        SimDuration enough = RoundedUp(than + RoomToArrive);
+        SimDuration enough = RoundedUp(viewTime + RoomToArrive);
         return enough > set.Parameters.Pacemaker.MaxTimeout
             ? $"a shorter '{flag}'"
             : $"'hotstuff-min-timeout: {Text(enough)}' or more";
@@ -140,20 +141,20 @@ internal static class SettingParameters
     {
         WrittenGovernance[] acts = [.. (protocol?.Governance ?? []).Where(act => act.Parameters is not null)];
         if (acts.Length == 0) return [];
-        var made = new Parameters[acts.Length];
+        var merged = new Parameters[acts.Length];
         Parameters last = ofSet;
         foreach (int i in Enumerable.Range(0, acts.Length)
             .OrderBy(i => acts[i].ActiveView).ThenBy(i => acts[i].Time))
-            made[i] = last = Over(last, acts[i].Parameters);
-        return made;
+            merged[i] = last = Over(last, acts[i].Parameters);
+        return merged;
     }
 
     private static Parameters Over(Parameters ofSet, WrittenParameter? text)
     {
         if (text is null) return ofSet;
-        Parameters made = text.Over(ofSet);
-        return ParameterFormat.Refusal(made) is { } why
-            ? throw text.At.Error(ParameterFormat.WithValues(why, made))
-            : made;
+        Parameters merged = text.Over(ofSet);
+        return ParameterFormat.Refusal(merged) is { } why
+            ? throw text.At.Error(ParameterFormat.WithValues(why, merged))
+            : merged;
     }
 }

@@ -68,17 +68,18 @@ internal static class ProtocolRules
                 length.Validate(act.Written.At, "activation view", set.ActiveView.Value);
         }
 
-        ulong ended = scenario.Sets.Max(set => set.Epoch.EpochOf(length.Last.Value));
+        ulong lastEpoch = scenario.Sets.Max(set => set.Epoch.EpochOf(length.Last.Value));
         foreach (WrittenMembership entry in protocol.Members)
         {
             // Nodes may join the epoch after the run's last one, because each epoch is set up during the one before.
-            if (entry.Joins > (int)ended + 1)
+            if (entry.Joins > (int)lastEpoch + 1)
                 throw entry.Written.At.Error(
-                    FormattableString.Invariant($"the run is planned to end in epoch {ended}, so these nodes never ")
-                    + FormattableString.Invariant($"join; 'joins' can be at most {ended + 1}"));
-            if (entry.LeavesAfter >= (int)ended)
+                    FormattableString.Invariant(
+                        $"the run is planned to end in epoch {lastEpoch}, so these nodes never ")
+                    + FormattableString.Invariant($"join; 'joins' can be at most {lastEpoch + 1}"));
+            if (entry.LeavesAfter >= (int)lastEpoch)
                 throw entry.Written.At.Error("the run is planned to end in epoch "
-                    + FormattableString.Invariant($"{ended}, so these nodes never leave; remove 'leaves-after', ")
+                    + FormattableString.Invariant($"{lastEpoch}, so these nodes never leave; remove 'leaves-after', ")
                     + "or make the 'duration' longer");
         }
     }
@@ -117,28 +118,28 @@ internal static class ProtocolRules
     {
         if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;
         ulong first = run.Set.Epoch.FirstViewOf((ulong)epoch) + protocol.StakingViewsOf(epoch);
-        Window dealing = new(PlannedLength.TimeOf(first, run.Set),
+        Window dkg = new(PlannedLength.TimeOf(first, run.Set),
             PlannedLength.TimeOf(first + Phases * protocol.DkgPhaseViews, run.Set));
-        HashSet<int> planned = [.. PlannedRestarts(run).Where(stop => dealing.Contains(stop.At))
+        HashSet<int> planned = [.. PlannedRestarts(run).Where(stop => dkg.Contains(stop.At))
             .Select(stop => stop.Node)];
         HashSet<int> all = [.. planned, .. run.Spec.NodeFaults
-            .Where(fault => fault.Effect.IsDown && dealing.Contains(fault.During.From))
+            .Where(fault => fault.Effect.IsDown && dkg.Contains(fault.During.From))
             .SelectMany(fault => fault.Nodes.Members.ToArray())];
         int[] members = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
             .Where(node => run.Spec.Nodes[node].IsMemberIn(epoch + 1))];
-        int lost = members.Count(all.Contains);
+        int restarted = members.Count(all.Contains);
         int needed = KeyGeneration.ThresholdOf(members.Length, protocol.DkgAgreementPerMillion) + 1;
-        bool fails = lost > 0 && members.Length - lost < needed;
+        bool fails = restarted > 0 && members.Length - restarted < needed;
         if (!fails && !members.Any(planned.Contains)) return null;
         return new Note("restarts in a key generation",
-            FormattableString.Invariant($"{lost} of {members.Length} consensus nodes restart during the DKG ")
+            FormattableString.Invariant($"{restarted} of {members.Length} consensus nodes restart during the DKG ")
             + FormattableString.Invariant($"for epoch {epoch + 1} and get no beacon key: ")
             + (fails
                 ? FormattableString.Invariant($"fewer than the required {needed} remain, so the network enters epoch ")
                     + "fallback mode"
                 : "they start that epoch without one")
-            + $"; restart them before {PlannedLength.Format(dealing.From)} or "
-            + $"after {PlannedLength.Format(dealing.Until)}");
+            + $"; restart them before {PlannedLength.Format(dkg.From)} or "
+            + $"after {PlannedLength.Format(dkg.Until)}");
     }
 
     private static IEnumerable<(int Node, SimTime At)> PlannedRestarts(PlannedRun run)

@@ -71,7 +71,8 @@ internal static class QuestionRules
                 && (run.Scenario.Variant is not { } name || scenario.Conditions.Contains(name)));
             foreach (var variant in all.Runs.GroupBy(run => run.Scenario.Variant))
             {
-                bool isChallenged = scenario.Challenge.Any(name => name.Equals(variant.Key ?? name, Ordinal));
+                bool isChallenged = variant.Key is null ? scenario.Challenge.Count > 0
+                    : scenario.Challenge.Contains(variant.Key);
                 if (!isInCondition || scenario.Conditions.Count == 0)
                     RejectUnmeasured(decides.At, metric, [.. variant]);
                 else if (isChallenged)
@@ -138,7 +139,8 @@ internal static class QuestionRules
         PlannedRun[] RunsOf(string? set) => [.. runs.Where(run => set is null || Matches(run, set))];
     }
 
-    /// <summary>An expectation that has no set to judge would pass unseen.</summary>
+    /// <summary>Rejects a <c>than</c> that has no second set to compare, because that expectation would pass without a
+    /// test.</summary>
     private static void RejectUnpaired(Expectation expected, Scenario scenario)
     {
         if (expected.Written?.Than is not { } than) return;
@@ -149,7 +151,7 @@ internal static class QuestionRules
     }
 
     private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric,
-        PlannedRun[] runs, string fix = OtherMetric)
+        PlannedRun[] runs, string remedy = OtherMetric)
     {
         Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
         if (lacking.Length == 0 || lacking.Any(need => need is null)) return;
@@ -159,7 +161,7 @@ internal static class QuestionRules
             { Conditions.Count: > 0 } => "in the base case ('calm')",
             _ => "here",
         };
-        throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {fix}");
+        throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {remedy}");
     }
 
     private static bool Matches(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
@@ -167,8 +169,8 @@ internal static class QuestionRules
     /// <summary>Warns that <c>seeds: 5</c> means one seed, not five. Large numbers are unlikely to be counts.</summary>
     public static IEnumerable<Note> OneSeed(Scenario scenario)
     {
-        const ulong MostMeant = 1_000;
-        if (scenario is { HasBareSeed: true, Seeds: [> 1 and <= MostMeant and var seed] })
+        const ulong LargestLikelyCount = 1_000;
+        if (scenario is { HasBareSeed: true, Seeds: [> 1 and <= LargestLikelyCount and var seed] })
             yield return new Note("one seed",
                 FormattableString.Invariant($"'seeds: {seed}' means one run per set, with seed number {seed}; ")
                 + FormattableString.Invariant($"write 'seeds: 1..{seed}' for {seed} runs, or [{seed}] for one"));

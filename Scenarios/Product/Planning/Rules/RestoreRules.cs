@@ -9,10 +9,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that enough execution nodes work while others load a restored state.</summary>
 internal static class RestoreRules
 {
-    private const ulong Median = 1UL << 63;
+    private const ulong MedianDraw = 1UL << 63;
 
-    /// <summary>The share of runs with such a stall from which random restores are reported.</summary>
-    private const double Noticeable = 0.05;
+    /// <summary>Random restores get a warning if at least this share of runs would stall.</summary>
+    private const double MinStallChance = 0.05;
 
     private const string ShorterLoad = "write a shorter 'load-state' under 'processing'";
 
@@ -21,10 +21,11 @@ internal static class RestoreRules
     {
         if (OldPlanning.RestoresWithoutLoading || run.Spec.Pipeline is not { Sealing.RequiredExecutors: var needed })
             return [];
-        return (OfScripted(run, needed) ?? OfRandom(run, needed)) is { } text ? [new Note("restored nodes", text)] : [];
+        return (DescribeScriptedStall(run, needed) ?? DescribeRandomStall(run, needed)) is { } text
+            ? [new Note("restored nodes", text)] : [];
     }
 
-    private static string? OfScripted(PlannedRun run, int needed)
+    private static string? DescribeScriptedStall(PlannedRun run, int needed)
     {
         (NodeSet Nodes, Window During)[] absences = [.. Absences(run.Spec).Where(entry => entry.During.From < run.End)];
         foreach (SimTime at in absences.Select(absence => absence.During.From).Order())
@@ -41,10 +42,10 @@ internal static class RestoreRules
         return null;
     }
 
-    /// <summary>When nodes are away for a new disk, with the typical downtime and loading.</summary>
+    /// <summary>The periods in which nodes are offline for a new disk, with the typical downtime and loading.</summary>
     private static IEnumerable<(NodeSet Nodes, Window During)> Absences(RunSpec spec)
     {
-        SimDuration load = spec.LongestLoad(Median, StateReload.NewDisk);
+        SimDuration load = spec.LongestLoad(MedianDraw, StateReload.NewDisk);
         foreach (OperatorAct act in spec.Upgrade?.Acts.Where(act => act.ReplacesDisk) ?? [])
             yield return (act.Nodes, new Window(act.At, act.At + Downtime(spec) + load));
         foreach (NodeFault fault in spec.NodeFaults.Where(fault => fault.Effect.Loses is DiskLoss.Everything))
@@ -54,46 +55,46 @@ internal static class RestoreRules
         }
     }
 
-    private static string? OfRandom(PlannedRun run, int needed)
+    private static string? DescribeRandomStall(PlannedRun run, int needed)
     {
         if (run.Spec.Upgrade?.Operators.Restores is not { } restores) return null;
         int[] executors = MemberRules.MembersAt(run, Role.Execution, run.End);
         int restored = executors.Count(restores.Nodes.Contains), spare = executors.Length - needed;
         if (spare < 0 || restored <= spare || restores.During.From >= run.End) return null;
 
-        // A loading that is no longer than a restart adds no stall worth telling.
+        // If loading takes no longer than a restart, it adds no notable stall.
         if (RealLoad(run) <= Downtime(run.Spec)) return null;
-        SimDuration away = run.Spec.LongestLoad(Median, StateReload.NewDisk) + Downtime(run.Spec);
+        SimDuration offline = run.Spec.LongestLoad(MedianDraw, StateReload.NewDisk) + Downtime(run.Spec);
         SimDuration period = SimTime.Min(run.End, restores.During.Until) - restores.During.From;
         double between = restores.MeanBetween.TotalSeconds;
-        double share = ChanceOfStall(restored, spare, away.TotalSeconds / between, period.TotalSeconds / between);
-        if (share < Noticeable) return null;
+        double share = ChanceOfStall(restored, spare, offline.TotalSeconds / between, period.TotalSeconds / between);
+        if (share < MinStallChance) return null;
         string runs = share >= 0.95 ? "nearly every run" : Invariant($"about {100 * share:0}% of runs");
         return Invariant($"in {runs}, restores leave fewer than the {needed} execution nodes that a seal needs: ")
             + $"sealing stalls while they load their state, which takes about {LoadText(run)}; restore less often, "
             + $"add execution nodes, or {ShorterLoad}";
     }
 
-    /// <summary>The chance that more than the spare nodes are away at some time in a period.</summary>
+    /// <summary>The chance that more than the spare nodes are offline at some time in a period.</summary>
     /// <remarks>The first stall begins when a restore meets a network that has no node to spare. All nodes work when
     /// the period begins, so the rate of that grows until the first restored nodes are back.</remarks>
     /// <param name="nodes">The nodes that are restored, each independently.</param>
-    /// <param name="spare">How many of them may be away at once.</param>
-    /// <param name="away">How long a restore keeps a node away, in mean times between its restores.</param>
+    /// <param name="spare">How many of them may be offline at once.</param>
+    /// <param name="offline">How long a restore keeps a node offline, in mean times between its restores.</param>
     /// <param name="period">The period's length, in the same unit.</param>
-    private static double ChanceOfStall(int nodes, int spare, double away, double period)
+    private static double ChanceOfStall(int nodes, int spare, double offline, double period)
     {
         const int Steps = 20;
-        double growth = Math.Min(away, period);
+        double growth = Math.Min(offline, period);
         double stalls = (growth * Enumerable.Range(0, Steps).Average(step => RateAt(growth * (step + 0.5) / Steps)))
-            + ((period - growth) * RateAt(away));
+            + ((period - growth) * RateAt(offline));
         return 1 - Math.Exp(-stalls);
 
         double RateAt(double time)
         {
-            double share = 1 - Math.Exp(-time), isLive = Binomial.CDF(share, nodes, spare);
-            // Where nearly all nodes are always away, both chances round to zero.
-            return (nodes - spare) * (isLive > 0 ? Binomial.PMF(share, nodes, spare) / isLive : 1);
+            double share = 1 - Math.Exp(-time), liveChance = Binomial.CDF(share, nodes, spare);
+            // If nearly all nodes are always offline, both chances round to zero.
+            return (nodes - spare) * (liveChance > 0 ? Binomial.PMF(share, nodes, spare) / liveChance : 1);
         }
     }
 
@@ -101,7 +102,7 @@ internal static class RestoreRules
         OperatorRules.Typical(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
     /// <summary>The loading time, which time compression has not shortened.</summary>
-    private static SimDuration RealLoad(PlannedRun run) => run.Spec.LongestLoad(Median, StateReload.RollBack);
+    private static SimDuration RealLoad(PlannedRun run) => run.Spec.LongestLoad(MedianDraw, StateReload.RollBack);
 
     private static string LoadText(PlannedRun run) => StudyText.Interval(StudySchedule.Seconds(RealLoad(run)));
 }

@@ -34,7 +34,7 @@ internal static class RolloutRules
         {
             plan.PlannedLength.Validate(text.FromAt, rollout.From);
             if (rollout.NotBefore is { } height) plan.PlannedLength.Validate(text.FromAt, "height", height.Value);
-            if (!plan.IsResolvedForSeed) RejectLoneOperators(plan.Nodes, text, rollout);
+            if (!plan.IsResolvedForSeed) RejectSingleNodeOperators(plan.Nodes, text, rollout);
             if (plan.IsSettled(text.Nodes)) RejectIdleComparison(plan.Nodes, text, rollout);
         }
 
@@ -55,7 +55,7 @@ internal static class RolloutRules
     }
 
     /// <summary>Rejects <c>by: operator</c> if every node has its own operator, as generated nodes do.</summary>
-    private static void RejectLoneOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    private static void RejectSingleNodeOperators(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
         if (!rollout.IsByOperator || text.Nodes is { IsDrawn: true }) return;
         IEnumerable<string> operators = rollout.Nodes.Members.ToArray().Select(node => nodes[node].Operator);
@@ -84,13 +84,13 @@ internal static class RolloutRules
             }, plan.Spec, plan.Nodes, new KeyedRandom(0));
         for (int wave = 0; wave < everybody.Waves; wave++)
         {
-            string? problem = Problem(rollout.Waves[wave], rollout, plan.Nodes)
-                ?? (everybody.Wave(wave).Count == 0 ? Left(rollout, wave, plan.Nodes) : null);
+            string? problem = FindProblem(rollout.Waves[wave], rollout, plan.Nodes)
+                ?? (everybody.Wave(wave).Count == 0 ? DescribeEmptyWave(rollout, wave, plan.Nodes) : null);
             if (problem is not null) throw text.WavesAt[wave].Error(problem);
         }
     }
 
-    private static string? Problem(Wave wave, Rollout rollout, IReadOnlyList<NodeSpec> nodes)
+    private static string? FindProblem(Wave wave, Rollout rollout, IReadOnlyList<NodeSpec> nodes)
     {
         List<NodeSpec> members = [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node])];
         if (wave is Wave.OfRole { Role: var role } && !members.Exists(node => node.Role == role))
@@ -102,7 +102,7 @@ internal static class RolloutRules
             : null;
     }
 
-    private static string Left(Rollout rollout, int wave, IReadOnlyList<NodeSpec> nodes)
+    private static string DescribeEmptyWave(Rollout rollout, int wave, IReadOnlyList<NodeSpec> nodes)
     {
         IGrouping<Role, NodeSpec>[] roles =
             [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node]).GroupBy(node => node.Role)];
@@ -110,10 +110,11 @@ internal static class RolloutRules
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
                 + "this wave, as earlier waves include them all; remove it";
         decimal due = rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / 10_000m;
-        int Deciders(IEnumerable<NodeSpec> role) =>
+        int CountUnits(IEnumerable<NodeSpec> role) =>
             role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
-        IGrouping<Role, NodeSpec> largest = roles.MaxBy(Deciders)!;
-        string of = FormattableString.Invariant($"{Deciders(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
+        IGrouping<Role, NodeSpec> largest = roles.MaxBy(CountUnits)!;
+        string of = FormattableString.Invariant(
+            $"{CountUnits(largest)} {(rollout.IsByOperator ? "operators of " : "")}")
             + $"{NodesFormat.NameOf(largest.Key)} nodes{(roles.Length > 1 ? ", the largest role here," : "")}";
         return FormattableString.Invariant($"this share adds no node: {due:0.####}% of the {of} rounds to ")
             + (wave == 0 ? "none" : "no more than the earlier waves include")
@@ -167,42 +168,43 @@ internal static class RolloutRules
     /// <summary>Rejects giving an image to nodes that all have it already.</summary>
     public static void NothingNew(PlannedUpgrade plan)
     {
+        // Each node's image as the plan proceeds; null once it cannot be predicted.
         int?[] has = new int?[plan.Nodes.Count];
         Array.Fill(has, 0);
         for (int i = 0; i < plan.Text.Initial.Count; i++)
         {
             WrittenInitial entry = plan.Text.Initial[i];
             NodeSet who = plan.Starters[i];
-            Give(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
+            AssignImage(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images),
                 plan.IsSettled(entry.Nodes) && entry.ChancePerMillion is null, entry.Image, "start with",
                 "remove this entry, or select other nodes");
             if (plan.IsSettled(entry.Nodes)) RejectReplaced(plan, i, who);
         }
 
-        foreach ((_, Action<int?[]> happen) in Events(plan).OrderBy(entry => entry.At)) happen(has);
+        foreach ((_, Action<int?[]> apply) in Events(plan).OrderBy(entry => entry.At)) apply(has);
     }
 
     /// <summary>
     /// The planned events that give a node an image or make its image unpredictable, not sorted by time.
     /// </summary>
-    private static List<(SimTime At, Action<int?[]> Happen)> Events(PlannedUpgrade plan)
+    private static List<(SimTime At, Action<int?[]> Apply)> Events(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];
-        foreach (OperatorAct act in plan.Spec.Acts) events.Add((act.At, has => Forget(has, act.Nodes)));
+        foreach (OperatorAct act in plan.Spec.Acts) events.Add((act.At, has => MarkUnknown(has, act.Nodes)));
         if (plan is { OutdatedFrom: { } from, Spec.Releases: [{ At: var at }, ..] })
             events.Add((SimTime.Max(from, at), has => Array.Fill(has, null)));
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
         {
             (WrittenRollout text, Rollout rollout) = (plan.Text.Rollouts[i], plan.Spec.Rollouts[i]);
             bool isCertain = plan.IsSettled(text.Nodes) && IsCertain(rollout);
-            events.Add((rollout.From, has => Give(has, rollout.Nodes, rollout.Image, isCertain, text.Image, "have",
-                "there is nothing to roll out")));
+            events.Add((rollout.From, has => AssignImage(has, rollout.Nodes, rollout.Image, isCertain, text.Image,
+                "have", "there is nothing to roll out")));
         }
 
         return events;
     }
 
-    private static void Give(int?[] has, NodeSet who, int image, bool isCertain, YamlScalar name, string verb,
+    private static void AssignImage(int?[] has, NodeSet who, int image, bool isCertain, YamlScalar name, string verb,
         string advice)
     {
         bool isIdle = true;
@@ -230,11 +232,12 @@ internal static class RolloutRules
         }
     }
 
-    private static void Forget(int?[] has, NodeSet who)
+    private static void MarkUnknown(int?[] has, NodeSet who)
     {
         foreach (int node in who.Members) has[node] = null;
     }
 
+    /// <summary>Whether a rollout is sure to give every selected node its image.</summary>
     private static bool IsCertain(Rollout rollout) => rollout is
     {
         Restarts: true, NeverPerMillion: 0, WrongPerMillion: 0, Pace.Everybody: not null, Waves.Count: 0,

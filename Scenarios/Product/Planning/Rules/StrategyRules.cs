@@ -42,7 +42,8 @@ internal static class StrategyRules
     public static void Awaited(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Text.WrittenStrategy;
-        if (Act(plan.Spec.Strategy.Awaits) is { } act && !plan.Governance.Any(governance => act.IsIt(governance.Call)))
+        if (ActFor(plan.Spec.Strategy.Awaits) is { } act
+            && !plan.Governance.Any(governance => act.Matches(governance.Call)))
             throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
                 + "under protocol.governance" + OtherStrategy.Or(plan, "rolling"));
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
@@ -50,7 +51,7 @@ internal static class StrategyRules
     }
 
     /// <summary>The governance action that produces the awaited event; null if none is awaited.</summary>
-    private static (string Name, Predicate<ContractCall?> IsIt)? Act(AwaitedEvent awaited) => awaited switch
+    private static (string Name, Predicate<ContractCall?> Matches)? ActFor(AwaitedEvent awaited) => awaited switch
     {
         AwaitedEvent.Nothing => null,
         AwaitedEvent.VersionBoundary => ("version-boundary", call => call is ContractCall.SetBoundary),
@@ -78,23 +79,23 @@ internal static class StrategyRules
         if (run.Spec.Upgrade?.Strategy.Readiness is not { } requested) yield break;
         int members = run.Spec.Nodes.Count(node => node.IsMemberIn(0));
         long needed = ((members * requested.SharePerMillion) + Million - 1) / Million;
-        if (Heard(members, requested.Within) >= needed) yield break;
+        if (ExpectedLeaders(members, requested.Within) >= needed) yield break;
         ulong enough = requested.Within;
-        while (Heard(members, enough) < needed) enough *= 2;
+        while (ExpectedLeaders(members, enough) < needed) enough *= 2;
         yield return new Note("too few turns",
             FormattableString.Invariant(
-                $"within {requested.Within} views only about {Heard(members, requested.Within)} of ")
+                $"within {requested.Within} views only about {ExpectedLeaders(members, requested.Within)} of ")
             + FormattableString.Invariant($"{members} consensus nodes propose a block, but {needed} must signal ")
             + "readiness, so the version will rarely activate; write for instance "
             + FormattableString.Invariant($"'within: {enough}'"));
     }
 
     /// <summary>The expected number of distinct random leaders in this many views, rounded.</summary>
-    private static long Heard(int members, ulong views)
+    private static long ExpectedLeaders(int members, ulong views)
     {
-        double silent = members;
-        for (ulong view = 0; view < views && silent > 0.1; view++) silent *= 1 - (1d / members);
-        return (long)Math.Floor(members - silent + 0.5);
+        double notYetLeaders = members;
+        for (ulong view = 0; view < views && notYetLeaders > 0.1; view++) notYetLeaders *= 1 - (1d / members);
+        return (long)Math.Floor(members - notYetLeaders + 0.5);
     }
 
     /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.
@@ -107,12 +108,15 @@ internal static class StrategyRules
     /// If the run uses a strategy or safeguard that flow-go lacks, returns its name and a clause saying what flow-go
     /// does instead; otherwise null.
     /// </summary>
-    public static (string Name, string Lack)? Ahead(PlannedRun run) =>
-        run.Spec.Upgrade?.Strategy.InitialRange is not null ? (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead)
-        : run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var strategy } } upgrade
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0) ? (strategy, ahead)
-        : run.Spec.Upgrade?.Strategy is HeightCoordinatedUpgrade { Others.Verification: not null }
-            && run.Scenario is { OrderingArms: [], IsStudy: true }
+    public static (string Name, string Lack)? Ahead(PlannedRun run)
+    {
+        Strategy? planned = run.Spec.Upgrade?.Strategy;
+        if (planned?.InitialRange is not null) return (MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead);
+        if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var name } } upgrade
+            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return (name, ahead);
+        bool stopsVerifiers = planned is HeightCoordinatedUpgrade { Others.Verification: not null };
+        return stopsVerifiers && run.Scenario is { OrderingArms: [], IsStudy: true }
             ? ("verifiers: like-execution", "whose verification nodes do not stop at a version boundary")
-        : null;
+            : null;
+    }
 }

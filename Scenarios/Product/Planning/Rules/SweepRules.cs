@@ -34,7 +34,7 @@ internal static class SweepRules
     {
         if (scenario.Challenge.Count == 0) return;
 
-        // Scenario files must keep opening, and some challenge the changes along a small sweep of load or processing.
+        // Existing files challenge small sweeps of load or processing times, and must keep opening.
         bool isOfWork = Cells(scenario).Last() is { Count: <= 2 } levels
             && !levels.Any(level => level.IsExternal || level.Kind is FactorKind.Series);
         if (!isOfWork) ValidateFor("'challenge'", scenario);
@@ -47,15 +47,15 @@ internal static class SweepRules
         bool isCurve = AxisOf(scenario) is not null;
         if (Cells(scenario).Last() is [] || !scenario.ComparesSets) yield break;
         if (!isCurve && scenario is { Criteria.Committees.Count: > 0 } or { Decides: [], Arms: [] }) yield break;
-        long rivals = !isCurve ? scenario.Sets.Count
+        long comparedSets = !isCurve ? scenario.Sets.Count
             : Cells(scenario).CountBy(SweepCurve.PlaceOf).Max(pair => pair.Value);
-        long pairs = rivals * (rivals - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
+        long pairs = comparedSets * (comparedSets - 1) / 2 * scenario.Criteria.Deciding.Decides.Count;
         int min = SequentialTest.Min(HypothesisFamily.EvidenceAmong(pairs));
         if (pairs == 0 || scenario.Seeds.Count >= min) yield break;
         // Other subjects of an upgrade study, such as its stalls, need no verdict.
         if (isCurve || scenario is { Arms: [] } or { Subject.Value: AnswerSubject.Risk })
             yield return new Note("seeds of a sweep",
-                Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {rivals:N0} ")
+                Invariant($"{Words.Count(scenario.Seeds.Count, "seed")} cannot give a verdict among {comparedSets:N0} ")
                 + Invariant($"different sets{(isCurve ? " at a level" : "")}, only their values; ")
                 + Invariant($"use at least {min}"));
     }

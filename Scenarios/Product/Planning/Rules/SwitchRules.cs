@@ -21,12 +21,12 @@ internal static class SwitchRules
         var resolved = ResolvedScenario.OfAnySeed(scenario);
         IReadOnlyList<NodeSpec> nodes = resolved.Nodes;
         NodeSelection candidates = new(nodes, scenario.Network.Regions, random: null) { Groups = resolved.Groups };
-        bool Includes(NodeSet knownNodes, Role role) =>
-            knownNodes.Members.ToArray().Any(node => nodes[node].Role == role);
+        bool Includes(NodeSet selected, Role role) =>
+            selected.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
                from yamlEntry in entry.Switches.Entries
                where !Includes(candidates.Resolve(entry.Nodes, ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
-               select Idle(yamlEntry, "node-switches",
+               select NoteNoEffect(yamlEntry, "node-switches",
                    $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
     }
 
@@ -42,15 +42,16 @@ internal static class SwitchRules
             {
                 bool isSwitch = image.WrittenParameters?.Find(entry.Key.Text) is null;
                 if (isSwitch && scenario.Pipeline is null)
-                    yield return Idle(entry, place, "the scenario has no transactions");
+                    yield return NoteNoEffect(entry, place, "the scenario has no transactions");
                 else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(entry), index))
-                    yield return Idle(entry, place, $"it applies to {RoleOf(entry)} nodes, and none gets that image");
+                    yield return NoteNoEffect(entry, place,
+                        $"it applies to {RoleOf(entry)} nodes, and none gets that image");
             }
         }
     }
 
     private static string RoleOf(YamlEntry entry) => NodesFormat.NameOf(OwnSwitchesFormat.ReaderOf(entry));
 
-    private static Note Idle(YamlEntry entry, string place, string why) =>
+    private static Note NoteNoEffect(YamlEntry entry, string place, string why) =>
         new($"{entry.Key.Text} in {place}", $"'{entry.Key.Text}' in {place} has no effect: {why}");
 }

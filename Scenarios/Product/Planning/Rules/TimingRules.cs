@@ -26,7 +26,7 @@ internal static class TimingRules
         Forecast slow = new(run, protocol, Slow);
         foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))
         {
-            (Trouble? early, Trouble? late) = (fast.Check(act), slow.Check(act));
+            (Rejection? early, Rejection? late) = (fast.Check(act), slow.Check(act));
             if ((late ?? early) is not { } trouble) continue;
             string line = Invariant($"line {act.Written.At.Line}");
             bool isCertain = early?.What == late?.What;
@@ -39,7 +39,9 @@ internal static class TimingRules
     /// number of blocks.</summary>
     private sealed record Latency(SimDuration Execution, ulong ExecutionBlocks, SimDuration Seal, ulong SealBlocks);
 
-    private sealed record Trouble(string When, string Who, string What, string Advice);
+    /// <summary>The parts of a warning: the transaction is <c>When</c>, so <c>Who</c> will <c>What</c>; <c>Advice</c>.
+    /// </summary>
+    private sealed record Rejection(string When, string Who, string What, string Advice);
 
     /// <summary>Models the contracts and protocol state under one latency. Actions must be passed in time order.
     /// </summary>
@@ -49,35 +51,35 @@ internal static class TimingRules
         private ComponentVersion ofProtocol = new(protocol.Spec.Version, null);
         private ComponentVersion ofExecution;
 
-        public Trouble? Check(WrittenGovernance act)
+        public Rejection? Check(WrittenGovernance act)
         {
             ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
             ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
-            if (BoundaryCalls.IsOne(act.Call)) return OfBoundary(act.Call!, executed, sealedIn);
+            if (BoundaryCalls.IsOne(act.Call)) return CheckBoundary(act.Call!, executed, sealedIn);
             if (act.Call is not ContractCall.Emit { Event: var requested }) return null;
             string when = Invariant($"sealed near view {sealedIn}");
             ulong threshold = protocol.Spec.SafetyThreshold;
             if (act.ActiveView is { } active && active <= sealedIn + threshold)
-                return new Trouble(when, "nodes",
+                return new Rejection(when, "nodes",
                     Invariant($"reject view {active}, which is within the safety threshold of {threshold} views"),
                     Invariant($"write a view above {sealedIn + threshold}, or send it earlier"));
             ulong shortest = KeyValueSnapshot.ShortestExtension(threshold);
             return requested switch
             {
-                ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Trouble(
+                ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Rejection(
                     when, "nodes",
                         Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
                     Invariant($"write {shortest} or more")),
-                ServiceEvent.ExecutionVersionUpgrade upgrade => OfVersion(ref ofExecution, upgrade, sealedIn, when),
+                ServiceEvent.ExecutionVersionUpgrade upgrade => CheckVersion(ref ofExecution, upgrade, sealedIn, when),
                 // With readiness signalling, the version can also rise without governance, so no rejection is
                 // predicted.
                 ServiceEvent.ProtocolStateVersionUpgrade upgrade when run.Spec.Upgrade?.Strategy.Readiness is null =>
-                    OfVersion(ref ofProtocol, upgrade, sealedIn, when),
+                    CheckVersion(ref ofProtocol, upgrade, sealedIn, when),
                 _ => null,
             };
         }
 
-        private static Trouble? OfVersion(
+        private static Rejection? CheckVersion(
             ref ComponentVersion state, ServiceEvent.Activation requested, ulong sealedIn, string when)
         {
             ulong current = state.At(new View(sealedIn - 1));
@@ -87,18 +89,22 @@ internal static class TimingRules
                 return null;
             }
 
-            return new Trouble(when, "nodes",
-                Invariant($"reject version {requested.NewVersion}, as the chain has version {current} then"),
-                state.Upgrade is not { ActivationView.Value: var view } due || (requested.NewVersion != due.Version
-                    && requested.NewVersion != due.Version + 1) ? Invariant($"write version {current + 1}")
-                : requested.NewVersion == due.Version ? Invariant($"send it so that it is sealed before view {view}")
-                : Invariant($"send it once version {due.Version} is active, after view {view}"));
+            string advice = state.Upgrade switch
+            {
+                { ActivationView.Value: var view } due when requested.NewVersion == due.Version =>
+                    Invariant($"send it so that it is sealed before view {view}"),
+                { ActivationView.Value: var view } due when requested.NewVersion == due.Version + 1 =>
+                    Invariant($"send it once version {due.Version} is active, after view {view}"),
+                _ => Invariant($"write version {current + 1}"),
+            };
+            return new Rejection(when, "nodes",
+                Invariant($"reject version {requested.NewVersion}, as the chain has version {current} then"), advice);
         }
 
-        private Trouble? OfBoundary(ContractCall call, ulong executed, ulong sealedIn)
+        private Rejection? CheckBoundary(ContractCall call, ulong executed, ulong sealedIn)
         {
             if (contract.Execute(call, new Height(executed)) is { } reverted)
-                return new Trouble(Invariant($"executed near height {executed}"), "the contract",
+                return new Rejection(Invariant($"executed near height {executed}"), "the contract",
                     $"reject {reverted.Subject}: {reverted.Reason}", call switch
                     {
                         ContractCall.SetBoundary => "write a height above "
@@ -111,7 +117,7 @@ internal static class TimingRules
             Height? height = (call as ContractCall.SetBoundary)?.Boundary.Height
                 ?? (call as ContractCall.DeleteBoundary)?.Height;
             return height?.Value <= sealedIn
-                ? new Trouble(Invariant($"sealed near height {sealedIn}"), "nodes",
+                ? new Rejection(Invariant($"sealed near height {sealedIn}"), "nodes",
                     Invariant($"learn of it only when execution has reached height {height.Value.Value}"),
                     Invariant($"write a height above {sealedIn}, or send it earlier"))
                 : null;

@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that late operators and outages can be simulated.</summary>
+/// <summary>Checks the long waits of an upgrade, such as those for late operators and outages, against time compression
+/// and the run's length.</summary>
 internal static class WaitRules
 {
     /// <summary>The wait of an upgrade that compression divides without a floor; null for none.</summary>
@@ -33,7 +34,8 @@ internal static class WaitRules
             + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorter}" : "");
     }
 
-    /// <summary>Rejects such a compressed wait beside a runbook, whose steps would race against it.</summary>
+    /// <summary>Rejects a wait that compression shortens if the scenario has a runbook, whose steps take real time.
+    /// </summary>
     public static void Compressed(Scenario scenario)
     {
         if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;

@@ -46,7 +46,7 @@ internal sealed class CompressionLimits(
         if (!study.IsRealAroundHeight) yield break;
         // The restarts must fit into the window, which ends half a rollout after the height.
         SimDuration around = variant.Transition.Before + variant.Transition.After;
-        yield return Get(CompressionLimit.Rollout, ("the rollout", rollout), 3,
+        yield return CreateLimit(CompressionLimit.Rollout, ("the rollout", rollout), 3,
             ("the real time around the height", around));
         // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
         (string Input, SimDuration? Between)[] stops =
@@ -57,7 +57,7 @@ internal sealed class CompressionLimits(
         foreach ((string input, SimDuration? between) in stops.Where(stop => stop.Between is not null)
             .OrderBy(stop => stop.Between))
         {
-            yield return Get(input, ("the time between a node's stops", between!.Value), 100,
+            yield return CreateLimit(input, ("the time between a node's stops", between!.Value), 100,
                 ("a restart", Downtime + network.LoadState));
         }
     }
@@ -89,7 +89,7 @@ internal sealed class CompressionLimits(
         ]).MaxBy(entry => entry.Item2);
         if (waves.OneByOne is { WaveLength: var wave })
         {
-            yield return Get("soak", ("a wave", wave), Separation, slowest);
+            yield return CreateLimit("soak", ("a wave", wave), Separation, slowest);
         }
         else if (waves.Slot > SimDuration.Zero)
         {
@@ -102,7 +102,7 @@ internal sealed class CompressionLimits(
         foreach ((InputPath input, YamlNode value) in Intervals(variant))
         {
             if (RestoreFormat.Ages.Read(value).Oldest is { Nanoseconds: > 0 } length)
-                yield return Get(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
+                yield return CreateLimit(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
         }
     }
 
@@ -113,9 +113,9 @@ internal sealed class CompressionLimits(
         SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
         // Waves that go one by one take the time that they need.
         if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
-        long inStep = network.StartUp + waves.CatchUp > SimDuration.Zero ? 1
+        long downtimeFactor = network.StartUp + waves.CatchUp > SimDuration.Zero ? 1
             : StudyClock.Median(operators.Downtime).Nanoseconds / minDowntime.Nanoseconds;
-        return CompressionLimit.Of(long.Max(inStep, waves.Slot.Nanoseconds / batches.Nanoseconds),
+        return CompressionLimit.Of(long.Max(downtimeFactor, waves.Slot.Nanoseconds / batches.Nanoseconds),
             $"a wave ({StudyText.Interval(waves.Slot)})",
             $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts") with
         {
@@ -123,7 +123,7 @@ internal sealed class CompressionLimits(
         };
     }
 
-    private static CompressionLimit Get(
+    private static CompressionLimit CreateLimit(
         string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) other) =>
         CompressionLimit.Of(interval, multiple, other) with { Needs = (input, other.Length.Times(multiple)) };
 }

@@ -30,8 +30,11 @@ internal sealed class ExpectedStarts
 
     private readonly Member[] members;
     private readonly (CaseKind Kind, EventScreen Screen)[] screens;
+    /// <summary>The keys of the nodes that join later.</summary>
     private readonly ulong[] joiners;
+    /// <summary>How many of them join in the first setup phase.</summary>
     private readonly long earlyJoiners;
+    /// <summary>The chance per million that a joiner has the new image.</summary>
     private readonly long onNewImage;
     private readonly SimTime[] joinTimes;
     private readonly SimTime announcement;
@@ -64,8 +67,9 @@ internal sealed class ExpectedStarts
         earlyJoiners =
             run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joiners.Length;
         onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
-        bool isOld = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
-        joinTimes = [PlannedWindow.Joining(1, run, isOld).From, PlannedWindow.Joining(2, run, isOld).From];
+        bool ignoresFirstLength = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
+        joinTimes = [PlannedWindow.Joining(1, run, ignoresFirstLength).From,
+            PlannedWindow.Joining(2, run, ignoresFirstLength).From];
         members = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
             .Select(node => new Member(node, keys[node], spec.Nodes[node].FirstEpoch > 0,
@@ -112,11 +116,11 @@ internal sealed class ExpectedStarts
     public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
-        var known = new bool?[Enum.GetValues<CaseKind>().Length * periods * periods * 2];
+        var cached = new bool?[Enum.GetValues<CaseKind>().Length * periods * periods * 2];
         return start =>
         {
             int index = ((((int)start.Kind * periods) + PeriodOf(start.At)) * periods) + PeriodOf(start.State);
-            return known[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= Matches(start);
+            return cached[(2 * index) + (start.IsImageNew ? 1 : 0)] ??= Matches(start);
         };
 
         bool Matches(ExpectedStart start) => matches(Ordering.Of(
@@ -144,7 +148,7 @@ internal sealed class ExpectedStarts
                 {
                     // At activation, a node with the new image on disk only restarts; others wait for their operator.
                     bool isBack = at >= SimTime.Max(joined, Activation)
-                        + Pause(isForEstimate && isNew ? downtime : swapDelay, node, pauses);
+                        + DrawDelay(isForEstimate && isNew ? downtime : swapDelay, node, pauses);
                     if (isForEstimate && !isBack) continue;
                     isNew |= isBack;
                 }
@@ -187,7 +191,7 @@ internal sealed class ExpectedStarts
 
     private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
 
-    private SimDuration Pause(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
+    private SimDuration DrawDelay(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
         new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
     private sealed record Member(int Node, ulong Key, bool Joins,

@@ -45,7 +45,7 @@ internal static class OrderingStrata
         if (prediction is not null && min > max)
             throw cause.At.Error(Invariant($"finding {min:N0} seeds in the rarest stratum would take too ")
                 + Invariant($"long; use at most {max:N0} '{(cause.IsByWeight ? "min-seeds" : "seeds")}'"));
-        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocated(written, min, screening, prediction)];
+        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocate(written, min, screening, prediction)];
         return (new SeedStrata(cause, 1, seeds.ToDictionary(entry => entry.Seed, _ => Stratum.ByOrderings))
         {
             Screening = screening,
@@ -62,25 +62,26 @@ internal static class OrderingStrata
     {
         Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
         int[] lost = [.. arms.Select(arm => arm.Prediction is null ? 0
-            : Counts(arm.Prediction, Pilot(arm)).Select((count, nodes) => count * nodes).Sum())];
+            : Counts(arm.Prediction, PilotSize(arm)).Select((count, nodes) => count * nodes).Sum())];
         Candidate? best = arms.Index().Where(arm => arm.Item.Prediction is not null)
-            .OrderByDescending(arm => (double)lost[arm.Index] / Pilot(arm.Item)).Select(arm => arm.Item)
+            .OrderByDescending(arm => (double)lost[arm.Index] / PilotSize(arm.Item)).Select(arm => arm.Item)
             .FirstOrDefault();
-        int[] counts = best is null ? [] : Counts(best.Prediction!, Schedules(best.Prediction!));
+        int[] counts = best is null ? [] : Counts(best.Prediction!, SampleSize(best.Prediction!));
         IReadOnlyList<ScreenedStratum> strata = best is null ? [] : OrderingScreening.Merged(counts);
-        bool gains = strata.Count > 1;
-        StrategyWithoutGain[] without =
+        bool hasGain = strata.Count > 1;
+        StrategyWithoutGain[] withoutGain =
         [
-            .. arms.Index().Where(arm => !gains || (arm.Item != best && lost[arm.Index] == 0)).Select(arm =>
+            .. arms.Index().Where(arm => !hasGain || (arm.Item != best && lost[arm.Index] == 0)).Select(arm =>
                 new StrategyWithoutGain(arm.Item.Name, arm.Item.Reason
-                    ?? (2 * lost[arm.Index] > Pilot(arm.Item) ? NoGain.SameLoss : NoGain.NoUnsafeOrdering))),
+                    // Without a reason of its own, an arm either loses nodes in most schedules alike, or in none.
+                    ?? (2 * lost[arm.Index] > PilotSize(arm.Item) ? NoGain.SameLoss : NoGain.NoUnsafeOrdering))),
         ];
-        if (gains) return (new OrderingScreening(best!.Name, counts.Sum(), strata, without), best.Prediction);
+        if (hasGain) return (new OrderingScreening(best!.Name, counts.Sum(), strata, withoutGain), best.Prediction);
         int all = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules = int.Max(1, counts.Sum());
         ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, 1, 1, 1);
-        return (new OrderingScreening(null, schedules, [whole], without), null);
+        return (new OrderingScreening(null, schedules, [whole], withoutGain), null);
 
-        int Pilot(Candidate arm) => int.Max(1, Schedules(arm.Prediction!) / int.Max(10, arms.Length));
+        int PilotSize(Candidate arm) => int.Max(1, SampleSize(arm.Prediction!) / int.Max(10, arms.Length));
     }
 
     private static Candidate CandidateOf(Scenario scenario, int index)
@@ -93,7 +94,7 @@ internal static class OrderingStrata
         return new Candidate(scenario.Arms[index].Label, reason, reason is null ? new LostNodes(run, arm) : null);
     }
 
-    private static int Schedules(LostNodes prediction) =>
+    private static int SampleSize(LostNodes prediction) =>
         (int)Math.Min(MaxSchedules, MaxStarts / prediction.Starts.MeanCount);
 
     /// <summary>A histogram of the predicted number of diverged or stuck nodes, over this many seeds.</summary>
@@ -108,17 +109,17 @@ internal static class OrderingStrata
     /// Assigns the file's seeds to their strata. Strata below the minimum size are filled with seeds derived from the
     /// file's first ones.
     /// </summary>
-    private static IEnumerable<(ulong, NodeRange)> Allocated(
+    private static IEnumerable<(ulong, NodeRange)> Allocate(
         IReadOnlyList<ulong> written, int min, OrderingScreening screening, LostNodes? prediction)
     {
-        int[] own = [.. written.Select(seed => StratumOf(seed, screening, prediction))];
-        int[] lacking = [.. screening.Strata.Select((_, stratum) => min - own.Count(number => number == stratum))];
+        int[] strata = [.. written.Select(seed => StratumOf(seed, screening, prediction))];
+        int[] lacking = [.. screening.Strata.Select((_, stratum) => min - strata.Count(number => number == stratum))];
         foreach ((int i, ulong seed) in written.Index())
         {
             ulong[] first = i < min ? FirstOfEach(seed, screening, prediction) : [];
             foreach ((int stratum, ScreenedStratum screened) in screening.Strata.Index())
             {
-                if (stratum == own[i]) yield return (seed, screened.LostNodes);
+                if (stratum == strata[i]) yield return (seed, screened.LostNodes);
                 else if (lacking[stratum]-- > 0) yield return (first[stratum], screened.LostNodes);
             }
         }
@@ -128,12 +129,12 @@ internal static class OrderingStrata
     private static ulong[] FirstOfEach(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         ulong?[] found = new ulong?[screening.Strata.Count];
-        for (int open = found.Length; open > 0; seed += SeedScreening.Stride)
+        for (int missing = found.Length; missing > 0; seed += SeedScreening.Stride)
         {
             int stratum = StratumOf(seed, screening, prediction);
             if (found[stratum] is not null) continue;
             found[stratum] = seed;
-            open--;
+            missing--;
         }
 
         return [.. found.Select(number => number!.Value)];

@@ -70,7 +70,7 @@ internal sealed class RoleWaves
     /// <summary>How many nodes each wave has, other than canaries.</summary>
     public IReadOnlyList<int> Sizes { get; }
 
-    /// <summary>The waves that have such nodes.</summary>
+    /// <summary>The indexes of the waves that have nodes other than canaries.</summary>
     public IReadOnlyList<int> Used { get; }
 
     /// <summary>Sequential restart batches in the largest wave.</summary>
@@ -103,7 +103,7 @@ internal sealed class RoleWaves
         (Int128.Max(limit, (Int128)heaviest * nodes) * Everything + total - 1) / total);
 
     /// <summary>The time allowed for the blocks that a node missed while it was offline or loading: a quarter of that
-    /// time, or more if execution has little time to spare.</summary>
+    /// time, or more if execution has little slack.</summary>
     /// <remarks>A node that is busy for a share u of the time needs u / (1 - u) of its time offline. That gets a margin
     /// of 10%, and u counts as at most 80%.</remarks>
     public static SimDuration Replay(SimDuration offline, SimDuration busyPerView, SimDuration view)

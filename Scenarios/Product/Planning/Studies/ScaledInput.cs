@@ -3,10 +3,8 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>
-/// Varies an input in which a study's sets differ. One value for all would erase their difference, or not reach them,
-/// so each set's value is multiplied by the same factor.
-/// </summary>
+/// <summary>Varies an input for a sensitivity analysis, if the study's sets differ in it. One value for all would erase
+/// their difference, or not reach them, so each set's value is multiplied by the same factor.</summary>
 /// <param name="sets">The study in each set.</param>
 internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> sets)
 {
@@ -24,29 +22,32 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
     {
         (string Set, (double Least, double Most) Of)[] limits =
             [.. sets.Where(set => SizeIn(set.Study) > 0).Select(set => (set.Set.Name, LimitsIn(set)))];
-        return limits.Length == 0 ? common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(InAll)
+        return limits.Length == 0
+            ? common.Where(_ => range.Kind is RangeKind.Staging or RangeKind.Images).Select(ForAllSets)
             : Variant([.. limits.Select(limit => (limit.Set, limit.Of.Least))])
                 .Concat(Variant([.. limits.Select(limit => (limit.Set, limit.Of.Most))]));
     }
 
-    /// <summary>A share of 100% stays. Any other value at its limit rules the variant out, which is reported.</summary>
+    /// <summary>The variant with the factor closest to 1 that any set's limit allows. A share of 100% stays as it is.
+    /// Any other value that is already at its limit makes the variant an error, which is reported.</summary>
     private IEnumerable<ModelVariant> Variant((string Set, double Factor)[] limits)
     {
-        var isStuck = limits.ToLookup(limit => NameOf(limit.Factor) is "x1");
-        if (!isStuck[false].Any()) yield break;
-        double factor = isStuck[false].MinBy(entry => Math.Abs(entry.Factor - 1)).Factor;
+        var atLimit = limits.ToLookup(limit => NameOf(limit.Factor) is "x1");
+        if (!atLimit[false].Any()) yield break;
+        double factor = atLimit[false].MinBy(entry => Math.Abs(entry.Factor - 1)).Factor;
         yield return StudyInputs.Variant(NameOf(factor), Yaml.Mapping()) with
         {
-            Rewrite = text => !isStuck[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
+            Rewrite = text => !atLimit[true].Any() || (input.Field is Field<long> && range.Kind != RangeKind.Joiners)
                 ? Scaled(text, factor)
-                : throw text.At.Error($"in set '{isStuck[true].First().Set}', {range.Label} is at its limit"),
+                : throw text.At.Error($"in set '{atLimit[true].First().Set}', {range.Label} is at its limit"),
         };
     }
 
     private string NameOf(double factor) =>
         FormattableString.Invariant($"x{(range.Kind is RangeKind.Rate ? 1 / factor : factor):0.##}");
 
-    private ModelVariant InAll(ModelVariant level) => StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
+    private ModelVariant ForAllSets(ModelVariant level) =>
+        StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
     {
         Rewrite = text => text.Sets.Where(set => input.WrittenIn(set.Sections) is not null)
             .Aggregate(StudyInputs.Applied(text, level), (all, set) => StudyInputs.Applied(all, level, set)),
@@ -98,13 +99,14 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
         YamlMapping Put(YamlMapping mapping, YamlMapping before, YamlMapping now) =>
             parts.Aggregate(mapping, (keys, part) =>
-                Times(part.QuantityIn(before), factor) is { } value
+                Multiply(part.QuantityIn(before), factor) is { } value
                     && FlowText.Format(value) != FlowText.Format(part.ValueIn(now)!)
                     ? part.Put(keys, Yaml.At(text.Study!.At, value))
                     : keys);
     }
 
-    private YamlNode? Times(YamlNode? value, double factor) => value is null or YamlScalar { Text: Field.None } ? null
+    private YamlNode? Multiply(YamlNode? value, double factor) =>
+        value is null or YamlScalar { Text: Field.None } ? null
         : input.Field is Field<long> blocks && range.Kind is RangeKind.Blocks
             ? Yaml.Word(blocks.TextOf(long.Max(1, (long)Math.Round(blocks.Read(value) * factor))))
         : input.Field is Field<long> share

@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Planning;
 /// divergence probability per schedule is computed analytically.</remarks>
 internal sealed class ScheduleEstimator
 {
-    private const int Batch = 4_096;
+    private const int BatchSize = 4_096;
 
     /// <summary>Sampling stops at this relative standard error or this number of node starts.</summary>
     private const double Precision = 0.01, MaxStarts = 5e5;
@@ -47,15 +47,21 @@ internal sealed class ScheduleEstimator
 
     /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
-    public static bool Covers(StudyVariant variant, StrategySetup strategy, StudyClock clock) =>
-        strategy == StrategySetup.Hcu && variant.Study is var study && !InputList.InStudies.Any(input =>
-            input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value))
+    public static bool Covers(StudyVariant variant, StrategySetup strategy, StudyClock clock)
+    {
+        if (strategy != StrategySetup.Hcu) return false;
+        WrittenStudy study = variant.Study;
+        if (InputList.InStudies.Any(input =>
+            input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value)))
+            return false;
         // The estimate has one loading time and one rate of collections.
-        && !variant.Network.HasUnequalNodes
-        // No estimate if backups are so old that the observation window would miss their restores.
-        && !(variant.Real.Study.RestoreRate?.OldestBackup > clock.RestoreTail)
-        && !(study.RestartsEvery < ShortestInterval(variant.Network))
-        && !(study.RestoreRate?.MeanBetween < ShortestInterval(variant.Network));
+        if (variant.Network.HasUnequalNodes) return false;
+        // The observation window would miss the restores of older backups.
+        if (variant.Real.Study.RestoreRate?.OldestBackup > clock.RestoreTail) return false;
+        SimDuration shortest = ShortestInterval(variant.Network);
+        bool stopsTooOften = study.RestartsEvery < shortest || study.RestoreRate?.MeanBetween < shortest;
+        return !stopsTooOften;
+    }
 
     /// <summary>
     /// The shortest mean time between restarts or restores for which the estimate is valid. The estimate ignores that
@@ -96,11 +102,11 @@ internal sealed class ScheduleEstimator
             * (1 - pipeline.Workload.ScriptsPerMillion / 1e6);
         if (pipeline.Clusters.ProposalDelay == SimDuration.Zero) return transactions;
         double proposals = pipeline.Clusters.Count / pipeline.Clusters.ProposalDelay.TotalSeconds;
-        return proposals * (1 - NoneOf(transactions / proposals));
+        return proposals * (1 - ProbabilityOfNone(transactions / proposals));
     }
 
     /// <summary>The Poisson probability of zero events.</summary>
-    private static double NoneOf(double mean) => mean < 100 ? DeterministicMath.Exp(-mean) : 0;
+    private static double ProbabilityOfNone(double mean) => mean < 100 ? DeterministicMath.Exp(-mean) : 0;
 
     private ScheduleEstimate Sample(int? schedules)
     {
@@ -108,27 +114,27 @@ internal sealed class ScheduleEstimator
         (double sum, double squares, int count) = (0, 0, 0);
         do
         {
-            for (int end = count + Batch; count < end; count++)
+            for (int end = count + BatchSize; count < end; count++)
             {
-                double share = Diverged(FirstSeed + (ulong)count, byCause) / starts.Nodes;
+                double share = CountDiverged(FirstSeed + (ulong)count, byCause) / starts.Nodes;
                 (sum, squares) = (sum + share, squares + share * share);
             }
         }
         while (schedules is { } wanted ? count < wanted
-            : Error() >= Precision * sum / count && count * starts.MeanCount < MaxStarts);
+            : StandardError() >= Precision * sum / count && count * starts.MeanCount < MaxStarts);
 
-        return new ScheduleEstimate(set, sum / count, Error(), count,
+        return new ScheduleEstimate(set, sum / count, StandardError(), count,
         [
             .. Enum.GetValues<CaseKind>()
                 .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.Nodes / count))
                 .Where(causeShare => causeShare.Share > 0).OrderByDescending(causeShare => causeShare.Share),
         ]);
 
-        double Error() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
+        double StandardError() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
     }
 
     /// <summary>The expected number of diverged nodes for a seed. Also adds it to the totals by cause.</summary>
-    private double Diverged(ulong seed, double[] byCause)
+    private double CountDiverged(ulong seed, double[] byCause)
     {
         exposed.Clear();
         foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
@@ -142,9 +148,10 @@ internal sealed class ScheduleEstimator
             if (start.Node != node) (node, correct) = (start.Node, 1);
             // A node's later start adds risk only if it goes back to older blocks than the node has already executed
             // under the new rules.
-            double left = Math.Min(correct, NoneOf(hazard * (starts.Activation - start.State).TotalSeconds));
-            byCause[(int)start.Kind] += correct - left;
-            (total, correct) = (total + correct - left, left);
+            double stillCorrect =
+                Math.Min(correct, ProbabilityOfNone(hazard * (starts.Activation - start.State).TotalSeconds));
+            byCause[(int)start.Kind] += correct - stillCorrect;
+            (total, correct) = (total + correct - stillCorrect, stillCorrect);
         }
 
         return total;

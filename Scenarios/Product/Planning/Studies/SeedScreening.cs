@@ -31,7 +31,7 @@ internal static class SeedScreening
     private const double MinProbability = 2.5e-7;
 
     /// <summary>An event with at least this probability is common enough to need no screening.</summary>
-    private const double Common = 0.2;
+    private const double CommonProbability = 0.2;
 
     private const double MaxProbability = 0.99;
 
@@ -52,12 +52,12 @@ internal static class SeedScreening
         if (written.Max() >= Stride)
             throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
                 + "screened run, pass its seed to --seed");
-        if (!cause.IsOrderings) return ForEvent(scenario, cause, written, more);
+        if (!cause.IsOrderings) return ScreenForEvent(scenario, cause, written, more);
         (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, written);
         return scenario with { Seeds = [.. seeds.Union(more)], HasBareSeed = false, Strata = strata };
     }
 
-    private static Scenario ForEvent(
+    private static Scenario ScreenForEvent(
         Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
     {
         EventScreen?[] screens = [.. scenario.Sets.Select(set => ScreenOf(scenario, set, cause))];
@@ -65,14 +65,14 @@ internal static class SeedScreening
             $"this study has no {KeyOf(cause)}; add for instance '{KeyOf(cause)}: {{ every: 90d }}' beside "
             + "'rare-cause'");
         double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
-        int without = cause.SeedsWithout ?? (written.Count + 3) / 4;
-        Validate(cause, screen, probability, written, without);
+        int seedsWithout = cause.SeedsWithout ?? (written.Count + 3) / 4;
+        Validate(cause, screen, probability, written, seedsWithout);
         List<(ulong Seed, Stratum Stratum)> seeds = [];
         foreach ((int i, ulong seed) in written.Index())
         {
-            seeds.Add((First(screen, seed, isDue: true), Stratum.WithCause));
+            seeds.Add((FindCandidate(screen, seed, isDue: true), Stratum.WithCause));
             // Interleave the two strata, so that the first few seeds cover both.
-            if (i < without) seeds.Add((First(screen, seed, isDue: false), Stratum.WithoutCause));
+            if (i < seedsWithout) seeds.Add((FindCandidate(screen, seed, isDue: false), Stratum.WithoutCause));
         }
 
         foreach ((ParameterSet set, EventScreen? ownScreen) in scenario.Sets.Zip(screens))
@@ -90,7 +90,7 @@ internal static class SeedScreening
             Seeds = [.. seeds.Select(entry => entry.Seed).Union(more)],
             HasBareSeed = false,
             Strata = new SeedStrata(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum)),
-            Notes = probability < Common ? scenario.Notes :
+            Notes = probability < CommonProbability ? scenario.Notes :
             [
                 .. scenario.Notes,
                 $"{occurs}, which is not rare; without 'rare-cause' the study also reports rates by case and role",
@@ -130,13 +130,13 @@ internal static class SeedScreening
     }
 
     private static void Validate(
-        WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> written, int without)
+        WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> written, int seedsWithout)
     {
         if (screen.Nodes == 0)
             throw cause.At.Error($"the network has no {NodesFormat.NameOf(cause.Role)} nodes; write another 'role'");
         if (screen.ExpectedEvents == 0)
             throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window'; write a longer window");
-        if (without > written.Count)
+        if (seedsWithout > written.Count)
             throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {written.Count}"));
         string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
         if (probability > MaxProbability)
@@ -153,7 +153,7 @@ internal static class SeedScreening
                 + (max > 0 ? Invariant($"use at most {max:N0} seeds, or ") : "") + scale);
     }
 
-    private static ulong First(EventScreen screen, ulong seed, bool isDue)
+    private static ulong FindCandidate(EventScreen screen, ulong seed, bool isDue)
     {
         while (screen.IsDueUnder(seed) != isDue) seed += Stride;
         return seed;

@@ -8,12 +8,13 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>How a study's bug enters its plan, limits its time compression, and is described.</summary>
 internal static class StudyBugs
 {
-    /// <summary>Compression brings starts closer together, but leaves a bug's memory as it is. At this ratio, 2% of
-    /// the cold periods overlap another by accident.</summary>
+    /// <summary>How many times as long as a bug's memory the time between process starts must stay. Compression
+    /// shortens that time, but not the memory. At this ratio, 2% of the cold periods overlap another by accident.
+    /// </summary>
     private const int Separation = 100;
 
-    /// <summary>A compressed chunk is drawn once for all the real chunks behind it. While at most one in this many is
-    /// affected, that loses under 3% of the draws.</summary>
+    /// <summary>At most one in this many simulated chunks may be affected. A compressed chunk is drawn once for all the
+    /// real chunks behind it, and at this rate that loses under 3% of the draws.</summary>
     private const int Sparseness = 20;
 
     /// <summary>The plan with the bug in its images.</summary>

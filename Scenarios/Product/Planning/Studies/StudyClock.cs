@@ -37,7 +37,9 @@ internal sealed class StudyClock
     private readonly SimDuration minDowntime, minSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
+    /// <summary>The factor under <c>time-compression</c>; null if the study leaves it to this class.</summary>
     private readonly (int Factor, SourcePosition At)? written;
+    /// <summary>The limit that decides the largest safe factor, with its reason.</summary>
     private readonly CompressionLimit limit;
 
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
@@ -53,32 +55,34 @@ internal sealed class StudyClock
     {
         (this.variants, written) = (variants, text.Study!.Compression);
         (minDowntime, minSwapDelay) =
-            (Min(InputList.FindByName("downtime")!), Min(InputList.FindByName("swap-delay")!));
+            (FloorOf(InputList.FindByName("downtime")!), FloorOf(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         rollout = variants.Max(variant => variant.Waves.Length);
         HasRealDurations = rollout >= ShortestReal;
-        string? timed = InjectedFaults.FirstIn(text) is { } trouble ? trouble
+        string? realTimeKey = InjectedFaults.FirstIn(text) is { } faultKey ? faultKey
             : text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
                 || text.Conditions.Any(variant => variant.LiveChanges.Count > 0) ? SetConfigFormat.Name
             : variants.Any(variant => variant.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
-        if (timed is not null && written is ( > 1, var at))
-            throw at.Error($"the entries of '{timed}' act on the protocol's clock and cannot be compressed; write "
-                + $"'time-compression: 1', or remove '{timed}'");
-        bool isLong = variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestReal) && timed is null;
+        if (realTimeKey is not null && written is ( > 1, var at))
+            throw at.Error(
+                $"the entries of '{realTimeKey}' act on the protocol's clock and cannot be compressed; write "
+                + $"'time-compression: 1', or remove '{realTimeKey}'");
+        bool isLong = variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestReal) && realTimeKey is null;
         foreach (StudyVariant variant in variants)
             StudyProcedures.ValidateCompression(variant.Study, written?.Factor, isLong);
-        CompressionLimit[] ofBugs = [.. variants.SelectMany(StudyBugs.Limits)
+        CompressionLimit[] bugLimits = [.. variants.SelectMany(StudyBugs.Limits)
             .Select(entry => CompressionLimit.Of(entry.Factor, entry.Subject, entry.Predicate))];
-        CompressionLimit[] limits = [.. variants.SelectMany(Limits), .. ofBugs];
+        CompressionLimit[] limits = [.. variants.SelectMany(ListLimits), .. bugLimits];
         if (written is var (factor, position)
-            && ofBugs.MinBy(compressionLimit => compressionLimit.Factor) is { } strictest && factor > strictest.Factor)
+            && bugLimits.MinBy(entry => entry.Factor) is { } strictest && factor > strictest.Factor)
             throw position.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
-                + SmallerFactor(limits.Min(compressionLimit => compressionLimit.Factor)));
-        if (timed is not null)
-            limits = [new(1, $"'{timed}' cannot be compressed") { Remedy = $"remove '{timed}'" }, .. limits];
+                + SmallerFactor(limits.Min(entry => entry.Factor)));
+        if (realTimeKey is not null)
+            limits = [new(1, $"'{realTimeKey}' cannot be compressed") { Remedy = $"remove '{realTimeKey}'" },
+                .. limits];
         (CompressionLimit, bool)? ofLongWaits =
-            StudyOutages.Longest(variants) >= ShortestReal ? WithLongOutages(limits) : WithOldBackups(limits);
-        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(compressionLimit => compressionLimit.Factor)!, false);
+            StudyOutages.Longest(variants) >= ShortestReal ? ChooseForLongOutages(limits) : ChooseForOldBackups(limits);
+        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(entry => entry.Factor)!, false);
         HasLongTimes = HasRealDurations || ofLongWaits is not null;
         Factor = written?.Factor ?? (HasLongTimes ? limit.Factor : 1);
         RestoreTail = BackupAges.Followed(variants, rollout, Factor);
@@ -144,7 +148,7 @@ internal sealed class StudyClock
                 && Simulated(late) > ShortestReal.Times(2))
                 yield return $"each run simulates {StudyText.Interval(Simulated(late))} until the late operators "
                     + $"return, which is slow, as {limit.Why}; {RemedyForLateness(late)}";
-            if (SlowedByOneSet() is { } slow) yield return slow;
+            if (DescribeSlowSet() is { } slow) yield return slow;
             if (Factor > 1 && variants.Any(variant => variant.Study is { Runbook: not null, Change.Bug: not null }))
                 yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
                     + "and more outages wait for the bug's fix; write a smaller 'time-compression' to measure them";
@@ -169,7 +173,7 @@ internal sealed class StudyClock
     /// </summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
 
-    /// <summary>What converts the stalls of a compressed variant to real time.</summary>
+    /// <summary>The clock that converts a compressed variant's stalls to real time.</summary>
     public RealClock RealClockOf(StudyVariant variant)
     {
         (OperatorSpec real, OperatorSpec simulated) = (OperatorsOf(variant.Real.Study), OperatorsOf(variant.Study));
@@ -180,8 +184,8 @@ internal sealed class StudyClock
             : 1;
     }
 
-    /// <summary>The same for a scenario that only declares its compression. A delay at its floor may stand for any
-    /// longer one.</summary>
+    /// <summary>The clock of a scenario that only declares its compression, so that its real delays are unknown. A
+    /// delay that compression has shortened to its floor may stand for any longer one.</summary>
     /// <param name="simulated">Its operators; null if they are unknown.</param>
     public static RealClock Inferred(TimeCompression compression, OperatorSpec? simulated)
     {
@@ -227,7 +231,7 @@ internal sealed class StudyClock
         WrittenStudy divided = StudyFormat.Key.Read(intervals.Aggregate(shortened.Keys, (keys, entry) =>
             InputPath.Scaled(entry.Value, Simulated) is var value && entry.Input.Field.Shape.Takes(value)
                 ? entry.Input.Put(keys, Yaml.At(study.At, value))
-                : throw TooLarge($"only {FlowText.Format(value)} for {entry.Input.Field.CompressedAs}"))
+                : throw FactorTooLarge($"only {FlowText.Format(value)} for {entry.Input.Field.CompressedAs}"))
             .Find(StudyFormat.Key.Key)!);
         divided = divided with
         {
@@ -243,7 +247,8 @@ internal sealed class StudyClock
             .Times(waves.Batches * study.Rollout.Due.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (min > over.Times(101, 100))
-            throw TooLarge($"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(min)}");
+            throw FactorTooLarge(
+                $"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(min)}");
         return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, min), study.At) } };
     }
 
@@ -252,10 +257,8 @@ internal sealed class StudyClock
 
     public static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
-    /// <summary>
-    /// Whether compression distorts the ratios between the parameter sets' operator delays. It does if their medians
-    /// differ and the shortest would fall below <c>least</c>.
-    /// </summary>
+    /// <summary>Whether compression distorts the ratios between the parameter sets' operator delays. It does if their
+    /// medians differ and the shortest would fall below <paramref name="min"/>.</summary>
     private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration min) =>
         Factor > 1 && variants.Select(variant => Median(time(OperatorsOf(variant.Study)))).Distinct().ToArray()
             is { Length: > 1 } times && Simulated(times.Min()) < min;
@@ -263,18 +266,17 @@ internal sealed class StudyClock
     public static SimDuration Median(Quantiles time) => Milliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
-    /// <summary>
-    /// Scales a delay so that its distribution's median falls to <c>least</c>; never lengthens the delay.
-    /// </summary>
+    /// <summary>Scales a delay so that its distribution's median falls to <paramref name="min"/>; never lengthens the
+    /// delay.</summary>
     public static SimDuration AtLeast(SimDuration time, Quantiles quantiles, SimDuration min) =>
         Median(quantiles) > min ? time.Times(min.Nanoseconds, Median(quantiles).Nanoseconds) : time;
 
-    private IEnumerable<CompressionLimit> Limits(StudyVariant variant) =>
+    private IEnumerable<CompressionLimit> ListLimits(StudyVariant variant) =>
         new CompressionLimits(variant, rollout, minDowntime, minSwapDelay).All();
 
     /// <summary>The limit if the longest time offline calls for compression, and whether the rollout is kept.</summary>
     /// <exception cref="ScenarioException">Other keys would leave over an hour offline to simulate.</exception>
-    private (CompressionLimit, bool) WithLongOutages(CompressionLimit[] limits)
+    private (CompressionLimit, bool) ChooseForLongOutages(CompressionLimit[] limits)
     {
         SimDuration longest = StudyOutages.Longest(variants);
         CompressionLimit enough = CompressionLimit.Of(
@@ -297,25 +299,26 @@ internal sealed class StudyClock
                 + Invariant($"instead, write 'time-compression: {allowed}'"));
         }
 
-        CompressionLimit compressionLimit = binding.Append(enough).MinBy(candidate => candidate.Factor)!;
+        CompressionLimit chosen = binding.Append(enough).MinBy(candidate => candidate.Factor)!;
         CompressionLimit usual = limits.MinBy(candidate => candidate.Factor)!;
         bool keepsRollout = isIncidental
             && limits.Any(candidate => candidate.LimitsRollout
-                && candidate.Factor < (written?.Factor ?? compressionLimit.Factor));
-        return (keepsRollout || !HasRealDurations ? compressionLimit : usual, keepsRollout);
+                && candidate.Factor < (written?.Factor ?? chosen.Factor));
+        return (keepsRollout || !HasRealDurations ? chosen : usual, keepsRollout);
     }
 
-    /// <summary>The same if only more compression lets the runs hold some backups' age; otherwise null.</summary>
-    private (CompressionLimit, bool)? WithOldBackups(CompressionLimit[] limits)
+    /// <summary>The same if some backups are so old that they fit into a run only with more compression; otherwise
+    /// null.</summary>
+    private (CompressionLimit, bool)? ChooseForOldBackups(CompressionLimit[] limits)
     {
         bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit compressionLimit = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))
+        CompressionLimit chosen = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))
             .MinBy(candidate => candidate.Factor)
             ?? limits[0];
         int usual = limits.Min(candidate => candidate.Factor);
-        if (!BackupAges.AreHeldOnlyAt(compressionLimit.Factor, HasRealDurations ? usual : 1, variants, rollout))
+        if (!BackupAges.AreHeldOnlyAt(chosen.Factor, HasRealDurations ? usual : 1, variants, rollout))
             return null;
-        return (compressionLimit, isIncidental && usual < (written?.Factor ?? compressionLimit.Factor));
+        return (chosen, isIncidental && usual < (written?.Factor ?? chosen.Factor));
     }
 
     /// <summary>How to shorten runs that wait long for late operators.</summary>
@@ -330,11 +333,11 @@ internal sealed class StudyClock
     }
 
     /// <summary>Warns if one set's short interval makes the runs of all sets slow; otherwise null.</summary>
-    private string? SlowedByOneSet()
+    private string? DescribeSlowSet()
     {
         if (written is not null || KeepsRollout || Simulated(rollout) <= ShortestReal.Times(2)) return null;
         (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(variant => variant.Overrides.Count == 0)
-            .Select(variant => (variant.Set.Name, Limits(variant).MinBy(compressionLimit => compressionLimit.Factor)!))
+            .Select(variant => (variant.Set.Name, ListLimits(variant).MinBy(entry => entry.Factor)!))
             .OrderBy(entry => entry.Item2.Factor)];
         ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
         if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
@@ -348,20 +351,20 @@ internal sealed class StudyClock
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
     private YamlMapping Shortened(YamlMapping keys, InputPath delay) =>
         delay.ValueIn(keys) is { } node and not YamlScalar { Text: Field.None }
-        && Distributions.OfLongDurations.Read(node) is var time && Min(delay) is var min && Median(time) > min
+        && Distributions.OfLongDurations.Read(node) is var time && FloorOf(delay) is var min && Median(time) > min
             ? delay.Put(keys, InputPath.Scaled(node,
                 duration => Milliseconds(SimDuration.Max(Simulated(duration), AtLeast(duration, time, min)))))
             : keys;
 
-    /// <summary>A delay's minimum median. Downtimes stay if outages, or the pause at the height, count in real time.
-    /// </summary>
-    private SimDuration Min(InputPath delay) =>
+    /// <summary>The median below which compression does not take a delay. Downtimes are not compressed at all if
+    /// outages, or the pause at the height, are measured in real time.</summary>
+    private SimDuration FloorOf(InputPath delay) =>
         delay.Field.CompressedDownTo > SimDuration.Zero
             && variants.Any(variant => variant.Study.Runbook is not null || variant.Study.IsRealAroundHeight)
             ? Uncompressed
             : delay.Field.CompressedDownTo!.Value;
 
-    private ScenarioException TooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
+    private ScenarioException FactorTooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
         Invariant($"a factor of {Factor} leaves {left}; {SmallerFactor(limit.Factor)}"));
 
     /// <summary>The advice on a factor that is too large. A long time offline may be refused without one.</summary>

@@ -16,7 +16,7 @@ internal sealed class StudyEstimates
     /// </summary>
     private const int MaxArms = 24, MaxRanked = 4;
 
-    private static readonly ConditionalWeakTable<Scenario, StudyEstimates> Known = [];
+    private static readonly ConditionalWeakTable<Scenario, StudyEstimates> ByScenario = [];
 
     private readonly Scenario scenario;
     private readonly ConcurrentDictionary<string, InputEffect[]> effects = new();
@@ -28,11 +28,12 @@ internal sealed class StudyEstimates
             .OfType<ScheduleEstimate>()];
     }
 
-    /// <summary>The divergence estimate of each study arm that supports one, up to <c>MostArms</c> arms.</summary>
+    /// <summary>The divergence estimate of each study arm that supports one, up to <see cref="MaxArms"/> arms.
+    /// </summary>
     public IReadOnlyList<ScheduleEstimate> All { get; }
 
     public static StudyEstimates Of(Scenario scenario) =>
-        Known.GetValue(scenario, candidate => new StudyEstimates(candidate));
+        ByScenario.GetValue(scenario, candidate => new StudyEstimates(candidate));
 
     /// <summary>States the estimate for each of these sets in which a node can diverge.</summary>
     public IEnumerable<string> Lines(IEnumerable<string> sets) => All

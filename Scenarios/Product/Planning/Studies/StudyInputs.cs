@@ -76,9 +76,9 @@ internal sealed class StudyInputs
                 .Any(other => input.WrittenIn(other.Keys) is not null))
                 continue;
             IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
-            Assumption common = Varied(range.Name, range.Label, input.Path, levels ?? []);
-            ScaledInput each = new(input, sets);
-            ModelVariant[]? scaled = each.IsNeeded(study) ? [.. each.Variants(common.Instead)] : null;
+            Assumption common = CreateAssumption(range.Name, range.Label, input.Path, levels ?? []);
+            ScaledInput perSet = new(input, sets);
+            ModelVariant[]? scaled = perSet.IsNeeded(study) ? [.. perSet.Variants(common.Instead)] : null;
             if (levels is null && scaled is null or []) continue;
             yield return common with
             {
@@ -89,28 +89,29 @@ internal sealed class StudyInputs
             };
         }
 
-        yield return Varied("execution-nodes", "the number of execution nodes", "nodes.execution", ExecutionNodes());
+        yield return CreateAssumption("execution-nodes", "the number of execution nodes", "nodes.execution",
+            VaryExecutionNodes());
     }
 
-    private Assumption Varied(string name, string called, string path, IEnumerable<Level> levels) =>
+    private Assumption CreateAssumption(string name, string label, string path, IEnumerable<Level> levels) =>
         new(Word(name), "it is an input of the study", [.. levels.Select(level =>
             Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase))])
-        { Label = called };
+        { Label = label };
 
     /// <summary>An input's alternative values; null if it belongs to a procedure that the study lacks.</summary>
     private IEnumerable<Level>? Levels(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
     {
-        (RangeKind.BackupAge, _) => Ages(factor),
-        (RangeKind.Joiners, _) => Joiners(factor),
-        (RangeKind.VerifierPeriod, _) => study.TimesVerifiers ? Periods(factor) : null,
-        (RangeKind.Blocks, _) => study.Change.Bug?.Memory is > 0 and var memory ? Blocks(memory, factor) : null,
-        (RangeKind.Staging, _) => study.Rollout.Staged is not { } staged ? [Time(variant.Waves.Length)] :
+        (RangeKind.BackupAge, _) => VaryAges(factor),
+        (RangeKind.Joiners, _) => VaryJoiners(factor),
+        (RangeKind.VerifierPeriod, _) => study.TimesVerifiers ? VaryPeriods(factor) : null,
+        (RangeKind.Blocks, _) => study.Change.Bug?.Memory is > 0 and var memory ? VaryBlocks(memory, factor) : null,
+        (RangeKind.Staging, _) => study.Rollout.Staged is not { } staged ? [LevelOf(variant.Waves.Length)] :
         [
             new Level("none", "without staging", SimDuration.Zero),
-            .. staged < Month ? [Time(SimDuration.Min(staged.Times(factor), Month))] : (Level[])[],
+            .. staged < Month ? [LevelOf(SimDuration.Min(staged.Times(factor), Month))] : (Level[])[],
         ],
         (_, null or YamlScalar { Text: Field.None }) => kind is RangeKind.Plain ? null : [],
-        (RangeKind.Rate, var every) => Intervals(RestoreFormat.Interval.Read(every), factor),
+        (RangeKind.Rate, var every) => VaryIntervals(RestoreFormat.Interval.Read(every), factor),
         (RangeKind.Images, _) =>
             from image in ((string Name, long Old)[])[("new", 0), ("old", StudyFormat.Everything)]
             where study.Joiners is { } joiners && joiners.OnOldImage != image.Old
@@ -121,10 +122,10 @@ internal sealed class StudyInputs
             where own > 0 && share != own
             let percent = Scalars.Percent.TextOf(share)
             select new Level(percent, $"at {percent}", percent),
-        (_, var time) => Times(input.WrittenIn(study.Keys) ?? At(study.At, Median(time))!, factor),
+        (_, var time) => VaryDuration(input.WrittenIn(study.Keys) ?? At(study.At, Median(time))!, factor),
     };
 
-    private static IEnumerable<Level> Blocks(long own, int factor) =>
+    private static IEnumerable<Level> VaryBlocks(long own, int factor) =>
         from blocks in (long[])[long.Max(1, own / factor), long.Min(own * factor, BugConditionFormat.LongestMemory)]
         where blocks != own
         select new Level(Invariant($"{blocks}"), $"at {Words.Count((int)blocks, "block")}", blocks);
@@ -132,15 +133,15 @@ internal sealed class StudyInputs
     private YamlNode? ValueOf(InputPath input) => input.QuantityIn(study.Keys);
 
     private static Func<SimDuration, SimDuration>[] Scales(int factor) =>
-        [time => Part(time, factor), time => time.Times(factor)];
+        [time => Divide(time, factor), time => time.Times(factor)];
 
     /// <summary>A longer and a shorter mean interval; the shorter is limited so that nodes stay mostly online.
     /// </summary>
-    private IEnumerable<Level> Intervals(SimDuration every, int factor) =>
+    private IEnumerable<Level> VaryIntervals(SimDuration every, int factor) =>
         from time in (SimDuration[])
         [
             every.Times(factor), SimDuration.Min(every, SimDuration.Max(
-                Part(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network)))),
+                Divide(every, factor), StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network)))),
         ]
         where time != every
         select new Level($"every-{NameOf(time)}", $"at one in {TextOf(time)}", time);
@@ -148,33 +149,33 @@ internal sealed class StudyInputs
     /// <summary>
     /// A younger and an older range of backup ages. The older is capped at what the observation window covers.
     /// </summary>
-    private IEnumerable<Level> Ages(int factor)
+    private IEnumerable<Level> VaryAges(int factor)
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
         (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
         SimDuration max = SimDuration.Min(oldest.Times(factor), BackupAges.HeldUncompressed(variant.Waves.Length));
-        yield return Range(Part(youngest, factor), Part(oldest, factor));
+        yield return Range(Divide(youngest, factor), Divide(oldest, factor));
         if (max > oldest)
             yield return Range(StudyClock.Milliseconds(youngest.Times(max.Nanoseconds, oldest.Nanoseconds)), max);
 
-        static Level Range(SimDuration from, SimDuration to) => from == to ? Time(to) : new Level(
+        static Level Range(SimDuration from, SimDuration to) => from == to ? LevelOf(to) : new Level(
             $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}",
             $"{StudyText.Format(from)}..{StudyText.Format(to)}");
     }
 
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
-    private IEnumerable<Level> Periods(int factor) =>
+    private IEnumerable<Level> VaryPeriods(int factor) =>
         from scale in Scales(factor)
         let before = SimDuration.Min(scale(variant.VerifierRestarts.Before), Month)
         let after = SimDuration.Min(scale(variant.VerifierRestarts.After), Month)
         where (before, after) != variant.VerifierRestarts
-        select Time(before + after) with { Value = Mapping(("before", before), ("after", after)) };
+        select LevelOf(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
     /// <summary>
     /// Two alternative shares of joining nodes: zero, and a multiple of the share of execution nodes that join in the
     /// base case, capped at 50%.
     /// </summary>
-    private IEnumerable<Level> Joiners(int factor)
+    private IEnumerable<Level> VaryJoiners(int factor)
     {
         if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
         yield return new Level("none", "with none", "0%");
@@ -184,7 +185,7 @@ internal sealed class StudyInputs
     }
 
     /// <summary>A third fewer and a third more execution nodes; no variants for an explicit node list.</summary>
-    private IEnumerable<Level> ExecutionNodes()
+    private IEnumerable<Level> VaryExecutionNodes()
     {
         string key = ModelFormat.Nodes.Key;
         if ((text.Model.Find(key) ?? variant.Network.Profile.Model.Find(key)) is not YamlMapping) return [];
@@ -194,23 +195,23 @@ internal sealed class StudyInputs
     }
 
     /// <summary>A shorter and a longer version of a duration or distribution, each named after its median.</summary>
-    private static IEnumerable<Level> Times(YamlNode written, int factor)
+    private static IEnumerable<Level> VaryDuration(YamlNode written, int factor)
     {
         SimDuration median = Median(written);
         return median == SimDuration.Zero ? [] :
             from scale in Scales(factor)
-            select Time(scale(median)) with { Value = InputPath.Scaled(written, scale) };
+            select LevelOf(scale(median)) with { Value = InputPath.Scaled(written, scale) };
     }
 
     private static SimDuration Median(YamlNode time) => SimDuration.FromMilliseconds(
         (long)Math.Round(Distributions.OfLongDurations.Read(time).Value(ulong.MaxValue / 2) / 1e6));
 
     /// <summary>Divides a duration, rounding to whole seconds unless the result is below one.</summary>
-    private static SimDuration Part(SimDuration time, int parts) => time.Times(1, parts) is var part
+    private static SimDuration Divide(SimDuration time, int parts) => time.Times(1, parts) is var part
         && part.TotalSeconds >= 1 ? SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds))
         : StudyClock.Milliseconds(part);
 
-    private static Level Time(SimDuration time) => new(NameOf(time), $"at {TextOf(time)}", time);
+    private static Level LevelOf(SimDuration time) => new(NameOf(time), $"at {TextOf(time)}", time);
 
     private static string NameOf(SimDuration time) => TextOf(time).Replace(" ", "").Replace("min", "m");
 

@@ -14,8 +14,8 @@ internal sealed class StudyNetwork
     /// <summary>The intended collection cluster size: four nodes keep a quorum while one restarts.</summary>
     private const int ClusterSize = 4;
 
-    /// <summary>Transactions per second where the profile has no load: enough for a chunk beside the system chunk in
-    /// every second or third block. ASSUMPTION.</summary>
+    /// <summary>The transactions per second if the profile has no load. This is an assumption: it gives every second or
+    /// third block a chunk besides the system chunk.</summary>
     private const double AssumedRate = 0.5;
 
     private readonly WrittenScenario text;
@@ -40,8 +40,8 @@ internal sealed class StudyNetwork
 
         PipelineSpec smallest = Layers.Read(
             PipelineFormat.Section, text.At, PipelineOfProfile, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
-        Joiners = [.. NodesFormat.Roles.SelectMany(role => JoinersOf(role.Role, smallest, study.Joiners))];
-        (Early, Outdated) = EarlyAndOutdated(study.Procedure);
+        Joiners = [.. NodesFormat.Roles.SelectMany(role => PickJoiners(role.Role, smallest, study.Joiners))];
+        (Early, Outdated) = PickEarlyAndOutdated(study.Procedure);
         Pipeline =
             PipelineWith(study, long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1));
         WrittenPipeline merged = PipelineOf(set, null);
@@ -140,8 +140,8 @@ internal sealed class StudyNetwork
     public static IReadOnlyList<NodeSpec> NodesOf(WrittenScenario text, Profile profile, SourceFiles files)
     {
         WrittenNetwork network = Read(NetworkFormat.Section, ModelFormat.Network, text, profile);
-        WrittenNodes who = Read(NodesFormat.Shape, ModelFormat.Nodes, text, profile);
-        return Population.Build(who, who.List is { } path ? NodeList.Include(files, path, text) : null,
+        WrittenNodes written = Read(NodesFormat.Shape, ModelFormat.Nodes, text, profile);
+        return Population.Build(written, written.List is { } path ? NodeList.Include(files, path, text) : null,
             network, Population.MatrixOf(network, files), files);
     }
 
@@ -168,21 +168,21 @@ internal sealed class StudyNetwork
         Layers.Read(shape, text.At, profile.Model.Find(field.Key), text.Model.Find(field.Key));
 
     /// <summary>Picks a role's first members by name to upgrade early, and its last to stay outdated.</summary>
-    private (NodeSpec[], NodeSpec[]) EarlyAndOutdated(StudyProcedure procedure)
+    private (NodeSpec[], NodeSpec[]) PickEarlyAndOutdated(StudyProcedure procedure)
     {
         (List<NodeSpec> early, List<NodeSpec> outdated) = ([], []);
         foreach (Role role in NodeCounts.Roles)
         {
             NodeSpec[] members = [.. Founders(role).Where(node => node.Weight > 0)];
-            (int first, int last) = (procedure.Early?.Get(role) ?? 0, procedure.Outdated?.Get(role) ?? 0);
-            string has = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
-            if (last > 0 && last >= members.Length)
-                throw procedure.Outdated!.At.Error($"{has}, and at least one must follow the plan; write fewer");
-            if (first + last > members.Length)
-                throw procedure.Early!.At.Error(has + (last > 0 ? ", and no outdated one is early" : "")
-                    + FormattableString.Invariant($"; write at most {members.Length - last}"));
-            early.AddRange(members.Take(first));
-            outdated.AddRange(members.TakeLast(last));
+            (int earlyCount, int outdatedCount) = (procedure.Early?.Get(role) ?? 0, procedure.Outdated?.Get(role) ?? 0);
+            string census = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
+            if (outdatedCount > 0 && outdatedCount >= members.Length)
+                throw procedure.Outdated!.At.Error($"{census}, and at least one must follow the plan; write fewer");
+            if (earlyCount + outdatedCount > members.Length)
+                throw procedure.Early!.At.Error(census + (outdatedCount > 0 ? ", and no outdated one is early" : "")
+                    + FormattableString.Invariant($"; write at most {members.Length - outdatedCount}"));
+            early.AddRange(members.Take(earlyCount));
+            outdated.AddRange(members.TakeLast(outdatedCount));
         }
 
         return ([.. early], [.. outdated]);
@@ -247,7 +247,7 @@ internal sealed class StudyNetwork
     }
 
     /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
-    private IEnumerable<NodeSpec> JoinersOf(Role role, PipelineSpec pipeline, StudyJoiners? joiners)
+    private IEnumerable<NodeSpec> PickJoiners(Role role, PipelineSpec pipeline, StudyJoiners? joiners)
     {
         NodeSpec[] staked = [.. Nodes.Where(node => node.Role == role && node.Weight > 0)];
         (int min, string why) = MemberRules.Needs(pipeline).Where(need => need.Role == role)

@@ -39,14 +39,14 @@ internal static class StudyNotes
             .Where(scenario => scenario is { Variant: null, Arms.Count: > 0 })];
         string[] names = [.. studies.Where(scenario => studies.Any(other =>
                 (scenario.Question == other.Question || scenario.Nodes.SequenceEqual(other.Nodes))
-                && Observed(scenario) != Observed(other)))
+                && ObservationOf(scenario) != ObservationOf(other)))
             .Select(scenario => scenario.Name)];
         if (names.Length > 0)
             yield return $"the rates of {Words.List(names)} are not comparable, as their divergence windows or time "
                 + "compression differ; for a paired comparison, write one scenario with 'sets', as 'flowsim new "
                 + "safeguards' does";
 
-        static (SimTime, SimTime, int?) Observed(Scenario study) =>
+        static (SimTime, SimTime, int?) ObservationOf(Scenario study) =>
             (study.DivergenceWindow!.From, study.DivergenceWindow.Until, study.Compression?.Factor);
     }
 

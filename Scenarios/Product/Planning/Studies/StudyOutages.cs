@@ -5,10 +5,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>How the time offline of a study's <c>restarts</c> enters its compression and schedule, and is described.
-/// </summary>
-/// <remarks>The time offline is divided exactly, without a floor, so that a node replays the chunks that stand for it.
-/// </remarks>
+/// <summary>The rules for the outages of an upgrade study (<c>restarts</c> with <c>for</c>): how their length affects
+/// the compression and the schedule, and how they are described.</summary>
+/// <remarks>An outage is compressed exactly, without a floor, so that a returning node replays as many affected chunks
+/// as it would in real time.</remarks>
 internal static class StudyOutages
 {
     /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
@@ -18,7 +18,7 @@ internal static class StudyOutages
     private const double StallingShare = 0.2;
 
     /// <summary>Below this chance per run of an outage across the activation, a study seldom sees one.</summary>
-    private const double Seldom = 0.1;
+    private const double RareChance = 0.1;
 
     /// <summary>The longest time offline; zero without one.</summary>
     public static SimDuration Longest(IEnumerable<StudyVariant> variants) =>
@@ -52,9 +52,10 @@ internal static class StudyOutages
             && study.Change.Costs == ReleaseCosts.None;
     }
 
-    /// <summary>The limit at which an outage up to the activation still misses a whole block; null without one.
-    /// </summary>
-    /// <remarks>With less, most nodes would miss nothing, and the others far more than their time offline.</remarks>
+    /// <summary>The largest factor at which an outage that ends at the activation still lasts a whole block; null
+    /// without such an outage.</summary>
+    /// <remarks>At a larger factor, most nodes would miss no block, and the others far more than their time offline.
+    /// </remarks>
     public static CompressionLimit? OneBlock(StudyVariant variant)
     {
         if (variant.Study.Restarts is not { Every: null, For: { } offline }) return null;
@@ -65,7 +66,7 @@ internal static class StudyOutages
 
     /// <summary>How much earlier a run must begin, so that the chain exists when a node goes offline.</summary>
     /// <param name="variant">The study in simulated time.</param>
-    /// <param name="history">How long before the activation the network works without that.</param>
+    /// <param name="history">The time for which the chain would exist before the activation anyway.</param>
     public static SimDuration HeadStart(StudyVariant variant, SimDuration history) => variant.Study.Restarts switch
     {
         { Every: null, For: { } offline } => SimDuration.Max(SimDuration.Zero, offline - history),
@@ -74,8 +75,8 @@ internal static class StudyOutages
         _ => SimDuration.Zero,
     };
 
-    /// <summary>How long a run goes on after the last node has gone offline: for its return, for catching up,
-    /// which takes up to a quarter of the time offline, and for its upgrade at the height.</summary>
+    /// <summary>How long a run continues after the last node has gone offline: for its return, for catching up, which
+    /// takes up to a quarter of the time offline, and for its upgrade at the height.</summary>
     /// <param name="variant">The study in simulated time.</param>
     public static SimDuration Overtime(StudyVariant variant) =>
         variant.Study.Restarts is not { For: { } offline, Every: var every } ? SimDuration.Zero
@@ -93,26 +94,28 @@ internal static class StudyOutages
                 period.Times(long.Min(network.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
             var once => once?.For ?? SimDuration.Zero,
         };
-        return ofSelected.Times(Selected(variant, Role.Consensus), network.CountOf(Role.Consensus));
+        return ofSelected.Times(CountSelected(variant, Role.Consensus), network.CountOf(Role.Consensus));
     }
 
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
     public static string? Assumption(PerSet<StudyVariant> all)
     {
         static bool HasOutage(StudyVariant variant) => variant.Study.Restarts is { IsOrdinary: false };
-        if (all.Text(variant => HasOutage(variant) ? Whom(variant.Study.Restarts!) : null) is not { } whom) return null;
+        if (all.Text(variant =>
+            HasOutage(variant) ? NodesText(variant.Study.Restarts!) : null) is not { } nodes) return null;
         PerSet<StudyVariant> sets = all.Where(HasOutage);
         string what = sets.Time(variant => variant.Study.Restarts!.For) is { } time
             ? $"An outage of {time}" : "A restart";
-        return $"{what} takes {whom} offline {sets.Text(variant => When(variant.Study.Restarts!))}.";
+        return $"{what} takes {nodes} offline {sets.Text(variant => DescribeTiming(variant.Study.Restarts!))}.";
     }
 
-    /// <summary>Warns of outages that are not meant, stall the network, seldom span the activation, or are rounded.
-    /// </summary>
+    /// <summary>Warns of outages that are probably unintended, stall the network, rarely span the activation, or are
+    /// shorter than a simulated block.</summary>
     public static IEnumerable<Note> Notes(UncompressedStudy real)
     {
         if (real.Study.Restarts is { IsImplied: true, Every: { } usual } implied)
-            yield return new Note("implied restarts", $"without 'every', 'restarts' restarts {Whom(implied)} every "
+            yield return new Note("implied restarts",
+                $"without 'every', 'restarts' restarts {NodesText(implied)} every "
                 + $"{StudyText.Interval(usual)} on average, and 'returns-with' needs 'for'; for one outage, write "
                 + $"'{RestartFormat.Example}'");
         if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
@@ -123,13 +126,13 @@ internal static class StudyOutages
                 + "exposed start is too high, so sweep such short times in a scenario of their own");
         // The chance that a selected node is offline at the activation.
         double share = restarts.Every is { } every ? offline.TotalSeconds / (every + offline).TotalSeconds : 1;
-        double ofConsensus = share * Selected(real.Variant, Role.Consensus) / real.Network.CountOf(Role.Consensus);
+        double ofConsensus = share * CountSelected(real.Variant, Role.Consensus) / real.Network.CountOf(Role.Consensus);
         if (ofConsensus >= StallingShare)
             yield return new Note("consensus offline", Invariant($"about {100 * ofConsensus:0}% of the consensus ")
                 + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
                 + "'of: { role: execution, count: 1 }' under 'restarts'");
-        double across = share * Selected(real.Variant, Role.Execution);
-        if (across is > 0 and < Seldom && restarts.ReturnsWithNewImage
+        double across = share * CountSelected(real.Variant, Role.Execution);
+        if (across is > 0 and < RareChance && restarts.ReturnsWithNewImage
             && real.Study is { Rollout.Staged: null, Change.Bug: null })
             yield return new Note("seldom across", "an execution node is offline at the activation in only "
                 + Invariant($"1 of {1 / across:N0} runs; for the risk of such a return, write 'every: ")
@@ -143,7 +146,7 @@ internal static class StudyOutages
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
         StudyRestarts[] restarts = [.. all.Select(study => study.Restarts!)];
         bool differInTimeAlone = restarts.DistinctBy(studyRestarts => studyRestarts.For).Count() > 1
-            && restarts.DistinctBy(Whom).Count() == 1;
+            && restarts.DistinctBy(NodesText).Count() == 1;
         return differInTimeAlone ? [ExposureMetrics.Risk.Metric.Name, WindowMetrics.Halted.Name] : null;
     }
 
@@ -154,7 +157,7 @@ internal static class StudyOutages
         && study is { Restores: null, Joiners: null, HasEarlyNodes: false };
 
     /// <summary>The most nodes of a role that the selector can take.</summary>
-    private static int Selected(StudyVariant variant, Role role)
+    private static int CountSelected(StudyVariant variant, Role role)
     {
         int all = variant.Network.CountOf(role);
         if (variant.Study.Restarts?.Nodes is not ({ } selector, _)) return all;
@@ -166,11 +169,11 @@ internal static class StudyOutages
         return (int)long.Min(matching, selector.Count ?? ofShare ?? matching);
     }
 
-    private static string When(StudyRestarts restarts) => restarts.Every is { } every
+    private static string DescribeTiming(StudyRestarts restarts) => restarts.Every is { } every
         ? $"after {StudyText.Interval(every)} online on average"
         : "once, until about the activation";
 
-    private static string Whom(StudyRestarts restarts)
+    private static string NodesText(StudyRestarts restarts)
     {
         if (restarts.Nodes is not ({ } selector, { } text)) return "every node";
         if (selector.Cluster is not null) return SelectorPhrase.Describe(selector);

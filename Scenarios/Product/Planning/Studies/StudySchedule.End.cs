@@ -21,7 +21,7 @@ internal sealed partial class StudySchedule
     /// <remarks>A single outage ends at the activation, so its node mostly returns while the window is open.</remarks>
     public SimDuration WithOvertime(SimDuration until) => variants.Max(variant =>
         variant.Study.Restarts is { Every: null } && !OldPlanning.AddsOvertimeAlways
-            ? SimDuration.Max(until, Activated(variant) + StudyOutages.Overtime(variant))
+            ? SimDuration.Max(until, ActivatedAt(variant) + StudyOutages.Overtime(variant))
             : until + StudyOutages.Overtime(variant));
 
     /// <summary>The earliest end of a run whose window closes at a time.</summary>

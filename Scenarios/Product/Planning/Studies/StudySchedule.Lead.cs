@@ -20,7 +20,7 @@ internal sealed partial class StudySchedule
         SimDuration dkg = TimeOf(3 * dkgPhaseViews);
         // How long before the rollout's end a node that computes results may first have the new image.
         SimDuration early =
-            SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, Reach);
+            SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, RestartLead);
         if (OldPlanning.CutsBackups
             || variants.Any(variant => variant.Study.Strategies.Any(strategySetup => strategySetup.RollsOutExecution)))
             early = SimDuration.Max(early, LongestRollout);
@@ -29,12 +29,12 @@ internal sealed partial class StudySchedule
         SimDuration setup = SimDuration.Max(Scaled(12), history - Seconds(dkg));
         if (!HasSwitchover)
             return new Lead(setup, 0, 0, Seconds(SimDuration.Max(history, seal + seal + TimeOf(SafetyThreshold))));
-        long earlier = Whole(ViewsIn(setup + transition));
+        long earlier = RoundViews(ViewsIn(setup + transition));
         SimDuration afterEarlier = TimeOf(earlier) + seal;
-        if (Crossing(variant => variant.Waves.Length) is not { } crossing)
+        if (LongestCrossing(variant => variant.Waves.Length) is not { } crossing)
             return new Lead(setup, earlier, 0, Seconds(afterEarlier));
         SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
-        long crossed = Whole(ViewsIn(
+        long crossed = RoundViews(ViewsIn(
             SimDuration.Max(setup + transition, (AllCross ? setup + dkg + seal : afterEarlier) + within)));
         return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
     }
@@ -49,23 +49,23 @@ internal sealed partial class StudySchedule
         SimDuration history = BackupLead + SimDuration.Max(
             SimDuration.Zero,
             SimDuration.Max(variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero,
-                clock.Real(Reach)) - rollout);
+                clock.Real(RestartLead)) - rollout);
         SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
         if (!HasSwitchover) return new Lead(until, 0, 0, SimDuration.Max(until, seal + seal + TimeOf(SafetyThreshold)));
         SimDuration setup = SimDuration.Max(Scaled(12), until - clock.Exact(rollout.Times(3, 10)));
         until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * dkgPhaseViews) : transition));
-        SimDuration crossing = Crossing(variant => variant.Real.Waves.Length) ?? rollout;
+        SimDuration crossing = LongestCrossing(variant => variant.Real.Waves.Length) ?? rollout;
         return new Lead(setup, EpochUntil(until - seal),
             EpochUntil(until + canaryLead + clock.Exact(rollout - crossing.Times(1, 2))), until);
 
-        long EpochUntil(SimDuration switchover) => Whole(ViewsIn(SimDuration.Max(setup + transition, switchover)));
+        long EpochUntil(SimDuration switchover) => RoundViews(ViewsIn(SimDuration.Max(setup + transition, switchover)));
     }
 
     /// <summary>Postpones all steps, so that the longest outage fits in before them.</summary>
     private Lead WithOutages(Lead usual)
     {
         SimDuration history = usual.Until + canaryLead + LongestRollout - seal - seal;
-        long views = Whole(ViewsIn(variants.Max(variant => StudyOutages.HeadStart(variant, history))));
+        long views = RoundViews(ViewsIn(variants.Max(variant => StudyOutages.HeadStart(variant, history))));
         return new Lead(usual.FirstSetup + TimeOf(views), Longer(usual.EarlierEpoch), Longer(usual.CrossedEpoch),
             usual.Until + TimeOf(views));
 
@@ -86,8 +86,8 @@ internal sealed partial class StudySchedule
 
         SimDuration ahead = clock.Exact(before) - waves;
         SimDuration until = SimDuration.Max(usual.Until, Seconds(Scaled(12) + ahead));
-        long earlier = Whole(ViewsIn(until - ahead + transition));
-        long crossed = long.Max(earlier, Whole(usual.CrossedEpoch + ViewsIn(until - usual.Until)));
+        long earlier = RoundViews(ViewsIn(until - ahead + transition));
+        long crossed = long.Max(earlier, RoundViews(usual.CrossedEpoch + ViewsIn(until - usual.Until)));
         return new Lead(until - ahead, earlier, crossed, until);
     }
 

@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>How a spork enters a study's plan, what it rules out, and what it assumes.</summary>
-/// <remarks>The network stands still during a spork's preparation. So all runs and their window last longer by that
+/// <remarks>The network is stopped during a spork's preparation. So all runs and their window last longer by that
 /// pause, but the window gains no blocks, and no arm gains random restarts or restores. Every arm is thus judged on as
 /// much of a running network as in a study without a spork, and meets the clients' load for the same time.</remarks>
 internal static class StudySporks

@@ -23,7 +23,7 @@ internal sealed class StudyWaves
     /// <summary>The slot of verification nodes that come first or last; null if they do not.</summary>
     private readonly SimDuration? verifierSlot;
 
-    /// <summary>The role whose waves, as they are written, need the longest slots; null if <c>over</c> does not bind
+    /// <summary>The role whose waves, as they are written, need the longest slots; null if <c>over</c> does not limit
     /// them.</summary>
     private readonly RoleWaves? bottleneck;
 
@@ -31,7 +31,7 @@ internal sealed class StudyWaves
     public StudyWaves(WrittenStudy study, StudyNetwork network)
     {
         (this.study, rollout, this.network, writtenProcedure) = (study, study.Rollout, network, study.OwnWaves);
-        roles = RolesFormat.All.ToDictionary(role => role, role => Plan(role, rollout));
+        roles = RolesFormat.All.ToDictionary(role => role, role => PlanRole(role, rollout));
         RoleWaves[] upgraded = [.. rollout.Roles.Listed.Select(role => roles[role])];
         Batches = upgraded.Max(role => role.Batches);
         if (study.GoesOneByOne)
@@ -45,10 +45,10 @@ internal sealed class StudyWaves
         }
         else
         {
-            RoleWaves slowest = Slowest(rollout);
-            if (study.HasWaves) bottleneck = Slowest(AsWritten);
+            RoleWaves slowest = FindSlowest(rollout);
+            if (study.HasWaves) bottleneck = FindSlowest(AsWritten);
             Over = rollout.Over?.Time ?? DefaultOver(slowest);
-            // An implied wait refuses no file, so the waves take the time that it needs.
+            // A file is not refused for a wait that it only implies, so the waves take as long as that wait needs.
             IsLengthened = study.HasWaves && Over < slowest.MinSlot.Times(rollout.Due.Count);
             if (IsLengthened) Over = slowest.MinSlot.Times(rollout.Due.Count);
             if (writtenProcedure?.Within > Over) Over = writtenProcedure.Within.Value;
@@ -74,7 +74,7 @@ internal sealed class StudyWaves
     /// <summary>The execution nodes' waves, if they go one by one; otherwise null.</summary>
     public OneByOneWaves? OneByOne { get; }
 
-    /// <summary>The roles whose waves run at the same time as those.</summary>
+    /// <summary>The roles whose waves run while the execution nodes go one by one.</summary>
     public IReadOnlyList<Role> Alongside { get; } = [];
 
     /// <summary>The time for the waves of verification nodes that come first or last; zero if they do not.</summary>
@@ -118,7 +118,7 @@ internal sealed class StudyWaves
     public RoleWaves Get(Role role) => roles[role];
 
     /// <summary>The pause between a role's canaries and its next wave with a node.</summary>
-    public SimDuration CanaryPause(Role role) => CanarySoak + (Slot + rollout.Soak).Times(FirstUsed(roles[role]));
+    public SimDuration CanaryPause(Role role) => CanarySoak + (Slot + rollout.Soak).Times(FirstWaveOf(roles[role]));
 
     /// <summary>A study's keys with the value of <c>over</c> that is in effect; without it if none is.</summary>
     public YamlMapping WithLength(YamlMapping keys) =>
@@ -130,17 +130,18 @@ internal sealed class StudyWaves
     /// </summary>
     public PlannedRollout[] Rollouts(StrategySetup strategy, StudyTimes schedule) =>
     [
-        .. Restarts(strategy, schedule.WavesFrom),
+        .. ListRestartRollouts(strategy, schedule.WavesFrom),
         .. rollout.RolesUnder(strategy).Where(_ => schedule.StagedAt is not null)
             .Select(role => new PlannedRollout("new", FoundersOf(role), schedule.StagedAt!.Value, Window: null)),
     ];
 
-    private static int FirstUsed(RoleWaves role) => role.Used.Count > 0 ? role.Used[0] : 0;
+    private static int FirstWaveOf(RoleWaves role) => role.Used.Count > 0 ? role.Used[0] : 0;
 
-    private RoleWaves Plan(Role role, StudyRollout settings) => new(role, settings, network, study.HasWavesOf(role));
+    private RoleWaves PlanRole(Role role, StudyRollout settings) =>
+        new(role, settings, network, study.HasWavesOf(role));
 
-    private RoleWaves Slowest(StudyRollout settings) =>
-        rollout.Roles.Listed.Select(role => Plan(role, settings)).MaxBy(role => (role.MinSlot, role.Batches))!;
+    private RoleWaves FindSlowest(StudyRollout settings) =>
+        rollout.Roles.Listed.Select(role => PlanRole(role, settings)).MaxBy(role => (role.MinSlot, role.Batches))!;
 
     private SimDuration DefaultOver(RoleWaves role) =>
         SimDuration.Max(DefaultLength, role.MinSlot.Times(rollout.Due.Count));
@@ -166,15 +167,15 @@ internal sealed class StudyWaves
     private IEnumerable<string> EditsToFit(SimDuration slot)
     {
         StudyRollout unlimited = AsWritten with { MaxOffline = StudyFormat.Everything };
-        if (rollout.Roles.Listed.All(role => Plan(role, unlimited).MinSlot <= slot))
+        if (rollout.Roles.Listed.All(role => PlanRole(role, unlimited).MinSlot <= slot))
             yield return "a larger 'max-offline'";
         SimDuration downtime = network.Downtime - network.StartUp;
-        if (rollout.Roles.Listed.Select(role => Plan(role, AsWritten))
+        if (rollout.Roles.Listed.Select(role => PlanRole(role, AsWritten))
             .All(role => role.MinSlot - downtime.Times(role.Batches) < slot))
             yield return "a shorter 'downtime' under 'operators'";
     }
 
-    private IEnumerable<PlannedRollout> Restarts(StrategySetup strategy, SimDuration from)
+    private IEnumerable<PlannedRollout> ListRestartRollouts(StrategySetup strategy, SimDuration from)
     {
         if (writtenProcedure is not null && strategy.RollsOutExecution)
             return [RolloutOf(writtenProcedure, strategy, from)];
@@ -206,10 +207,10 @@ internal sealed class StudyWaves
     /// <summary>Builds one role's rollout in slots. A wave without nodes of the role becomes a pause.</summary>
     private PlannedRollout RolloutOf(RoleWaves role, SimDuration from, SimDuration slot, SimDuration soak)
     {
-        List<Wave> waves = [.. Shares(role.Used, slot, soak)];
+        List<Wave> waves = [.. ListWaves(role.Used, slot, soak)];
         if (role.Canaries > 0) waves.Insert(0, new Wave.Canaries(role.Canaries, CanaryPause(role.Role)));
         bool hasSoak = soak > SimDuration.Zero, isTimed = waves.Count > 1 || role.Gate is not null;
-        SimDuration start = role.Canaries > 0 ? from - CanaryLead : from + (slot + soak).Times(FirstUsed(role));
+        SimDuration start = role.Canaries > 0 ? from - CanaryLead : from + (slot + soak).Times(FirstWaveOf(role));
         return new PlannedRollout("new", FoundersOf(role.Role), start, slot - role.MinSlot, role.Limit, rollout.Never,
             WaveTime: isTimed ? slot : null)
         {
@@ -222,7 +223,7 @@ internal sealed class StudyWaves
     }
 
     /// <summary>The waves that have nodes of a role. Each one's pause includes the empty waves after it.</summary>
-    private IEnumerable<Wave> Shares(IReadOnlyList<int> used, SimDuration slot, SimDuration soak)
+    private IEnumerable<Wave> ListWaves(IReadOnlyList<int> used, SimDuration slot, SimDuration soak)
     {
         for (int i = 0; i + 1 < used.Count; i++)
         {

@@ -31,8 +31,9 @@ internal static class WaveText
             yield return $"Each wave has {Interval(waves.Slot)}, and then a soak time of {Interval(rollout.Soak)}.";
         if (rollout.Canary is { } canary)
         {
-            string some = canary.Count > 0 ? Words.Count(canary.Count, "node") : Scalars.Percent.TextOf(canary.Share);
-            yield return $"Before it, {some} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries"
+            string canaries = canary.Count > 0 ? Words.Count(canary.Count, "node")
+                : Scalars.Percent.TextOf(canary.Share);
+            yield return $"Before it, {canaries} of each role get{(canary.Count == 1 ? "s" : "")} the image as canaries"
                 + (CanaryPauses(real) is { } pauses ? $", with a soak time of {pauses}." : ".");
         }
 
@@ -43,7 +44,7 @@ internal static class WaveText
     }
 
     /// <summary>The pause between each role's canaries and its next wave with a node; null if it is the written one,
-    /// which the premises state.</summary>
+    /// which the assumptions already state.</summary>
     private static string? CanaryPauses(UncompressedStudy real)
     {
         StudyWaves waves = real.Waves;

@@ -178,7 +178,7 @@ internal sealed class ModelVariants
     public SensitivityStudy StudyOf(ScenarioRuns made) => SensitivityStudy.Of(made.Comparable,
     [
         .. from variant in alternatives
-           from other in made.Others
+           from other in made.Variants
            where other.Scenario.Variant == variant.Name
            select new OtherRuns(variant.Assumption, variant.Instead, other.Comparable),
     ], made.Scenario.Criteria);

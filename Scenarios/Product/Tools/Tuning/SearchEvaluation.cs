@@ -56,7 +56,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         {
             Result = Evaluate(on, comparison, outcome.Result),
             Rows = Log.Rows,
-            Judged = comparison,
+            Comparison = comparison,
             FailureMessages = new BoundEvaluation(on).FailureMessages,
         };
     }
@@ -90,7 +90,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             HasDefaultMetric = hasDefault,
             IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
             Unchanged = WithSearch(result.Unchanged, on.Scenario),
-            OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.Cancelled ?? [])],
+            OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.OverriddenConditions ?? [])],
         };
     }
 
