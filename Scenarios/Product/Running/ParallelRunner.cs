@@ -221,9 +221,8 @@ internal sealed partial class RunWork(
             ? PlanRun(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
-        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants,
-            onProgress is null ? [] : [new RunShare(run, onProgress)],
-            TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
+        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants, onProgress is null ? []
+            : [new RunShare(run, onProgress)], TestHooks.On(Enum.Parse<QueueKind>(words[1])), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
