@@ -254,10 +254,10 @@ internal static class ProblemSearch
 
     private static ResultProblem CreateTimedProblem(ProblemKind kind, SimTime[] times, int runs) =>
         new(kind, times.Length, runs)
-    {
-        FirstSeconds = times.Min().TotalSeconds,
-        LastSeconds = times.Max().TotalSeconds,
-    };
+        {
+            FirstSeconds = times.Min().TotalSeconds,
+            LastSeconds = times.Max().TotalSeconds,
+        };
 
     /// <summary>
     /// The key by which problems are grouped: the set's name, or null in a map or grid, which has too many cells.

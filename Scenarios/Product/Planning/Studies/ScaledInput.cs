@@ -48,10 +48,10 @@ internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> s
 
     private ModelVariant ForAllSets(ModelVariant level) =>
         StudyInputs.Variant($"all-{level.Name.Text}", Yaml.Mapping()) with
-    {
-        Rewrite = text => text.Sets.Where(set => input.WrittenIn(set.Sections) is not null)
-            .Aggregate(StudyInputs.Applied(text, level), (all, set) => StudyInputs.Applied(all, level, set)),
-    };
+        {
+            Rewrite = text => text.Sets.Where(set => input.WrittenIn(set.Sections) is not null)
+                .Aggregate(StudyInputs.Applied(text, level), (all, set) => StudyInputs.Applied(all, level, set)),
+        };
 
     /// <summary>The input's millionths, blocks, or longest time in nanoseconds; 0 if it is unused.</summary>
     private double SizeIn(WrittenStudy study) => range.Kind is RangeKind.VerifierPeriod && !study.TimesVerifiers ? 0
