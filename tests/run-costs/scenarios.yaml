@@ -1,5 +1,6 @@
 # The runs to which plan's estimate of the CPU time is fitted; those named check-* are left out of the fit.
-# 'tests/run-costs/measure PROGRAM' times them. CONTRIBUTING.md has the method.
+# 'tests/run-costs/measure PROGRAM' times them. The constants are a least-squares fit to the logarithms of the times in
+# measured.csv, each of which is one measurement of the native program.
 format: 2
 scenarios:
   - name: healthy-16

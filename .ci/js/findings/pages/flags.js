@@ -58,7 +58,7 @@ function threeFlags(s) {
     .map(set => mean(study('latency/ranking').values('messages-cluster-proposal', { set, condition: 'calm' })));
   s.fill`builds ${percent(faster / usual - 1)}% more collections`;
   s.given('800 to 600 ms', '33% more', 'need 10 ms', '99th', '25 collection nodes', 'default 250 ms',
-    'default 1 s');
+    'default 1 s', 'send 1.6 transactions');
 }
 
 /** @param {Section} s */

@@ -77,6 +77,9 @@ function procedures(s) {
     .map(set => whole(mean(emergency.values('emergency-seals', { set: `${set}+chunks-affected=100%` }))));
   s.fill`left ${guide} seals unverified on average. Fast restarts left ${fast} seals unverified, and a drain left
     ${drain}`;
+  const [guideStalls, fastStalls] = ['guide', 'at-height']
+    .map(set => outOf(emergency.symptom('sealing-stall', downtime(emergency, set, '100%').set)));
+  s.fill`sealing stalled in ${guideStalls} runs with Flow's guide, and in ${fastStalls} with fast restarts`;
   s.claim('every run had unverified seals', noApprovals.rows('runs.csv')
     .every(run => noApprovals.symptom('unverified-seals', run.set).value === noApprovals.seeds));
   s.fill`over about ${significant(1, 100)(drainThreshold())}% of chunks`;
