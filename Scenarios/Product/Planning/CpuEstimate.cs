@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the CPU time of one run from its views, its load and the number of nodes in each role.</summary>
 /// <remarks>The constants are seconds on one machine. Those for runs with transactions are fitted to
-/// tests/run-costs/measured.csv; CONTRIBUTING.md has the method.</remarks>
+/// tests/run-costs/measured.csv; scenarios.yaml there has the method.</remarks>
 internal static class CpuEstimate
 {
     private const double OfNode = 3.5e-6;
