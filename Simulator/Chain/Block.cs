@@ -235,6 +235,10 @@ public abstract record Payload
     {
         public override ulong Key { get; } = KeyOf(Guarantees, Receipts, Seals, LastSeal, State, Signal);
 
+        /// <summary>The receipts by result, in their order. A copy made by <c>with</c> keeps these, like its key.
+        /// </summary>
+        internal ReceiptGroup[] ReceiptGroups { get; } = ReceiptGroup.Split(Receipts.Items());
+
         private static ulong KeyOf(IReadOnlyList<Guarantee> guarantees, IReadOnlyList<ExecutionReceipt> receipts,
             IReadOnlyList<Seal> seals, Seal lastSeal, CommittedState? state, ulong signal)
         {

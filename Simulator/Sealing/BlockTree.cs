@@ -3,10 +3,6 @@ namespace FlowSim.Sealing;
 /// <summary>A block in the block tree, with the execution results that it incorporates.</summary>
 internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
 {
-    /// <summary>Up to this many receipts, a scan is faster than a set.</summary>
-    private const int ScannedReceipts = 32;
-
-    private HashSet<ulong>? receipts;
     private SmallList<IncorporatedResult> incorporated;
 
     public Block Block => block;
@@ -34,18 +30,9 @@ internal sealed class TreeBlock(Block block, TreeBlock? parent, Seal lastSeal)
     /// <summary>Whether the block includes a given receipt.</summary>
     public bool Includes(ExecutionReceipt receipt)
     {
-        if (receipts is not null) return receipts.Contains(receipt.Key);
-        ReadOnlySpan<ExecutionReceipt> all = (Payload?.Receipts).Items();
-        if (all.Length <= ScannedReceipts)
-        {
-            foreach (ExecutionReceipt included in all)
-                if (included.Key == receipt.Key) return true;
-            return false;
-        }
-
-        receipts = new HashSet<ulong>(all.Length);
-        foreach (ExecutionReceipt included in all) receipts.Add(included.Key);
-        return receipts.Contains(receipt.Key);
+        foreach (ReceiptGroup group in Payload?.ReceiptGroups ?? [])
+            if (group.Result.Id == receipt.Result.Id && group.Executors.Contains(receipt.Executor)) return true;
+        return false;
     }
 }
 

@@ -1,7 +1,8 @@
 namespace FlowSim.Sealing;
 
 /// <summary>A known result, with its receipts, approvals and the blocks that incorporate it.</summary>
-internal sealed class KnownResult(ExecutionResult result)
+/// <param name="executors">How many receipts to make room for.</param>
+internal sealed class KnownResult(ExecutionResult result, int executors)
 {
     private readonly int chunks = result.Chunks.Items().Length;
 
@@ -23,7 +24,7 @@ internal sealed class KnownResult(ExecutionResult result)
     public Seal Seal => field ??= new(result.BlockId, result.Height, result);
 
     /// <summary>One receipt per execution node, in the order in which they became known.</summary>
-    public List<ExecutionReceipt> Receipts { get; } = new(8);
+    public List<ExecutionReceipt> Receipts { get; } = new(executors);
 
     /// <summary>Results that build on this one.</summary>
     public ReadOnlySpan<KnownResult> Children => children.Items;
@@ -46,6 +47,8 @@ internal sealed class KnownResult(ExecutionResult result)
     public long SearchOrder { get; set; }
 
     public bool IsSignedBy(NodeId executor) => signers.Contains(executor);
+
+    public bool IsSignedByAll(in NodeBits nodes) => signers.IsSupersetOf(nodes);
 
     public bool TryAddReceipt(ExecutionReceipt receipt)
     {

@@ -21,7 +21,7 @@ internal sealed class SealCandidates
         (this.roster, this.spec, this.assignments, this.tree) = (roster, spec, assignments, tree);
         pending = new PendingReceipts(spec.PendingReceipts);
         cache = new ApprovalsCache(spec.ApprovalsCache);
-        Results = new ResultTree(tree.LastFinalSeal);
+        Results = new ResultTree(tree.LastFinalSeal, roster.NodesOf(Role.Execution).Count);
         Suppressor = new ForkSuppressor(spec, Results);
         RequiredApprovals = spec.RequiredApprovals;
     }
@@ -109,14 +109,20 @@ internal sealed class SealCandidates
     /// </summary>
     public void Incorporate(TreeBlock block, Effects into)
     {
-        foreach (ExecutionReceipt receipt in (block.Payload?.Receipts).Items())
+        foreach (ReceiptGroup group in block.Payload?.ReceiptGroups ?? [])
         {
-            if (receipt.Result.Height <= Sealed) continue;
-            KnownResult known = Results.Find(receipt.Result.Id) ?? Results.Add(receipt.Result);
-            AddReceipt(known, receipt);
+            if (group.Result.Height <= Sealed) continue;
+            KnownResult known = Results.Find(group.Result.Id) ?? Results.Add(group.Result);
+            // Usually, the receipts have all arrived before the block.
+            if (!known.IsSignedByAll(group.Executors))
+            {
+                foreach (ExecutionReceipt receipt in block.Payload!.Receipts.Items()[group.Positions])
+                    AddReceipt(known, receipt);
+            }
+
             if (known.Include(block) && known.On(block) is null) Incorporate(known, block, into);
             if (pending.Count == 0) continue;
-            foreach (ExecutionReceipt next in pending.Take(receipt.Result.Id)) arrived.Enqueue(next);
+            foreach (ExecutionReceipt next in pending.Take(group.Result.Id)) arrived.Enqueue(next);
             TakeArrived();
         }
 

@@ -19,7 +19,7 @@ internal sealed class CertifiedBlocks(Disk disk)
         for (BlockId id = block.ParentId; id != final;)
         {
             if (Find(id) is not { Payload: Payload.Main payload } ancestor) return null;
-            foreach (ExecutionReceipt receipt in payload.Receipts.Items()) earlier.Add(receipt.Result.Id);
+            foreach (ReceiptGroup group in payload.ReceiptGroups) earlier.Add(group.Result.Id);
             id = ancestor.ParentId;
         }
 

@@ -31,34 +31,34 @@ internal sealed class ResultFiles
     /// <summary>Whether a result's block is sealed, so that verification is unnecessary.</summary>
     public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
 
-    /// <summary>Records a receipt in a finalized block.</summary>
-    /// <param name="within">The block that includes it.</param>
+    /// <summary>Records a result's receipts in a finalized block.</summary>
+    /// <param name="within">The block that includes them.</param>
     /// <returns>The result's record; null if an earlier finalized block has it, or its block is sealed.</returns>
-    public ResultRecord? Take(ExecutionReceipt receipt, BlockId within)
+    public ResultRecord? Take(ReceiptGroup group, BlockId within)
     {
-        if (Edit(receipt.Result.Id) is { } known)
+        if (Edit(group.Result.Id) is { } known)
         {
-            known.AddExecutor(receipt.Executor);
-            if (known.Early is null || IsPast(receipt.Result)) return null;
+            known.AddExecutors(group.Executors);
+            if (known.Early is null || IsPast(group.Result)) return null;
             known.Within = within;
             return known;
         }
 
-        if (IsPast(receipt.Result)) return null;
-        var file = new ResultRecord(receipt.Result, within);
-        file.AddExecutor(receipt.Executor);
+        if (IsPast(group.Result)) return null;
+        var file = new ResultRecord(group.Result, within);
+        file.AddExecutors(group.Executors);
         Add(file);
         return file;
     }
 
-    /// <summary>Records a receipt in a certified block.</summary>
+    /// <summary>Records a result's receipts in a certified block.</summary>
     /// <returns>The result's record; null if a finalized block has the result, or its block is sealed.</returns>
-    public ResultRecord? TakeEarly(ExecutionReceipt receipt)
+    public ResultRecord? TakeEarly(ReceiptGroup group)
     {
-        if (IsPast(receipt.Result)) return null;
-        ResultRecord? file = Edit(receipt.Result.Id);
-        if (file is null) Add(file = new ResultRecord(receipt.Result, default) { Early = EarlyWork.None });
-        file.AddExecutor(receipt.Executor);
+        if (IsPast(group.Result)) return null;
+        ResultRecord? file = Edit(group.Result.Id);
+        if (file is null) Add(file = new ResultRecord(group.Result, default) { Early = EarlyWork.None });
+        file.AddExecutors(group.Executors);
         return file.Early is null ? null : file;
     }
 
@@ -141,7 +141,7 @@ internal sealed class ResultRecord(ExecutionResult result, BlockId within)
     /// <summary>Whether the node found a chunk fault in the result.</summary>
     public bool HasFault { get; set; }
 
-    public void AddExecutor(NodeId executor) => executors.Add(executor);
+    public void AddExecutors(in NodeBits added) => executors.UnionWith(added);
 
     public bool IsSignedBy(NodeId executor) => executors.Contains(executor);
 

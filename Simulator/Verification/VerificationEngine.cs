@@ -103,9 +103,9 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     public void Incorporated(SimTime now, Block block, Effects into)
     {
         if (certified?.Add(block) is not { } onFork || block.Payload is not Payload.Main payload) return;
-        foreach (ExecutionReceipt receipt in payload.Receipts.Items())
+        foreach (ReceiptGroup group in payload.ReceiptGroups)
         {
-            if (files.TakeEarly(receipt) is not { } file || !onFork.Add(file.Result.Id)) continue;
+            if (files.TakeEarly(group) is not { } file || !onFork.Add(file.Result.Id)) continue;
             // Only a finalized block may make the node exit.
             if (!stop.Admits(file.Result.Height) || !assignments.ArePossible(file.Result)) continue;
             file.Early = file.Early!.AssignedBy(block);
@@ -121,9 +121,9 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
         if (block.Payload is not Payload.Main payload) return;
         newest = block;
         stop.Finalized(block);
-        foreach (ExecutionReceipt receipt in payload.Receipts.Items())
+        foreach (ReceiptGroup group in payload.ReceiptGroups)
         {
-            if (files.Take(receipt, block.Id) is not { } file) continue;
+            if (files.Take(group, block.Id) is not { } file) continue;
             machine.Host?.Sees(block, file.Result.Height);
             if (file.Early?.Assigners.Contains(block.Id) is not true) Assign(file, block.Id, into);
             file.Early = null;

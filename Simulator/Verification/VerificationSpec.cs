@@ -73,7 +73,7 @@ internal sealed record VerificationDisk(
         foreach (Block block in start.Snapshot?.Segment.Except(start.Snapshot.BeforeSpork) ?? [])
         {
             if (block.Payload is not Payload.Main payload) continue;
-            foreach (ExecutionReceipt receipt in payload.Receipts.Items()) files.Take(receipt, block.Id);
+            foreach (ReceiptGroup group in payload.ReceiptGroups) files.Take(group, block.Id);
         }
 
         return new(files.ToList(), [], files.LastSeal, IsToRepeat: true);

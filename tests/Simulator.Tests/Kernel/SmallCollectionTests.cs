@@ -51,6 +51,25 @@ public sealed class SmallCollectionTests
     }
 
     [Test]
+    public void Node_bits_unite_and_compare_like_sets([Values(3, 70, 400)] int nodes)
+    {
+        var chance = new Random(nodes);
+        for (int i = 0; i < 200; i++)
+        {
+            NodeId[] first = Draw(), second = Draw();
+            (NodeBits union, NodeBits other) = (NodeBits.Of(first), NodeBits.Of(second));
+            Assert.That(union.IsSupersetOf(other), Is.EqualTo(first.ToHashSet().IsSupersetOf(second)));
+            union.UnionWith(other);
+            Assert.That(union.IsSupersetOf(other) && union.IsSupersetOf(NodeBits.Of(first)));
+            Assert.That(Enumerable.Range(0, 700).Select(index => new NodeId(index)).Where(union.Contains),
+                Is.EquivalentTo(first.Union(second)));
+        }
+
+        // The indices start just below a word's boundary.
+        NodeId[] Draw() => [.. Enumerable.Range(0, chance.Next(6)).Select(_ => new NodeId(62 + chance.Next(nodes)))];
+    }
+
+    [Test]
     public void A_block_table_holds_forks_and_forgets_only_low_heights()
     {
         var chance = new Random(1);

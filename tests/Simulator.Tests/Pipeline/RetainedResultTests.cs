@@ -23,7 +23,7 @@ public sealed class RetainedResultTests
     public void A_pruned_result_does_not_retain_the_later_ones()
     {
         ExecutionResult[] results = SomeResults.Executed([First, SomeResults.With(First, 1)]);
-        ResultTree tree = new(SomeChain.RootSeal);
+        ResultTree tree = new(SomeChain.RootSeal, executors: 1);
         (KnownResult old, KnownResult later) = (tree.Add(results[0]), tree.Add(results[1]));
         Assert.That(old.Children.ToArray(), Is.EqualTo((KnownResult[])[later]));
         tree.Prune(results[1].Height);
