@@ -1,5 +1,6 @@
 # The workloads of tests/paired-benchmarks. Use only keys that 0.6.0 has, so that it can run them too.
 # --instructions takes the values marked "shortened". An upgrade study cannot end before its upgrade does.
+# 'decides' keeps a scenario with faults or mishaps from getting a control, which would double its runs.
 format: 2
 scenarios:
   - name: healthy
@@ -12,6 +13,7 @@ scenarios:
 
   - name: stall
     question: What do they cost if sealing stalls?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: *small
     seeds: 1
@@ -22,6 +24,7 @@ scenarios:
 
   - name: stall-5h
     question: Does a stall that is ten times as long cost ten times as much?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: *small
     seeds: 1
@@ -32,6 +35,7 @@ scenarios:
 
   - name: offline
     question: How much memory do 40,000 views take while a node is offline?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: &five { consensus: 5, collection: 0, execution: 0, verification: 0, access: 0 }
     seeds: 1
@@ -40,6 +44,7 @@ scenarios:
 
   - name: offline-long
     question: How much memory do 400,000 such views take?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: *five
     seeds: 1
@@ -48,6 +53,7 @@ scenarios:
 
   - name: two-days
     question: What do two runs of a two-day upgrade cost on the reduced network?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: &reduced { consensus: 8, collection: 2, access: 2 }
     pipeline: &light { workload: { rate: 0.5 } }
@@ -63,6 +69,7 @@ scenarios:
 
   - name: study
     question: What does a study of 20 such runs cost, with its reports?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: *reduced
     pipeline: *light
@@ -71,6 +78,7 @@ scenarios:
 
   - name: full-size
     question: What does a three-minute upgrade cost with all 260 nodes?
+    decides: [view-time-p50]
     profile: mainnet-2026
     pipeline: *light
     processing: &quick { load-state: 8s }
@@ -93,6 +101,7 @@ scenarios:
 
   - name: tenth-offline
     question: What do 2,000 views cost with 10 of 100 consensus nodes offline?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: { consensus: 100, collection: 0, execution: 0, verification: 0, access: 0 }
     seeds: 1
@@ -101,6 +110,7 @@ scenarios:
 
   - name: hundreds-upgrade
     question: What does a three-minute upgrade cost with at least 100 nodes in every role?
+    decides: [view-time-p50]
     profile: hundreds-each
     pipeline: { workload: { rate: 0.5 }, switches: { ledger: service } }
     processing: *quick
