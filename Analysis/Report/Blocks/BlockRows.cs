@@ -62,7 +62,14 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         BlockRow row = new(label, Unmeasured) { Key = key };
         if (Obstacle(key) is { } obstacle) return row with { Value = obstacle };
         if (CellOf(key) is not { } cell) return row;
-        return row with { Value = cell.Amount.Text, Interval = Interval(cell), Tone = cell.Tone, Bar = Bar(cell) };
+        return row with
+        {
+            Value = cell.Amount.Text,
+            Interval = Interval(cell),
+            Tone = cell.Tone,
+            Bar = Bar(cell),
+            IsZeroByConstruction = cell.IsZeroByConstruction,
+        };
     }
 
     /// <summary>Why a value would mislead; null if it would not.</summary>
@@ -152,7 +159,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private static BlockRow WithoutInterval(BlockRow row) => row with
     {
-        Value = row.Interval is DivergenceRows.ZeroMark ? row.Value + row.Interval : row.Value,
+        Value = row.IsZeroByConstruction ? row.Value + row.Interval : row.Value,
         Interval = "",
     };
 

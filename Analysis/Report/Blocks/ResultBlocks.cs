@@ -67,12 +67,12 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         BlockSubject[] subjects = choice.OfDetails();
         ResultBlock[] headlines = Blocks(choice.Headlines().Except(subjects), sets.Leading());
         ResultBlock[] blocks = [.. Blocks(subjects, sets.All).Concat(headlines).Where(HasValue)];
-        IEnumerable<string[]> lines =
+        IEnumerable<RichText[]> lines =
             from block in blocks
             from row in block.Rows
-            select row.Cells.Prepend(block.Title + PlainTable.GroupMark + row.Label).ToArray();
+            select (RichText[])[block.Title + PlainTable.GroupMark + row.Label, .. row.Cells];
         string[] header = ["", "value", "CI", ResultTables.Change, "CI of the change", "verdict"];
-        return new SummaryTable(Caption(blocks), header, [.. lines],
+        return new SummaryTable(Caption(blocks), header, cells: [.. lines],
             [.. MethodNotes(blocks), .. KeyLegend.Describe(blocks)])
         { Blocks = blocks };
     }
@@ -144,8 +144,8 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private bool OnlyRepeatsPlan(ResultBlock block) => IsZeroByConstruction(block)
         && !(result.NamesMetric && result.KeyMetrics.Contains(block.Rows[0].Key!.Metric));
 
-    private static bool IsZeroByConstruction(ResultBlock block) => block.Rows.Where(HasValue)
-        .All(row => (row.Value + row.Interval).EndsWith(DivergenceRows.ZeroMark, StringComparison.Ordinal));
+    private static bool IsZeroByConstruction(ResultBlock block) =>
+        block.Rows.Where(HasValue).All(row => row.IsZeroByConstruction);
 
     private string Caption(ResultBlock[] blocks)
     {

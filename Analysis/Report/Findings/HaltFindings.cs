@@ -14,7 +14,7 @@ internal static class HaltFindings
     public const string FormatChange = "after a change of the message format";
 
     /// <summary>Ends the cause of an outage that outlasted its run.</summary>
-    public const string Open = "-to-the-end";
+    private const string Open = "-to-the-end";
 
     /// <summary>
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
@@ -113,9 +113,8 @@ internal static class HaltFindings
 
     public static RichText Stalled(Occurrence[] occurrences)
     {
-        bool isOpen =
-            occurrences.All(occurrence => occurrence.Evidence.Cause!.EndsWith(Open, StringComparison.Ordinal));
-        return $"{ProblemLabels.Causes(occurrences, occurrence => occurrence.Evidence.Cause!.Split('-')[0])} stalled "
+        bool isOpen = occurrences.All(occurrence => occurrence.IsOpen);
+        return $"{ProblemLabels.Causes(occurrences, occurrence => NameOf(occurrence.Stage))} stalled "
             + Say($"{(isOpen ? "until the end, " : "")}for "
             + $"{FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
     }
@@ -128,10 +127,11 @@ internal static class HaltFindings
             .Where(
                 stall => stall is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
             .GroupBy(stall => (stall.IsOpen, stall.Stage)).OrderBy(same => same.Key)
-        select OfStalls(sample, same, NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : ""));
+        let cause = NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : "")
+        select OfStalls(sample, same, cause, same.Key.IsOpen) with { Stage = same.Key.Stage };
 
     /// <summary>The occurrence of some stalls, with the longest in real seconds as its value.</summary>
-    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause)
+    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause, bool isOpen)
     {
         Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(stall => stall.Length.Seconds.Value)
             .DistinctBy(stall => stall.Run.Key).ToDictionary(stall => stall.Run.Key);
@@ -141,17 +141,17 @@ internal static class HaltFindings
             IsIn = run => runs.ContainsKey(run.Key),
             CauseIn = run => runs[run.Key].Cause,
             Size = longest,
+            IsOpen = isOpen,
         };
     }
 
     public static RichText SayOutages(FindingText text) => MetricFormatter.Capitalized(RichText.Join("; ",
-        from layer in text.All.GroupBy(occurrence => occurrence.Evidence.Cause)
+        from layer in text.All.GroupBy(occurrence => (occurrence.Stage, occurrence.IsOpen))
         let isSeveral = layer.DistinctBy(occurrence => occurrence.Size!.Cell.Text).Count() > 1
         let longest = FormattedValue.Largest(layer.Select(occurrence => occurrence.Size!))
-        let isOpen = layer.Key!.EndsWith(Open, StringComparison.Ordinal)
-        select Say($"{layer.Key.Split('-')[0]} stalled for {longest} ") + text.For(layer.Select(occurrence =>
+        select Say($"{NameOf(layer.Key.Stage)} stalled for {longest} ") + text.For(layer.Select(occurrence =>
             isSeveral ? occurrence with { Detail = occurrence.Size!.Plainly } : occurrence)).ListPlaces()
-            + (isOpen ? ", until the run ended" : ", and then resumed"))) + ".";
+            + (layer.Key.IsOpen ? ", until the run ended" : ", and then resumed"))) + ".";
 
     private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
     {

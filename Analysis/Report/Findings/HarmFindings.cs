@@ -20,7 +20,7 @@ internal static class HarmFindings
         let stalls = sample.Runs.SelectMany(RunStalls.CollectionOutages).ToArray()
         where stalls.Length > 0
         let isOpen = stalls.Any(stall => stall.IsOpen)
-        let occurrence = HaltFindings.OfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed")
+        let occurrence = HaltFindings.OfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed", isOpen)
         let starts = stalls.GroupBy(stall => stall.Run.Key).Select(run => run.Min(stall => stall.Start?.TotalSeconds))
         select occurrence with
         {
@@ -35,7 +35,7 @@ internal static class HarmFindings
 
     public static RichText CollectionStalled(Occurrence[] occurrences) =>
         Say($"collection stalled for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}")
-        + (occurrences.All(occurrence => occurrence.Evidence.Cause is "to-the-end")
+        + (occurrences.All(occurrence => occurrence.IsOpen)
             ? " (still at the end of a run)" : "");
 
     public static RichText RanOffSchedule(Occurrence[] occurrences)
@@ -49,14 +49,14 @@ internal static class HarmFindings
         return $"the epoch was on course to end {ProblemLabels.LargestShare(occurrences)} {side}";
     }
 
-    /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Empty without one.</summary>
-    public static string WorstDrift(Occurrence[] occurrences)
+    /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Null without one.</summary>
+    public static Sequel? WorstDrift(Occurrence[] occurrences)
     {
-        if (FindEpochError(occurrences) is not null) return "";
+        if (FindEpochError(occurrences) is not null) return null;
         double worst = occurrences[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
         return occurrences[0] is { Size: null, Evidence.Value: { } mean } && worst > SizeFactor * Math.Abs(mean)
-            ? $" (by {MetricFormatter.Percent(worst)} in the worst run)"
-            : "";
+            ? Sequel.Aside($"by {MetricFormatter.Percent(worst)} in the worst run")
+            : null;
     }
 
     /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>

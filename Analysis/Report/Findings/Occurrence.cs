@@ -40,6 +40,12 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <inheritdoc cref="NeededDuration.Find"/>
     public string? Duration { get; init; }
 
+    /// <summary>The stage that stalled, in a finding on outages.</summary>
+    public StalledStage Stage { get; init; }
+
+    /// <summary>Whether its stalls outlasted their runs.</summary>
+    public bool IsOpen { get; init; }
+
     /// <summary>Whether the evidence's value is a lower bound.</summary>
     public bool IsLowerBound { get; init; }
 

@@ -37,13 +37,13 @@ internal static class SymptomFindings
             + Say($"{MetricFormatter.Percent(text.All.Max(occurrence => occurrence.Evidence.Value!.Value))} of "
             + $"transactions {predicate}"));
 
-    public static string EndOfFallback(Occurrence[] occurrences)
+    public static Sequel? EndOfFallback(Occurrence[] occurrences)
     {
         Measurement[] runs = [.. occurrences.SelectMany(occurrence => occurrence.Runs)];
         int ended = runs.Count(run => run.Health?.Fallback is { Censoring: Statistics.CensoringKind.None });
-        if (runs.Any(run => run.Health?.Fallback is null)) return "";
-        if (ended == 0) return ", and did not end";
-        return ended == runs.Length ? ", and later ended" : $", and ended in {Count(ended, "run")}";
+        if (runs.Any(run => run.Health?.Fallback is null)) return null;
+        if (ended == 0) return Sequel.Ending("did not end");
+        return Sequel.Ending(ended == runs.Length ? "later ended" : $"ended in {Count(ended, "run")}");
     }
 
     /// <summary>A missed deadline alone does not say what was late. Null unless a DKG failed in each run. A halt

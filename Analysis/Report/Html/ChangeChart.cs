@@ -95,7 +95,7 @@ internal static class ChangeChart
             end = Math.Max(end, seconds * points.Length);
         }
 
-        string unit = course.Axis.Contains("(s)") ? " s" : "";
+        string unit = course.IsInSeconds ? " s" : "";
         if (waits is not [])
             yield return new("", course.Axis, 0, end, waits) { Spans = [0], Unit = unit, Callouts = dropouts };
         if (unfinished is not []) yield return new("", UnfinishedAxis, 0, end, unfinished) { Spans = [0], Unit = "%" };

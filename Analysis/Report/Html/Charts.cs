@@ -51,7 +51,13 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     public Tone Tone { get; init; }
 
     /// <summary>What went wrong in the row's runs, printed in red after the verdict.</summary>
-    public string Problems { get; init; } = "";
+    public string Problems => Joined([.. Listed.Select(problem => problem.Text)]);
+
+    /// <summary>Each of the <see cref="Problems"/>.</summary>
+    internal RowProblem[] Listed { get; init; } = [];
+
+    /// <inheritdoc cref="KeyCell.IsZeroByConstruction"/>
+    internal bool IsZeroByConstruction { get; init; }
 
     /// <summary>Whether the row totals the preceding rows.</summary>
     public bool IsTotal { get; init; }
@@ -60,12 +66,20 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     internal string Caption => Joined(Text, Badge);
 
     /// <summary>The same row with further problems.</summary>
-    internal ChartRow With(string problems) => this with { Problems = Joined(Problems, problems) };
+    internal ChartRow With(params RowProblem[] problems) =>
+        this with { Listed = [.. Listed, .. problems.Where(problem => problem.Text is not "")] };
+
+    /// <summary>The same row with symptoms, which count their runs.</summary>
+    internal ChartRow With(string symptoms) => With(new RowProblem(symptoms, CountsRuns: true));
 
     /// <summary>Lists the remarks that are not empty.</summary>
     internal static string Joined(params string[] remarks) =>
         string.Join("; ", remarks.Where(remark => remark is not ""));
 }
+
+/// <summary>Something that went wrong in a row's runs.</summary>
+/// <param name="CountsRuns">Whether the text gives the affected runs of all, as in <c>halts 2/5</c>.</param>
+internal sealed record RowProblem(string Text, bool CountsRuns);
 
 /// <summary>An estimate in a chart.</summary>
 /// <param name="Series">The series index.</param>

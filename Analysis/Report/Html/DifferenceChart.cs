@@ -75,6 +75,6 @@ internal static class DifferenceChart
         {
             Badge = verdict,
             Tone = tone is Tone.Good && isFlawed ? Tone.Plain : tone,
-        }.With(row.Problems);
+        }.With(row.Listed);
     }
 }

@@ -74,10 +74,10 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         int index = result.Arms.TakeWhile(other => !ReferenceEquals(other, arm)).Count();
         ChartRow counted = rate is null ? Nodes(arm, index) : Cases(arm, index, rate);
         if (counted.Marks is not [var cases]) return row;
-        return row with
+        return row.With(counted.Listed) with
         {
             Text = rate is null ? row.Text : counted.Text,
-            Problems = ChartRow.Joined(row.Problems, counted.Problems),
+            IsZeroByConstruction = (rate is null ? row : counted).IsZeroByConstruction,
             Tone = counted.Problems is "" ? row.Tone : Tone.Plain,
             Marks = [mark with { Opens = cases.Opens }],
         };
@@ -209,11 +209,12 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
 
     private ChartRow Row(int index, CaseRow row)
     {
+        string label = row.Label.Text;
         KindRate? rate = row.In(result.Arms[index]);
         if (rate is { RepeatsUpgrades: true })
-            return WithStuck(new ChartRow(row.Label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
+            return WithStuck(new ChartRow(label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
         Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(result.Arms[index]) : null;
-        return WithStuck(Row(index, row.Label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
+        return WithStuck(Row(index, label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
             row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
     }
 
@@ -224,7 +225,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         return stuck == 0 ? row : row with
         {
             Badge = "",
-            Problems = count,
+            Listed = [new RowProblem(count, CountsRuns: false)],
             Marks = [.. row.Marks.Select(mark => mark with { Story = $"{mark.Story} Besides, {count}." })],
         };
     }
@@ -253,7 +254,8 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
                 ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
-        if (zero is not null) return new ChartRow(label, DivergenceRows.Zero, [mark]);
+        if (zero is not null)
+            return new ChartRow(label, DivergenceRows.Zero, [mark]) { IsZeroByConstruction = true };
         if (isCount) return new ChartRow(label, value.Cell.Text, [mark]);
         string counts = DivergenceTable.Counts(frequency);
         return new ChartRow(label, HasRates ? $"{value.Cell.Text} = {counts}" : value.Marked(counts).Text, [mark]);

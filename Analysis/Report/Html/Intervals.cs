@@ -20,14 +20,10 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
 
     private static Facet[] WithProblemsOnce(IReadOnlyList<Facet> facets)
     {
-        HashSet<(string Condition, string Set, string Problem)> told = [];
+        HashSet<(string Condition, string Set, RowProblem Problem)> told = [];
         return [.. facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(row => Once(facet, row))] })];
 
-        ChartRow Once(Facet facet, ChartRow row)
-        {
-            string[] unreported =
-                Array.FindAll(row.Problems.Split("; "), text => told.Add((facet.Title, row.Label, text)));
-            return row with { Problems = ChartRow.Joined(unreported) };
-        }
+        ChartRow Once(Facet facet, ChartRow row) =>
+            row with { Listed = Array.FindAll(row.Listed, problem => told.Add((facet.Title, row.Label, problem))) };
     }
 }

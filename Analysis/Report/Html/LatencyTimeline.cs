@@ -7,6 +7,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="Read">A run's points, and the seconds that each covers; null if it has none.</param>
 internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Seconds, TimelinePoint[] Points)?> Read)
 {
+    public bool IsInSeconds { get; private init; } = true;
+
     /// <summary>A point has too few waits for a quantile. So the mean stands for a median, and the longest wait for a
     /// high quantile.</summary>
     public static LatencyTimeline Of(string latency)
@@ -28,7 +30,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
             ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
-            : null);
+            : null)
+    { IsInSeconds = measure is not ChangeMeasure.SealingLag };
 
     /// <summary>The mean over runs, at the coarsest of their resolutions; null if no run has a point.</summary>
     public (int Seconds, TimelinePoint[] Points)? MeanOf(IEnumerable<Measurement> runs)

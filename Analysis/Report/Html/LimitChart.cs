@@ -33,7 +33,7 @@ internal static class LimitChart
                    let badge = SetBadge.Of(result, row.Set)
                    select new ChartRow(row.Set, row.Values is [var only] ? format.Cell(only.Estimate).Text : "",
                        [.. row.Values.Select(value => MarkOf(row.Set, value))])
-                   { Badge = badge.Rank, Tone = badge.Tone, Problems = badge.Problems },
+                   { Badge = badge.Rank, Tone = badge.Tone }.With(badge.Listed),
             ])
             {
                 Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * format.Scale,

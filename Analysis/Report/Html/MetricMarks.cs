@@ -119,7 +119,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
         FormattedValue value = FigureOf(estimate).WithInterval(result.Seeds > 1);
         if (value.Never is not null) return row with { Text = value.Cell.Text };
-        string text = IsZeroByConstruction(estimate) ? DivergenceRows.Zero : value.Cell.Text;
+        row = row with { IsZeroByConstruction = IsZeroByConstruction(estimate) };
+        string text = row.IsZeroByConstruction ? DivergenceRows.Zero : value.Cell.Text;
         string story =
             $"{SweepLabels.Find(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Label}: "
             + text + (value.Interval() is { } interval ? $" ({interval.Text})." : ".");

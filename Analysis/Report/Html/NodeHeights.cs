@@ -77,7 +77,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         {
             // A process that inherits a diverged state has no correct part before it.
             if (wrong.FromSeconds > process.First[0]) yield return process.Line.Between(from, wrong.FromSeconds);
-            TimeLine incorrect = process.Line with { Name = $"{process.Line.Name}, diverged", Pen = Pen.Diverged };
+            TimeLine incorrect = process.Line with { Name = $"{process.Line.Subject}, diverged", Pen = Pen.Diverged };
             // The heights have their times rounded up to milliseconds.
             from = wrong.UntilSeconds + 0.001;
             yield return incorrect.Between(wrong.FromSeconds, from);
@@ -205,7 +205,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain, bool hasBothRules)
     {
         bool hasCaughtUp = false;
-        foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Name.Split(',')[0]))
+        foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Subject))
         {
             TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
             bool catchesUp = Lag(line) >= StartRecorder.Near;

@@ -34,8 +34,13 @@ internal sealed record KeyNumber(string Label, string Value, string Note)
 
 /// <summary>A set's rank in the decision, with the symptoms that a rival lacks.</summary>
 /// <param name="Rank">Empty if a problem rules the set out.</param>
-internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Problems)
+internal sealed record SetBadge(string Set, string Rank, Tone Tone)
 {
+    public string Problems => ChartRow.Joined([.. Listed.Select(problem => problem.Text)]);
+
+    /// <summary>Each of the <see cref="Problems"/>.</summary>
+    internal RowProblem[] Listed { get; init; } = [];
+
     public string Text => ChartRow.Joined(Rank, Problems);
 
     public static IEnumerable<SetBadge> All(ScenarioResult result) =>
@@ -46,10 +51,10 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Probl
     public static SetBadge Of(ScenarioResult result, string set)
     {
         (string rank, Tone tone) = RankOf(result, set);
-        string symptoms = SymptomLabel.Format(result.AvoidableSymptomsOf(set));
+        RowProblem symptoms = new(SymptomLabel.Format(result.AvoidableSymptomsOf(set)), CountsRuns: true);
         return tone is Tone.Bad
-            ? new SetBadge(set, "", Tone.Plain, ChartRow.Joined(rank, symptoms))
-            : new SetBadge(set, rank, symptoms is "" ? tone : Tone.Plain, symptoms);
+            ? new SetBadge(set, "", Tone.Plain) { Listed = [new(rank, CountsRuns: false), symptoms] }
+            : new SetBadge(set, rank, symptoms.Text is "" ? tone : Tone.Plain) { Listed = [symptoms] };
     }
 
     /// <summary>Puts a set's rank before the problems in its row.</summary>
@@ -61,7 +66,7 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone, string Probl
         if (place >= SetPlace.Halts) (rank, tone) = ("ruled out", Tone.Plain);
         if (rank is "" or "unbeaten" or "not yet ruled out" or ContrastText.NotTested) return row;
         if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
-        if (tone is Tone.Bad) return row with { Problems = ChartRow.Joined(rank, row.Problems) };
+        if (tone is Tone.Bad) return row with { Listed = [new(rank, CountsRuns: false), .. row.Listed] };
         return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 

@@ -124,7 +124,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
     {
         if (row.Marks is []) yield return ChartRow.Joined(row.Caption, row.Problems);
-        if (row.Text is DivergenceRows.Zero) yield return $"0 {DivergenceRows.ByConstruction}";
+        if (row.IsZeroByConstruction) yield return $"0 {DivergenceRows.ByConstruction}";
         if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
     }
 

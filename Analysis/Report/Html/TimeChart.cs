@@ -84,6 +84,9 @@ internal sealed record Pen(string Look, int? Colour = null)
 /// <param name="Points">Seconds and values.</param>
 internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Points)
 {
+    /// <summary>Its first name, which a part keeps if it is renamed.</summary>
+    internal string Subject { get; } = Name;
+
     /// <summary>The rows of its label, which goes where the line stands clearest. Empty if a callout names it.
     /// </summary>
     public IReadOnlyList<string> Label { get; init; } = [];

@@ -50,13 +50,17 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     }
 
     /// <summary>A set's name by some of its levels, such as <c>min timeout 2s</c>.</summary>
-    public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
+    public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed) =>
+        Marked(result, set, NameWithoutMark(result, set, isNamed));
+
+    /// <summary>The same without saying whether flow-go has the set.</summary>
+    public static string NameWithoutMark(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
     {
-        if (!result.LevelsOf(set).Any()) return Marked(result, set, set);
+        if (!result.LevelsOf(set).Any()) return set;
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
         IEnumerable<string> levels =
             result.LevelsOf(set).Where(isNamed).Select(level => SweepLabels.InWords(SweepLabels.Across(result, level)));
-        return Marked(result, set, string.Join(" + ", series.Concat(levels)));
+        return string.Join(" + ", series.Concat(levels));
     }
 
     private static string Marked(ScenarioResult result, string set, string name) =>

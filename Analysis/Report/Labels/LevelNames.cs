@@ -19,7 +19,7 @@ internal sealed class LevelNames(ScenarioResult result)
     /// <summary>A set of a sweep of the environment by its levels, such as <c>offline nodes 3 + outage length 30s</c>.
     /// Null for other sets, whose names users choose among.</summary>
     public string? NameCell(string set) => result is { Curve: not null, AsksVerdict: false }
-        ? CurveLine.NameOf(result, set, Varies).Replace(ArmLabels.NotInFlowGo, "")
+        ? CurveLine.NameWithoutMark(result, set, Varies)
         : null;
 
     private bool Varies(FactorLevel level) =>
@@ -85,7 +85,7 @@ internal sealed class LevelNames(ScenarioResult result)
     /// <summary>A number of nodes stands before its noun.</summary>
     private static string InWords(FactorLevel level) => level.ForDisplay switch
     {
-        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text().Replace(" node", " offline node"),
+        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text("offline nodes"),
         { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
         _ => SweepLabels.InWords(level.ForDisplay with { Label = NameFactor(level) }),
     };

@@ -124,7 +124,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>The described sets that some tables name.</summary>
     public IEnumerable<LabelledLine> NamedIn(IEnumerable<SummaryTable> tables) => tables
         .SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
-        .SelectMany(label => label.Split(PlainTable.GroupMark)).Select(NameIn)
+        .SelectMany(label => label.Split(PlainTable.GroupMark.Text)).Select(NameIn)
         .Intersect(ByName.Keys).Select(name => new LabelledLine(name, ByName[name]));
 
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>

@@ -20,7 +20,8 @@ internal sealed record KeyCell(RichText Content, Tone Tone = Tone.Plain)
 
     public string Text => Content.Text;
 
-    public bool IsZeroByConstruction => Text.EndsWith('†');
+    /// <summary>Whether the schedule rules out any other value, which the text marks.</summary>
+    public bool IsZeroByConstruction { get; init; }
 
     public KeyCell FollowedBy(string words) => this with { Content = Content + words, Amount = Amount + words };
 

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 internal static class PlainTable
 {
     /// <summary>Separates a row's group from its label: <c>execution nodes: restore</c>.</summary>
-    public const string GroupMark = ": ";
+    public static readonly RichText GroupMark = ": ";
 
     private const int Gap = 3;
     private const int MinLabel = 16;
@@ -60,21 +60,19 @@ internal static class PlainTable
     private static List<(string[], Tone)> Lines(SummaryTable table)
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
-        string? group = null, whole = null;
-        foreach ((int i, IReadOnlyList<string> row) in table.Rows.Index())
+        string? group = null;
+        string[] whole = [];
+        foreach ((int i, IReadOnlyList<RichText> row) in table.Cells.Index())
         {
-            // Indent a row whose label extends the label of the grouped row above it.
-            if (whole is not null && row[0].StartsWith(whole, StringComparison.Ordinal))
-            {
-                lines.Add(([$"    {row[0][whole.Length..]}", .. row.Skip(1)], table.ToneOf(i)));
-                continue;
-            }
+            string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Skip(1).Select(cell => cell.Text)];
 
-            string[] label = row[0].Split(GroupMark, 2);
-            whole = label.Length > 1 ? row[0] + GroupMark : null;
-            if (label is [var own, _] && own != group)
-                lines.Add(([group = own, .. row.Skip(1).Select(_ => "")], Tone.Plain));
-            lines.Add(([label.Length > 1 ? $"  {label[1]}" : row[0], .. row.Skip(1)], table.ToneOf(i)));
+            // A row whose label extends that of the grouped row above it is a part of that row.
+            bool isPart = whole.Length > 1 && path.Length > whole.Length && path.AsSpan().StartsWith(whole);
+            if (!isPart) whole = path;
+            if (path is [var own, _, ..] && own != group)
+                lines.Add(([group = own, .. cells.Select(_ => "")], Tone.Plain));
+            (string indent, int implied) = isPart ? ("    ", whole.Length) : path.Length > 1 ? ("  ", 1) : ("", 0);
+            lines.Add(([indent + string.Join(GroupMark.Text, path[implied..]), .. cells], table.ToneOf(i)));
         }
 
         return lines;

@@ -54,6 +54,9 @@ internal sealed record BlockRow(string Label, string Value)
     [JsonIgnore]
     public EstimateKey? Key { get; init; }
 
+    /// <inheritdoc cref="KeyCell.IsZeroByConstruction"/>
+    internal bool IsZeroByConstruction { get; init; }
+
     [JsonIgnore]
     public string[] Cells => [Value, Interval, Change, ChangeInterval, Verdict];
 }

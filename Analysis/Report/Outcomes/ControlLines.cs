@@ -95,8 +95,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         if (value is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
 
         // The fact may have its own parenthesis.
-        string own = fact.Sequel is [' ', '(', .. var aside, ')'] ? $"{aside}; " : "";
-        if (own is not "") fact = fact with { Sequel = "" };
+        string own = fact.Sequel is { Kind: SequelKind.Aside } aside ? $"{aside.Words}; " : "";
+        if (own is not "") fact = fact with { Sequel = null };
         return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({own}{value} {Without})"))) + ".";
     }
 
@@ -118,7 +118,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             from fact in shared
             let other = FindCounterpart(fact, ControlHarms)!
             let runs = fact.Count!.Share < 1 && fact.Runs == other.Runs ? fact.Runs : ""
-            let brief = fact with { Cause = "", Runs = runs, Sequel = fact.Sequel is [' ', ..] ? "" : fact.Sequel }
+            let sequel = fact.Sequel is { IsInline: true } ? null : fact.Sequel
+            let brief = fact with { Cause = "", Runs = runs, Sequel = sequel }
             select lines.DescribeFacts([fact.IsFatal ? fact : brief, other]);
         return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {RichText.Join("; ", clauses)}.";
     }

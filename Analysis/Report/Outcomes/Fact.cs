@@ -33,8 +33,8 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Why it happened, after a comma; empty if that is not known.</summary>
     public string Cause { get; init; } = "";
 
-    /// <summary>The nodes concerned, or how it ended.</summary>
-    public string Sequel { get; init; } = "";
+    /// <summary>Null for none.</summary>
+    public Sequel? Sequel { get; init; }
 
     /// <summary>Its finding; null for none.</summary>
     public FindingGroup? Finding { get; init; }
@@ -71,7 +71,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
 
     /// <summary>Equal for the facts that one clause can tell.</summary>
-    public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel);
+    public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel?.Text);
 
     /// <summary>Gives facts their grades: each is within a factor of the largest of its grade.</summary>
     /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>

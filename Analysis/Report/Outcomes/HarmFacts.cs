@@ -72,7 +72,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
                 && finding.Code is not LossFindings.Code)),
             Cause = rule.Reason?.Invoke(ownOccurrences) ?? AffectedRuns.Because(rule, ownOccurrences) ?? "",
-            Sequel = (hasDetail ? $" ({ownOccurrences[0].Detail})" : "") + rule.Ending?.Invoke(ownOccurrences),
+            Sequel = hasDetail ? Sequel.Aside(ownOccurrences[0].Detail!.Text) : rule.Sequel?.Invoke(ownOccurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
         return rule.Rate == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
@@ -100,7 +100,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
         mean += FindRejoins(result, arm) is { } rejoins
             ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
             : PeriodText.Over(result.Divergence!, [arm]);
-        return fact with { Size = nodes, Sequel = $" ({nodes} {Strings.NodesOf(role.Role)}{mean})" };
+        return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{mean}") };
     }
 
     /// <summary>Null unless some rejoins diverged, and the runs' count does not already say how many. A study that has
@@ -170,10 +170,10 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest) ?? "",
             Sequel = stalls switch
             {
-                { IsPlanned: true } => ", as planned",
-                { Longest.IsOpen: true } => ", and did not resume",
-                { IsOpen: true } => ", and was stalled at the end of a run",
-                _ => "",
+                { IsPlanned: true } => new Sequel(SequelKind.Remark, "as planned"),
+                { Longest.IsOpen: true } => Sequel.Ending("did not resume"),
+                { IsOpen: true } => Sequel.Ending("was stalled at the end of a run"),
+                _ => null,
             },
             Metric = stalls.Stage switch
             {

@@ -145,7 +145,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             .ToDictionary(change => change.After.Sample.Scope);
         return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{called} changed for good",
                 " most", time => Say($"{called} became {time}"))
-            .Select(fact => fact with { Sequel = $" (before: {changes[fact.Scope].Before.Median})" });
+            .Select(fact => fact with { Sequel = Sequel.Aside($"before: {changes[fact.Scope].Before.Median}") });
     }
 
     private IEnumerable<Fact> ListLostViews() => Fact.Graded(
@@ -193,7 +193,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             if (counts is [])
             {
                 if (isReported)
-                    yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = $" ({offset})" };
+                    yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = Sequel.Aside(offset) };
                 continue;
             }
 
@@ -203,7 +203,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
                 Label = label,
                 Runs = counts.Length == sample.Runs.Count ? ""
                     : Say($" in {counts.Length} of {sample.Runs.Count} runs").Text,
-                Sequel = isReported ? $" {offset}" : "",
+                Sequel = isReported ? new Sequel(SequelKind.Adverb, offset) : null,
             };
         }
     }

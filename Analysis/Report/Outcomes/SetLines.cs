@@ -8,8 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
 internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
-    private const string And = ", and ";
-
     /// <summary>The lesser harms and the measures that a line has room for.</summary>
     private const int MaxDetails = 2;
 
@@ -42,18 +40,18 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     public RichText DescribeFacts(Fact[] alike, RichText? where = null)
     {
         Fact fact = alike[0];
-        bool isAside = fact.Sequel is [' ', ..];
         RichText what = fact.Say(alike);
         HasReportedStall |= fact.Rank is OutcomeRank.Stall;
         if (isOpenedForAll && fact.Rank is OutcomeRank.Stall && fact.Label == opened)
             what = RichText.Say($"for {Fact.Largest(alike)}");
         bool isSaid = what.Text == opened && fact.Runs is not "";
-        if (isSaid && fact.Runs == openedRuns) return $"it {fact.Sequel[And.Length..]}";
-        RichText counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
 
-        // Without the label, a sequel needs a subject of its own.
-        string sequel = isSaid ? fact.Sequel.Replace(And, "; it ") : fact.Sequel;
-        return counted + (isAside ? fact.Sequel : "") + (where ?? "") + NameCause(fact) + (isAside ? "" : sequel);
+        // Without the label, an ending needs a subject of its own.
+        string? ending = isSaid && fact.Sequel is { Kind: SequelKind.Ending } ? $"it {fact.Sequel.Words}" : null;
+        if (ending is not null && fact.Runs == openedRuns) return ending;
+        RichText counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
+        if (fact.Sequel is { IsInline: true }) return counted + fact.Sequel.Text + where + NameCause(fact);
+        return counted + where + NameCause(fact) + (ending is null ? fact.Sequel?.Text : $"; {ending}");
     }
 
     /// <summary>Null if nothing differs.</summary>
@@ -136,7 +134,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isEverywhere = each.Length == comparison.Scopes.Length;
         isOpenedForAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
-            && each.All(fact => fact.Sequel.StartsWith(And, StringComparison.Ordinal));
+            && each.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
         if (differOnlyInEnding && each[0].Say([each[0]]).Text == opened) label += openedRuns = each[0].Runs;
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
 

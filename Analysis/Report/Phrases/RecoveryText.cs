@@ -12,7 +12,7 @@ internal static class RecoveryText
     /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
     public static IEnumerable<(string Label, Func<DivergenceArm, RichText> Cell)> Rows(
         IEnumerable<DivergenceArm> arms) =>
-        Figures(arms).Select(figure => ($"runs: {figure.Heading}",
+        Figures(arms).Select(figure => (figure.Heading,
             new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
 
     /// <summary>The downtime sentence of a single-arm study; null without a recovery runbook. Problems counts the

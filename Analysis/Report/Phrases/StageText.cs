@@ -5,6 +5,7 @@ using static FlowSim.Analysis.Measures.LatencyStage;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>What a transaction's time is spent on in a stage.</summary>
+/// <remarks>The plot and the report's script list their names and colours in this order.</remarks>
 internal enum StageKind : byte
 {
     /// <summary>A queue, a timer, or the next block.</summary>

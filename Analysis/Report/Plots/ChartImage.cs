@@ -25,7 +25,7 @@ internal abstract record ChartImage : PlotImage
         Facet[] all = [.. facets];
         string[] bands = [.. all.Select(facet => facet.Band?.Label).OfType<string>().Distinct()];
         if (bands.Length > 0) yield return $"Shaded: {string.Join(", or ", bands)}.";
-        if (all.SelectMany(facet => facet.Rows).Any(row => row.Problems.Contains('/')))
+        if (all.SelectMany(facet => facet.Rows).SelectMany(row => row.Listed).Any(problem => problem.CountsRuns))
             yield return "A problem's count is affected runs/all runs.";
         Mark[] marks = [.. all.SelectMany(facet => facet.Marks)];
         if (marks.Any(mark => mark.Runs.Count > 0)) yield return "Small dots: single runs.";

@@ -95,7 +95,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         DrainStep.StopLifted => new Step(StoryEventKind.Response, "are sent a stop that is out of reach"),
         DrainStep.Restarted => new Step(StoryEventKind.Response, "restart to clear the old stop"),
         DrainStep.StopLost => new Step(StoryEventKind.Response, "lose the manual stop in a restart"),
-        DrainStep.Stopped => new Step(StoryEventKind.Plan, "stop executing, without exiting,", boundary),
+        DrainStep.Stopped =>
+            new Step(StoryEventKind.Plan, "stop executing, without exiting", boundary) { EndsInAside = true },
         DrainStep.Paused => new Step(StoryEventKind.Response, "restart with execution paused, to serve chunk data"),
         DrainStep.AutoUpgrade => new Step(StoryEventKind.Cause, "upgrade automatically, while old verifiers are up"),
         DrainStep.VerifierOverdue =>
@@ -108,8 +109,9 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         (TimelineEvent first, Step step) = same[0];
         string[] nodes = words.Names(same.Select(pair => pair.Entry.Node));
         SimTime last = same.DistinctBy(pair => pair.Entry.Node).Last().Entry.At;
-        string where = step.Block is not { } block ? ""
-            : Invariant($"{(same.All(entry => entry.Step.Block == block) ? "" : ", first")} at block {block}");
+        string comma = step.EndsInAside ? "," : "";
+        string where = step.Block is not { } block ? comma
+            : Invariant($"{(same.All(entry => entry.Step.Block == block) ? comma : ", first")} at block {block}");
         if (first.Kind is TimelineEventKind.ExecutionFork)
         {
             return new StoryEvent(first.At,
@@ -118,7 +120,6 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
             { Nodes = nodes, Block = step.Block, Series = EventSeries.Unique };
         }
 
-        string predicate = where.StartsWith(',') ? step.Predicate.TrimEnd(',') : step.Predicate;
         string until = last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isAside = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
@@ -134,7 +135,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         };
 
         string Text(Naming naming, string end) =>
-            StoryWords.Sentence(step.Lead + words.Clause(nodes, predicate, naming) + where + end);
+            StoryWords.Sentence(step.Lead + words.Clause(nodes, step.Predicate, naming) + where + end);
     }
 
     private IEnumerable<(TimelineEvent Entry, Step Step)> Steps(bool byWave)
@@ -252,6 +253,9 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
     {
         public string Lead { get; init; } = "";
+
+        /// <summary>Whether a comma must close the predicate before its block.</summary>
+        public bool EndsInAside { get; init; }
 
         public bool IsWave { get; init; }
 

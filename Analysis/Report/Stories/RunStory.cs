@@ -5,7 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A chapter's part in a story. A story that is too long loses the last kinds first.</summary>
+/// <summary>A chapter's part in a story. The order matters: a story that is too long loses the last kinds
+/// first, and the first kind that it has gives its key moment.</summary>
 internal enum StoryEventKind : byte { Cause, Outcome, Plan, Response, Trouble, Progress, Detail }
 
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>

@@ -24,7 +24,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     };
 
     /// <summary>The row label, such as <c>restore: new image, old state</c>.</summary>
-    public string Label => GroupLabel is { } group ? KindLabel + PlainTable.GroupMark + group : KindLabel;
+    public RichText Label => GroupLabel is { } group ? KindLabel + PlainTable.GroupMark + group : KindLabel;
 
     /// <summary>The per-kind or per-group rates that this row pools, for one arm.</summary>
     public KindRate[] PartsIn(DivergenceArm arm) =>
@@ -68,6 +68,8 @@ internal static class DivergenceRows
     /// Replaces the divergence rate of nodes on the old version when it would duplicate the rate of upgraded nodes.
     /// </summary>
     public const string SeeUpgrade = "see upgrade";
+
+    public static KeyCell ZeroCell(FormattedValue value) => new(Zero) { Value = value, IsZeroByConstruction = true };
 
     /// <summary>
     /// The table's rows by role, the main role first. Unless <paramref name="isWhole"/>, another role appears only if

@@ -38,7 +38,7 @@ internal sealed class ExposureTable(ScenarioResult result)
     public static KeyCell Cell(DivergenceResult result, Estimate? mean) => mean switch
     {
         null => new(""),
-        { High: 0 } => new(DivergenceRows.Zero) { Value = Format(mean) },
+        { High: 0 } => DivergenceRows.ZeroCell(Format(mean)),
         _ => new(Format(mean).WithInterval(DivergenceTable.HasRates(result))),
     };
 

@@ -13,6 +13,9 @@ internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<
 {
     /// <summary>Whether the short answer leaves it out.</summary>
     internal bool IsDetail { get; init; }
+
+    /// <summary>The label with the mark of its group, if it has one.</summary>
+    internal RichText GroupedLabel { get; init; } = Label;
 }
 
 /// <summary>
@@ -73,7 +76,8 @@ internal static class LimitationsTables
                (Mechanism: mechanism, Result: mechanism.Orderings.FirstOrDefault(
                    orderingResult => orderingResult.Ordering == ordering))).ToArray()
            where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
-           select new MechanismRow($"{Ordering.NameOf(ordering.Role)}{PlainTable.GroupMark}{Described(ordering)}", "",
+           let label = Ordering.NameOf(ordering.Role) + PlainTable.GroupMark + Described(ordering)
+           select new MechanismRow(label.Text, "",
            [
                .. cells.Select(cell => cell.Result is not { } orderingResult
                    ? new MechanismCell("?", Tone.Plain, null, "")
@@ -81,12 +85,13 @@ internal static class LimitationsTables
                        Words(orderingResult.Outcome) + (orderingResult.Limitation is { } n ? Invariant($" ({n})") : ""),
                        orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain,
                        orderingResult.Run, Story(cell.Mechanism, orderingResult))),
-           ]),
+           ])
+           { GroupedLabel = label },
     ];
 
     public static SummaryTable Table(LimitationsResult result, string title, IReadOnlyList<MechanismRow> rows) => new(
         title, ["", .. result.Mechanisms.Select(mechanism => mechanism.Name)],
-        [.. rows.Select(row => (string[])[row.Label, .. row.Cells.Select(cell => cell.Text)])], []);
+        [.. rows.Select(row => (RichText[])[row.GroupedLabel, .. row.Cells.Select(cell => cell.Text)])], []);
 
     public static string Words(Enum value) => Ordering.NameOf(value).Replace('-', ' ');
 

@@ -19,11 +19,11 @@ internal static class PeriodTable
         ];
     }
 
-    public static string Label(ScenarioResult result, string latency, SamplePeriods sample)
+    public static RichText Label(ScenarioResult result, string latency, SamplePeriods sample)
     {
         string name = sample.Set + (sample.Condition == result.Conditions[0] ? "" : $"@{sample.Condition}");
         return MetricCatalogue.Named(latency).DisplayName
-            + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : "");
+            + (result.Samples.Count > 1 ? PlainTable.GroupMark + name : null);
     }
 
     private static RichText[] Row(ScenarioResult result, string latency, SamplePeriods sample)

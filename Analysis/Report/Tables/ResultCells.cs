@@ -60,9 +60,10 @@ internal sealed class ResultCells(ScenarioResult result)
         FormattedValue share = rate.WithInterval(DivergenceTable.HasRates(rates)) with { IsNarrow = true };
         RichText counts = $"{count.Events} of {count.Total}";
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
-        return new KeyCell(isZeroByConstruction ? counts + "†" : share.Marked(counts) + interval)
+        return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.Marked(counts) + interval)
         {
             Value = share,
+            IsZeroByConstruction = isZeroByConstruction,
             Amount = isZeroByConstruction ? counts : share.Marked(counts),
             Words = count is { Events: 0, Censored: > 0 } ? Say($"an unknown number of {count.Total}")
                 : (count.Censored > 0 ? "at least " : "") + counts,
@@ -91,7 +92,7 @@ internal sealed class ResultCells(ScenarioResult result)
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
         FormattedValue value = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
-        return isRate && mean.High == 0 ? new KeyCell(DivergenceRows.Zero) { Value = value } : new KeyCell(value);
+        return isRate && mean.High == 0 ? DivergenceRows.ZeroCell(value) : new KeyCell(value);
     }
 
     /// <summary>What the digits must resolve, so that sets with a verdict do not print alike.</summary>

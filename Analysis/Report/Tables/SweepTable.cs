@@ -79,13 +79,13 @@ internal sealed class SweepTable(ScenarioResult result)
                     from row in Rows(line, metric, condition)
                     where row.Label == Label(metrics[0]) || IsTelling(metric, row.Cells)
                     let heading = row.Label + (conditions.Count > 1 ? MetricFormatter.Under(condition, result) : "")
-                    select (Heading: heading, Cells: Printed(line[0], row.Cells), Keys: KeysOf(row.Cells)))
+                    select (Heading: heading, Arm: line[0], row.Cells))
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
-        RichText[][] printed = [.. rows.Select(row => row.Cells)];
-        bool hasZero = printed.SelectMany(row => row).Any(cell => cell.Text.EndsWith('†'));
+        RichText[][] printed = [.. rows.Select(row => Printed(row.Arm, row.Cells))];
+        bool hasZero = rows.SelectMany(row => row.Cells).Any(cell => cell is { IsZeroByConstruction: true });
         SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
             hasZero ? [DivergenceRows.ZeroNote] : [])
-        { Keys = [.. rows.Select(row => row.Keys)] };
+        { Keys = [.. rows.Select(row => KeysOf(row.Cells))] };
         if (rows.All(row => row.Heading == rows[0].Heading)) return table;
         return table with { Groups = [.. rows.Select(row => MetricFormatter.Capitalized(row.Heading))] };
     }
@@ -98,7 +98,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     private static RichText[] Printed(StudyArm first, KeyCell?[] row)
     {
-        string name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+        RichText name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
         if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
         return [name, .. row.Select(cell => cell?.Content ?? "-")];
     }

@@ -147,7 +147,7 @@ internal static class RareCauseTopic
 
         RichText[] Row(Stratum stratum, Func<StratumRisk, RichText> cell) =>
         [
-            $"per upgrade: divergence {Where(result, stratum)}",
+            "per upgrade" + PlainTable.GroupMark + $"divergence {Where(result, stratum)}",
             .. strategies.Select(strategy =>
                 result.Find(strategy, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
         ];

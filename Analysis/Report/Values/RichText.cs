@@ -48,6 +48,14 @@ internal sealed class RichText : IEquatable<RichText>
         return change(new RichText(opening).Text) + new RichText(pieces.Skip(opening.Length));
     }
 
+    /// <summary>The parts between the places where a mark was added. Words that only read like it divide nothing.
+    /// </summary>
+    public string[] SplitAt(RichText mark)
+    {
+        int at = pieces.FindIndex(piece => ReferenceEquals(piece, mark.pieces[0]));
+        return at < 0 ? [Text] : [new RichText(pieces[..at]).Text, .. new RichText(pieces[(at + 1)..]).SplitAt(mark)];
+    }
+
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));
 
     public void AppendFormatted(object? value, string? format = null) => pieces.AddRange(value switch

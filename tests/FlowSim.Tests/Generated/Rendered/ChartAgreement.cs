@@ -83,7 +83,10 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
             : Read<Series>(chart, "series").SelectMany(series => PartsOf(series.Name));
         return
         [
-            chart.Text("title")!, .. labels, .. rows.SelectMany(row => (string[])[row.Text, row.Badge, row.Problems]),
+            chart.Text("title")!, .. labels, .. rows.SelectMany(row => (string[])[row.Text, row.Badge]),
+            .. chart.Items("facets").SelectMany(facet => facet.Items("rows"))
+                .Concat(chart.Items("views").SelectMany(view => view.Items("points")))
+                .Select(row => row.Text("problems") ?? ""),
             .. rows.SelectMany(row => row.Marks).SelectMany(mark => (string[])[mark.Symptoms, mark.Sign]),
             .. facets.Concat(views.SelectMany(view => (Facet[])[view.Across, view.Up]))
                 .SelectMany(facet => (string[])[facet.Title, facet.Axis, facet.Band?.Label ?? "", .. facet.Notes]),
