@@ -6,7 +6,7 @@ using SkiaSharp;
 namespace FlowSim.Analysis.Report.Plots;
 
 /// <summary>Renders a plot between a heading and a caption. Both add to the height, so they are never cut.</summary>
-internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string> heading, string[] caption)
+internal sealed class CaptionedPlot : IDisposable
 {
     private const int Edge = 24;
 
@@ -15,14 +15,31 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     /// <summary>A higher PNG is scaled down, as viewers refuse it.</summary>
     private const float MaxPixels = 30_000;
 
-    /// <summary>Plots have flat colours, so PNG's row filters would only cost time.</summary>
-    private static readonly SKPngEncoderOptions Unfiltered = new(SKPngEncoderFilterFlags.None, zLibLevel: 6);
+    /// <summary>Plots have flat colours, so PNG's row filters would only cost time. The usual compression level, 6,
+    /// would take as long as all the drawing, for files that are 15% smaller.</summary>
+    private static readonly SKPngEncoderOptions Unfiltered = new(SKPngEncoderFilterFlags.None, zLibLevel: 3);
 
-    private readonly (string Text, float Size)[] above =
-        [.. heading.SelectMany((text, i) => LinesOf(text, i == 0 ? TitleSize : PlotCanvas.TextSize))];
+    private readonly Plot plot;
+    private readonly int height;
+    private readonly (string Text, float Size)[] above, below;
 
-    private readonly (string Text, float Size)[] below =
-        [.. caption.SelectMany(text => LinesOf(text, PlotCanvas.TextSize))];
+    /// <param name="plot">What a <see cref="PlotCanvas"/> has drawn.</param>
+    public CaptionedPlot(Plot plot, int height, IReadOnlyList<string> heading, string[] caption)
+    {
+        (this.plot, this.height) = (plot, height);
+        above = [.. heading.SelectMany((text, i) => LinesOf(text, i == 0 ? TitleSize : PlotCanvas.TextSize))];
+        below = [.. caption.SelectMany(text => LinesOf(text, PlotCanvas.TextSize))];
+        plot.Layout.Frameless();
+        plot.HideGrid();
+        plot.Axes.SetLimits(0, PlotImage.Width, -height, 0);
+        plot.RenderManager.ClearCanvasBeforeEachRender = false;
+
+        // ScottPlot repeats a plot's first rendering, which would double the SVG. So that one has no content.
+        IPlottable[] content = [.. plot.PlottableList];
+        plot.PlottableList.Clear();
+        using (SKNoDrawCanvas trial = new(PlotImage.Width, Height)) Render(trial);
+        plot.PlottableList.AddRange(content);
+    }
 
     private int Height => HeightOf(above) + height + HeightOf(below);
 
@@ -30,7 +47,7 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
     {
         float zoom = Math.Min(1, MaxPixels / Height);
         using var surface = SKSurface.Create(new SKImageInfo(
-            (int)Math.Ceiling(zoom * PlotImage.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Premul));
+            (int)Math.Ceiling(zoom * PlotImage.Width), (int)(zoom * Height), SKColorType.Rgba8888, SKAlphaType.Opaque));
         surface.Canvas.Scale(zoom);
         Render(surface.Canvas);
         using SKPixmap pixels = surface.PeekPixels();
@@ -38,14 +55,14 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
         return png.ToArray();
     }
 
-    public string Svg()
+    public byte[] Svg()
     {
         using MemoryStream stream = new();
-        // ScottPlot repeats a plot's first rendering, which would double the SVG.
-        using (SKNoDrawCanvas trial = new(PlotImage.Width, Height)) Render(trial);
         using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, PlotImage.Width, Height), stream)) Render(canvas);
-        return Encoding.UTF8.GetString(stream.ToArray());
+        return Encoding.UTF8.GetBytes(SvgIds.Renumber(Encoding.UTF8.GetString(stream.ToArray())));
     }
+
+    public void Dispose() => plot.Dispose();
 
     private static IEnumerable<(string, float)> LinesOf(string text, float size) =>
         PlotCanvas.Wrap(text, (PlotImage.Width - 2 * Edge) * PlotCanvas.TextSize / size).Select(line => (line, size));
@@ -69,7 +86,6 @@ internal sealed class CaptionedPlot(Plot plot, int height, IReadOnlyList<string>
         canvas.DrawRect(0, 0, PlotImage.Width, Height, paper);
         int top = HeightOf(above);
         Write(canvas, above, Edge / 2f);
-        plot.RenderManager.ClearCanvasBeforeEachRender = false;
         plot.Render(canvas, new PixelRect(0, PlotImage.Width, top + height, top));
         Write(canvas, below, top + height);
     }

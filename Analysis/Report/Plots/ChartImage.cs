@@ -10,13 +10,6 @@ internal abstract record ChartImage : PlotImage
 
     private protected static readonly Color Shade = Color.FromHex("#1a7a3c").WithAlpha(0.12);
 
-    public override int Height => PlotCanvas.HeightOf(canvas => (int)Paint(canvas));
-
-    /// <summary>Draws from top to bottom, and returns the height.</summary>
-    private protected abstract double Paint(PlotCanvas canvas);
-
-    internal override Plot Draw() => PlotCanvas.Draw(canvas => (int)Paint(canvas));
-
     private protected static string SignOf(ChartRow row) => row.Problems is "" ? "" : "⚠ ";
 
     /// <summary>Says what the shaded ranges and hollow marks of some facets mean.</summary>

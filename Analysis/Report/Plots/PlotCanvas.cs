@@ -47,25 +47,6 @@ internal sealed class PlotCanvas(Plot plot)
         return text.Length > 0 ? [.. lines, text] : [.. lines];
     }
 
-    /// <summary>A picture's plot.</summary>
-    /// <param name="draw">Draws from top to bottom, and returns the height.</param>
-    public static Plot Draw(Func<PlotCanvas, int> draw)
-    {
-        Plot plot = PlotFrame.Empty();
-        int height = draw(new PlotCanvas(plot));
-        plot.Layout.Frameless();
-        plot.HideGrid();
-        plot.Axes.SetLimits(0, PlotImage.Width, -height, 0);
-        return plot;
-    }
-
-    /// <summary>The height that a drawing needs.</summary>
-    public static int HeightOf(Func<PlotCanvas, int> draw)
-    {
-        using Plot trial = PlotFrame.Empty();
-        return draw(new PlotCanvas(trial));
-    }
-
     public void Line(double x, double y, double toX, double toY, Color color, float width)
     {
         LinePlot line = plot.Add.Line(x, -y, toX, -toY);

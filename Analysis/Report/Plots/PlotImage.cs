@@ -1,5 +1,4 @@
 using System.IO;
-using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
 using ScottPlot;
@@ -13,9 +12,6 @@ internal abstract record PlotImage
     /// <summary>Width in pixels.</summary>
     public const int Width = 1600;
 
-    /// <summary>Height in pixels.</summary>
-    public virtual int Height => 1000;
-
     internal SetDescriptions? Descriptions { get; init; }
 
     /// <summary>The study's question, followed by its size and any errors; empty if they are not known.</summary>
@@ -27,52 +23,44 @@ internal abstract record PlotImage
     /// <summary>The caption's explanations of signs.</summary>
     internal virtual IEnumerable<string> Footnotes => [];
 
-    public void WritePng(Stream stream)
+    /// <summary>Lays it out with the heading, and a caption that describes the sets and explains the signs that occur.
+    /// </summary>
+    public CaptionedPlot LayOut()
     {
-        using Plot plot = Draw();
-        stream.Write(Captioned(plot).Png());
-    }
-
-    public void WriteSvg(Stream stream)
-    {
-        using Plot plot = Draw();
-        stream.Write(Encoding.UTF8.GetBytes(SvgIds.Renumber(Captioned(plot).Svg())));
-    }
-
-    internal abstract Plot Draw();
-
-    /// <inheritdoc cref="SetDescriptions.InLegend"/>
-    private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
-
-    /// <summary>Adds the heading, and a caption that describes the sets and explains the signs that occur.</summary>
-    private CaptionedPlot Captioned(Plot plot)
-    {
-        IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText)
-            .Concat(plot.Legend.ManualItems.Select(item => item.LabelText));
+        Plot plot = PlotFrame.Empty();
+        int height = (int)Paint(new PlotCanvas(plot));
+        IEnumerable<string> lines = plot.GetPlottables<ScottPlot.Plottables.Text>().Select(text => text.LabelText);
         // A long name is wrapped after a hyphen.
         string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
         string notes = string.Join(' ', Footnotes.Union(Notes));
-        return new CaptionedPlot(plot, Height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
+        return new CaptionedPlot(plot, height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
     }
+
+    /// <summary>Draws from top to bottom, and returns the height in pixels.</summary>
+    private protected abstract double Paint(PlotCanvas canvas);
+
+    /// <inheritdoc cref="SetDescriptions.InLegend"/>
+    private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
 }
 
 /// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>
 /// <remarks>Each file starts at one, so that its bytes do not depend on earlier plots.</remarks>
-internal static class SvgIds
+internal static partial class SvgIds
 {
     /// <summary>Numbers ids and their references in order of appearance.</summary>
     public static string Renumber(string svg)
     {
         var names = new Dictionary<string, string>();
-        foreach (Match id in Regex.Matches(svg, "(?<= id=\")[a-z]+_[0-9a-f]+(?=\")"))
+        return Id().Replace(svg, id =>
         {
-            string name = string.Create(CultureInfo.InvariantCulture, $"id_{names.Count + 1}");
-            names.TryAdd(id.Value, name);
-        }
-
-        return Regex.Replace(svg, "(?<= id=\"|#)[a-z]+_[0-9a-f]+(?=[\")])",
-            id => names.GetValueOrDefault(id.Value, id.Value));
+            (string before, string name) = (id.Groups[1].Value, id.Groups[2].Value);
+            if (before is not "#") names.TryAdd(name, FormattableString.Invariant($"id_{names.Count + 1}"));
+            return before + names.GetValueOrDefault(name, name);
+        });
     }
+
+    [GeneratedRegex("( id=\"|#)([a-z]+_[0-9a-f]+)(?=[\")])")]
+    private static partial Regex Id();
 }
 
 /// <summary>The font of all plots, embedded in this assembly.</summary>

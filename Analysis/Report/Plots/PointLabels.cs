@@ -13,28 +13,32 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <summary>How much further a label goes to uncover one sample of a line.</summary>
     private const double Detour = 50;
 
+    /// <summary>From this distance on, a point cannot be taken for one of another line.</summary>
+    private const double Apart = 3 * Clear;
+
     private readonly List<Place> taken =
         [.. points.Select(point => new Place(point.X - Clear, point.Y - Clear, 2 * Clear, 2 * Clear))];
 
     private readonly List<Place> labels = [];
 
-    /// <summary>The intervals and lines that labels keep clear of if they can.</summary>
-    private readonly List<Place> drawn = [];
+    /// <summary>The samples of the intervals and lines that labels keep clear of if they can.</summary>
+    private readonly CoverageGrid drawn = new(x, y);
 
+    /// <summary>The samples of each avoided line, from left to right.</summary>
     private readonly List<(double X, double Y)[]> lines = [];
 
     /// <summary>Draws a confidence interval, which later labels keep clear of if they can.</summary>
     public void Whisker(double across, double up, double toAcross, double toUp, Color color)
     {
         canvas.Whisker(across, up, toAcross, toUp, color);
-        drawn.Add(new Place(across - 4, toUp - 4, toAcross - across + 8, up - toUp + 8));
+        drawn.Add(Sampled([(across, up), (toAcross, toUp)]).Append((toAcross, toUp)));
     }
 
     /// <summary>Notes a line that later labels keep clear of if they can.</summary>
     public void Avoid((double X, double Y)[] corners)
     {
-        lines.Add([.. Sampled(corners)]);
-        drawn.AddRange(lines[^1].Select(point => new Place(point.X - 2, point.Y - 2, 4, 4)));
+        lines.Add([.. Sampled(corners).OrderBy(point => point.X)]);
+        drawn.Add(lines[^1]);
     }
 
     /// <summary>Labels the lines. From top to bottom, the labels have the order of the lines' mean heights.</summary>
@@ -75,7 +79,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         // The gap keeps two labels from reading as one.
         labels.Add(place with { Left = place.Left - Clear, Width = place.Width + 2 * Clear });
         canvas.Line(across, up, toX, toY, Colors.Gray, 1);
-        drawn.AddRange(Sampled([(across, up), (toX, toY)]).Select(point => new Place(point.X, point.Y, 1, 1)));
+        drawn.Add(Sampled([(across, up), (toX, toY)]));
         canvas.Write(wrapped, place.Left, place.Top, Alignment.UpperLeft, color);
     }
 
@@ -86,26 +90,61 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         double width = PlotCanvas.WidthOf(text) + 2 * Clear;
         Place place = Enumerable.Range(0, Math.Max(1, (int)((x.To - x.From - width) / Step)))
             .Select(column => new Place(x.From + column * Step, top, width, PlotCanvas.LineHeight))
-            .MinBy(candidate => drawn.Concat(taken).Count(candidate.Overlaps))!;
+            .MinBy(candidate => CountCovered(candidate) + taken.Count(candidate.Overlaps));
         labels.Add(place);
         canvas.Write([text], place.Left + Clear, top, Alignment.UpperLeft, color);
     }
 
-    private double HeightAt(int line, double across) => lines[line].MinBy(point => Math.Abs(point.X - across)).Y;
+    private int CountCovered(Place place) =>
+        drawn.Count(place.Left - 5, place.Top - 2, place.Left + place.Width + 5, place.Top + place.Height + 2);
+
+    /// <summary>The index of a line's first sample that is not to the left of a position.</summary>
+    private static int IndexAt((double X, double Y)[] line, double across)
+    {
+        (int low, int high) = (0, line.Length);
+        while (low < high)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = line[middle].X < across ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    /// <summary>The height of a line's sample that is horizontally nearest.</summary>
+    private double HeightAt(int line, double across)
+    {
+        (double X, double Y)[] samples = lines[line];
+        int next = Math.Min(IndexAt(samples, across), samples.Length - 1), before = Math.Max(0, next - 1);
+        return samples[across - samples[before].X <= samples[next].X - across ? before : next].Y;
+    }
+
+    /// <summary>The distance from a line's point to the nearest sample of another, up to <see cref="Apart"/>.</summary>
+    private double Clearance(int line, (double X, double Y) point)
+    {
+        double min = Apart;
+        foreach ((double X, double Y)[] other in lines.Where((_, i) => i != line))
+        {
+            for (int i = IndexAt(other, point.X - min); i < other.Length && other[i].X < point.X + min; i++)
+                min = Math.Min(min, Length(other[i].X - point.X, other[i].Y - point.Y));
+        }
+
+        return min;
+    }
+
+    private static double Length(double across, double up) => Math.Sqrt(across * across + up * up);
 
     /// <summary>Where a line is furthest from the others and nearest to a band; beyond some distance, nearest to its
     /// middle. Where it has crossed a line, its label would seem to be that one's.</summary>
     private (double X, double Y) ClearestPoint(int line, int[] order, (double Highest, double Lowest) band)
     {
-        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(entries => entries)];
         int rank = Array.IndexOf(order, line);
         return lines[line].Index()
             .MaxBy(sample => (Merit(sample.Item), -Math.Abs(sample.Index - lines[line].Length / 2))).Item;
 
         double Merit((double X, double Y) point) =>
-            others.Select(other => double.Hypot(other.X - point.X, other.Y - point.Y)).Append(3 * Clear).Min()
-            - Outside(point.Y, band) / 4
-            - 3 * Clear * order.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
+            Clearance(line, point) - Outside(point.Y, band) / 4
+            - Apart * order.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
     }
 
     private static double Outside(double height, (double Highest, double Lowest) band) =>
@@ -118,49 +157,65 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         yield return last;
         foreach ((double toX, double toY) in corners)
         {
-            for (double left; (left = double.Hypot(toX - last.X, toY - last.Y)) >= Step;)
+            for (double left; (left = Length(toX - last.X, toY - last.Y)) >= Step;)
                 yield return last = (double.Lerp(last.X, toX, Step / left), double.Lerp(last.Y, toY, Step / left));
         }
     }
 
-    /// <summary>The places of a label inside the panel, the nearest first.</summary>
-    private IEnumerable<(Place Place, double Distance)> Around(double across, double up, double width, double height) =>
-        from column in Enumerable.Range(0, Math.Max(1, 1 + (int)((x.To - x.From - 4 - width) / Step)))
-        from row in Enumerable.Range(0, Math.Max(1, 1 + (int)((y.From - y.To + 8 - height) / Step)))
-        let place = new Place(x.From + 4 + column * Step, y.To - 8 + row * Step, width, height)
-        let distance = place.DistanceTo(across, up)
-        orderby distance
-        select (place, distance);
-
     /// <summary>The free place that costs least: in distance, in covered lines, and in what its leader line
-    /// crosses. If none is free, it is the nearest.</summary>
+    /// crosses. If none is free, it is the one that costs least without its leader line.</summary>
     private (Place Place, double Cost) Choose(double across, double up, string[] rows, (double, double) band)
     {
-        (Place Place, double Distance)[] places =
-            [.. Around(across, up, rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight)];
-        Place point = new(across - 8, up - 8, 16, 16);
-        (Place best, double min) = (places[0].Place, double.PositiveInfinity);
-        foreach ((Place place, double distance) in places.TakeWhile(entry => entry.Distance < min))
+        (double width, double height) = (rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight);
+        int columns = Math.Max(1, 1 + (int)((x.To - x.From - 4 - width) / Step));
+        var costs = new (int Index, double Cost)[columns * Math.Max(1, 1 + (int)((y.From - y.To + 8 - height) / Step))];
+        for (int i = 0; i < costs.Length; i++)
         {
-            if (place.Overlaps(point) || taken.Exists(place.Overlaps) || labels.Exists(place.Overlaps)) continue;
-            double cost = distance + Detour * (drawn.Count(place.Overlaps) + 10 * Outside(place.Middle, band));
-            if (cost >= min) continue;
-            Place[] leader = [.. Sampled([(across, up), place.NearestTo(across, up)]).Skip(1)
-                .Select(at => new Place(at.X - 1, at.Y - 4, 2, 8))];
-            cost += Detour * leader.Sum(candidate => labels.Exists(candidate.Overlaps) ? 2
-                : drawn.Exists(candidate.Overlaps) ? 0.5 : 0);
+            Place place = PlaceAt(i);
+            costs[i] = (i,
+                place.DistanceTo(across, up) + Detour * (CountCovered(place) + 10 * Outside(place.Middle, band)));
+        }
+
+        // A leader line only adds to a place's cost, so few of them need to be followed.
+        PriorityQueue<int, double> places = new(costs);
+        Place point = new(across - 8, up - 8, 16, 16);
+        (Place best, double min) = (PlaceAt(places.Peek()), double.PositiveInfinity);
+        while (places.TryDequeue(out int index, out double cost) && cost < min)
+        {
+            Place place = PlaceAt(index);
+            if (place.Overlaps(point) || place.OverlapsAny(labels) || place.OverlapsAny(taken)) continue;
+            foreach ((double atX, double atY) in Sampled([(across, up), place.NearestTo(across, up)]).Skip(1))
+            {
+                Place sample = new(atX - 1, atY - 4, 2, 8);
+                cost += Detour * (sample.OverlapsAny(labels) ? 2 : CountCovered(sample) > 0 ? 0.5 : 0);
+                if (cost >= min) break;
+            }
+
             if (cost < min) (best, min) = (place, cost);
         }
 
         return (best, min);
+
+        Place PlaceAt(int index) =>
+            new(x.From + 4 + index % columns * Step, y.To - 8 + Step * (index / columns), width, height);
     }
 
-    private sealed record Place(double Left, double Top, double Width, double Height)
+    private readonly record struct Place(double Left, double Top, double Width, double Height)
     {
         public double Middle => Top + Height / 2;
 
         public bool Overlaps(Place other) => Left < other.Left + other.Width + 3 && other.Left < Left + Width + 3
             && Top < other.Top + other.Height && other.Top < Top + Height;
+
+        public bool OverlapsAny(List<Place> others)
+        {
+            foreach (Place other in others)
+            {
+                if (Overlaps(other)) return true;
+            }
+
+            return false;
+        }
 
         public (double, double) NearestTo(double across, double up) =>
             (Math.Clamp(across, Left - 3, Left + Width + 3), Math.Clamp(up, Top + 2, Top + Height - 2));
@@ -171,7 +226,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         {
             (double toX, double toY) = NearestTo(across, up);
             double offCentre = Math.Min(Math.Abs(Left + Width / 2 - across), 4 * Math.Abs(Top + Height / 2 - up));
-            return double.Hypot(toX - across, toY - up) + offCentre / 8;
+            return Length(toX - across, toY - up) + offCentre / 8;
         }
     }
 }

@@ -16,9 +16,6 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
 
     private const float Large = 30, Small = 19;
 
-    /// <summary>16:9, unless long texts need more.</summary>
-    public override int Height => PlotCanvas.HeightOf(Draw);
-
     /// <summary>The key chapter, with the most important earlier one and the last one, unless they are close.</summary>
     internal StoryEvent[] Moments
     {
@@ -34,8 +31,6 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
             }.OfType<StoryEvent>()];
         }
     }
-
-    internal override Plot Draw() => PlotCanvas.Draw(Draw);
 
     private static double Paragraph(PlotCanvas canvas, string text, double x, double y, double width, float size,
         Color color)
@@ -55,7 +50,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         canvas.Write(Invariant($"{index + 1}"), x, y, Alignment.MiddleCenter, Small, Ink);
     }
 
-    private int Draw(PlotCanvas canvas)
+    /// <summary>Fills 16:9, unless long texts need more.</summary>
+    private protected override double Paint(PlotCanvas canvas)
     {
         RunKey key = Played.Run.Key;
         string headline = Played.Story!.Headline;
@@ -70,7 +66,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         y = glyphs.Legend(Edge, Panels(canvas, glyphs, y) + 22, Small) + 36;
         TimeChart progress = Progress();
         double height = Math.Max(ChartHeight, Width * 9 / 16 - y - Foot - TimePlot.Strip * progress.Strips.Count);
-        return Math.Max(Width * 9 / 16, (int)TimePlot.DrawPane(canvas, progress, (Edge, y, Width - 2 * Edge, height)));
+        return Math.Max(Width * 9 / 16, TimePlot.DrawPane(canvas, progress, (Edge, y, Width - 2 * Edge, height)));
     }
 
     /// <summary>Draws the nodes at each moment, and returns where the captions end.</summary>

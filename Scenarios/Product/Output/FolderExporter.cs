@@ -1,12 +1,14 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Output;
 
 /// <summary>Writes a scenario's report files, prints their location and passes the result to the caller.</summary>
-internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, TextWriter output) : IExporter
+internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, RunOptions options, TextWriter output)
+    : IExporter
 {
     private readonly List<NamedFiles> written = [];
 
@@ -21,7 +23,7 @@ internal sealed class FolderExporter(ResultsFolder folder, RunOptions options, T
 
     public void Export(ScenarioOutcome outcome)
     {
-        Last = folder.Write(options.File, outcome);
+        Last = folder.Write(options.File, outcome, file);
         options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.IsSearch) return;

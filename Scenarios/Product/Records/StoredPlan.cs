@@ -31,25 +31,16 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     public static StoredPlan Of(
         ScenarioFile file, string name, IEnumerable<(string Id, RunKey Key)> runs, bool isSearch)
     {
-        Scenario[] variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
-        SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
-        foreach (string mention in file.Files.Pack().Included.Keys)
-            included.Add(mention, file.Files.Excerpt(mention, name));
-        if (variants[0].Profile is var profile && Profile.BuiltIn.Contains(profile))
-            included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
-        PackedFiles files = new(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
-        string[] inputs =
-        [
-            Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format}"),
-            TextOf(file.Files.Root, name), .. included.Values.Select(bytes => Hash(bytes)),
-            .. OwnRules.In(variants).Select(rule => rule.Code),
-        ];
-        return new StoredPlan(Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs))), name, files,
-            variants.ToDictionary(scenario => scenario.Name, scenario => StoredDesign.Of(file, scenario)),
+        PackedFiles files = Pack(file, name);
+        return new StoredPlan(KeyOf(file, name, files), name, files,
+            VariantsOf(file, name).ToDictionary(scenario => scenario.Name, scenario => StoredDesign.Of(file, scenario)),
             runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
                     + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
                 .ToHashSet(), isSearch, StoredReading.Release);
     }
+
+    /// <summary>The <see cref="Key"/> of a scenario's plan.</summary>
+    public static string KeyOf(ScenarioFile file, string name) => KeyOf(file, name, Pack(file, name));
 
     /// <summary>Parses what <see cref="Bytes"/> wrote.</summary>
     /// <exception cref="InvalidDataException">The bytes are damaged or of a newer format.</exception>
@@ -119,6 +110,31 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
             Scenarios = [.. file.Scenarios.Select(
                 scenario => Designs.GetValueOrDefault(scenario.Name)?.Over(scenario) ?? scenario)],
         };
+    }
+
+    private static Scenario[] VariantsOf(ScenarioFile file, string name) =>
+        [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
+
+    private static PackedFiles Pack(ScenarioFile file, string name)
+    {
+        SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
+        foreach (string mention in file.Files.Pack().Included.Keys)
+            included.Add(mention, file.Files.Excerpt(mention, name));
+        if (VariantsOf(file, name)[0].Profile is var profile && Profile.BuiltIn.Contains(profile))
+            included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
+        return new PackedFiles(Path.GetFileName(file.Name), file.Files.Root.Bytes, included);
+    }
+
+    private static string KeyOf(ScenarioFile file, string name, PackedFiles files)
+    {
+        Scenario[] variants = VariantsOf(file, name);
+        string[] inputs =
+        [
+            Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format}"),
+            TextOf(file.Files.Root, name), .. files.Included.Values.Select(bytes => Hash(bytes)),
+            .. OwnRules.In(variants).Select(rule => rule.Code),
+        ];
+        return Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs)));
     }
 
     private static string TextOf(InputFile file, string name) => BlockText.Format(LoneScenario.Read(file, name));

@@ -276,10 +276,8 @@ public sealed class RunTabTests
         Assert.That(await report.Texts(".node title, .stage h2, .lists [aria-pressed=true]"),
             Is.Not.Empty.And.All.Contain(SomePage.Hostile));
         Assert.That(await report.Texts("img"), Is.Empty);
-        using MemoryStream svg = new();
-        new RunPlot(played).WriteSvg(svg);
-        svg.Position = 0;
-        Assert.That(System.Xml.Linq.XElement.Load(svg).Descendants().Select(element => element.Name.LocalName),
+        string svg = Generated.ExportedFigure.Of(new RunPlot(played)).Svg;
+        Assert.That(System.Xml.Linq.XElement.Parse(svg).Descendants().Select(element => element.Name.LocalName),
             Is.Not.Empty.And.None.EqualTo("img"));
     }
 

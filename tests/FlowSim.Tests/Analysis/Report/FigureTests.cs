@@ -1,4 +1,4 @@
-using System.Text;
+using FlowSim.Tests.Generated;
 
 namespace FlowSim.Tests.Analysis;
 
@@ -9,31 +9,30 @@ public sealed class FigureTests
     [Test, Long]
     public void DrawnTwiceAFigureIsTheSameBytes()
     {
-        byte[] once = Bytes(Figure("one", "two").WritePng);
+        byte[] once = PngOf(Figure("one", "two"));
         using (Assert.EnterMultipleScope())
         {
             Assert.That(once[..8], Is.EqualTo(PngSignature));
-            Assert.That(Bytes(Figure("one", "two").WritePng), Is.EqualTo(once));
-            Assert.That(once, Is.Not.EqualTo(Bytes(Figure("alone").WritePng)));
+            Assert.That(PngOf(Figure("one", "two")), Is.EqualTo(once));
+            Assert.That(once, Is.Not.EqualTo(PngOf(Figure("alone"))));
         }
     }
 
     [Test]
     public void DrawnTwiceAnSvgIsTheSameText()
     {
-        string once = Encoding.UTF8.GetString(Bytes(Figure("one", "two").WriteSvg));
+        string once = ExportedFigure.Of(Figure("one", "two")).Svg;
         using (Assert.EnterMultipleScope())
         {
             Assert.That(once, Does.Contain("url(#id_1)").And.Contain("font-family=\"DejaVu Sans\""));
-            Assert.That(Encoding.UTF8.GetString(Bytes(Figure("one", "two").WriteSvg)), Is.EqualTo(once));
+            Assert.That(ExportedFigure.Of(Figure("one", "two")).Svg, Is.EqualTo(once));
         }
     }
 
-    private static byte[] Bytes(Action<Stream> write)
+    private static byte[] PngOf(PlotImage image)
     {
-        using var stream = new MemoryStream();
-        write(stream);
-        return stream.ToArray();
+        using CaptionedPlot plot = image.LayOut();
+        return plot.Png();
     }
 
     private static PlotImage Figure(params string[] sets) =>

@@ -34,9 +34,8 @@ internal sealed class ExportedFigure(string svg)
 
     public static ExportedFigure Of(PlotImage image)
     {
-        using MemoryStream stream = new();
-        image.WriteSvg(stream);
-        return new ExportedFigure(Encoding.UTF8.GetString(stream.ToArray()));
+        using CaptionedPlot plot = image.LayOut();
+        return new ExportedFigure(Encoding.UTF8.GetString(plot.Svg()));
     }
 
     /// <summary>Whether it has a text, wherever that is wrapped.</summary>

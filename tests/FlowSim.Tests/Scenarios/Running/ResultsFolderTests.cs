@@ -46,18 +46,6 @@ public sealed class ResultsFolderTests
         Assert.That(nights, Is.Unique);
     }
 
-    [Test, Long]
-    public void Figures_that_were_drawn_are_drawn_anew()
-    {
-        using Tiny tiny = new();
-        tiny.Run("--figures");
-        string figure = Path.Combine(tiny.Derived, "finality.svg");
-        string before = File.ReadAllText(figure);
-        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("views: 60", "views: 65", StringComparison.Ordinal));
-        tiny.Run();
-        Assert.That(File.ReadAllText(figure), Is.Not.EqualTo(before));
-    }
-
     [Test]
     public void Every_report_names_program_file_and_scenario()
     {

@@ -1,0 +1,80 @@
+using System.Buffers.Binary;
+using System.IO.Hashing;
+using System.Text;
+using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Records;
+
+namespace FlowSim.Scenarios.Output;
+
+/// <summary>Ends a PNG or SVG file with a hash of its content and of all that it was drawn from.</summary>
+/// <remarks>The figure itself has the hash, so a killed or concurrent process cannot make a stale one seem current.
+/// It covers the inputs of the charts, as selecting their data would already slow a cached run.</remarks>
+internal sealed class FigureStamp
+{
+    /// <summary>The chunk that ends every PNG file.</summary>
+    private static readonly byte[] PngEnd = [0, 0, 0, 0, .. "IEND"u8, 0xAE, 0x42, 0x60, 0x82];
+
+    private readonly XxHash128 inputs = new();
+
+    /// <param name="result">The outcome's result as JSON.</param>
+    public FigureStamp(ScenarioFile file, ScenarioOutcome outcome, byte[] result)
+    {
+        ScenarioRuns runs = outcome.Source!;
+        IEnumerable<ScenarioRuns> variants = runs.Variants.Prepend(runs).Append(runs.Control).OfType<ScenarioRuns>();
+        string[] lines =
+        [
+            StoredPlan.KeyOf(file, runs.Scenario.NameInFile), $"{outcome.Command}",
+            // A shard's records lack the views and the timeline.
+            .. from variant in variants
+               from run in variant.Completed
+               let isRequested = runs.Requested?.Contains(run.Run.Key)
+               select $"{run.Run.Name} {run.Record.Digest} {run.Record.IsPacked} {isRequested}",
+            // 'compare --sets' takes the rates of divergence from all sets.
+            .. outcome.DivergenceReport.Result?.Divergence?.Arms.Select(arm =>
+                FormattableString.Invariant($"{arm.Name} {arm.Runs}")) ?? [],
+            .. outcome.Comparison?.Metrics.Select(entry => $"{outcome.SelectedMetrics?.Invoke(entry.Metric)}") ?? [],
+        ];
+        inputs.Append(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        inputs.Append(result);
+    }
+
+    /// <summary>Writes a figure with its stamp.</summary>
+    public void Write(Stream stream, ReadOnlySpan<byte> figure)
+    {
+        bool isPng = figure.EndsWith(PngEnd);
+        ReadOnlySpan<byte> content = isPng ? figure[..^PngEnd.Length] : figure;
+        stream.Write(content);
+        stream.Write(EndOf(content, isPng));
+    }
+
+    /// <summary>Whether a file was drawn from these inputs, and has not been altered since.</summary>
+    public bool IsOn(string path)
+    {
+        if (!File.Exists(path)) return false;
+        try
+        {
+            ReadOnlySpan<byte> figure = File.ReadAllBytes(path);
+            bool isPng = figure.EndsWith(PngEnd);
+            int length = figure.Length - EndOf([], isPng).Length;
+            return length > 0 && figure.EndsWith(EndOf(figure[..length], isPng));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            // The attempt to replace the file reports the reason.
+            return false;
+        }
+    }
+
+    /// <summary>The stamp as a PNG's last chunks, or as a comment in XML.</summary>
+    private byte[] EndOf(ReadOnlySpan<byte> content, bool isPng)
+    {
+        XxHash128 all = inputs.Clone();
+        all.Append(content);
+        string hash = Convert.ToHexStringLower(all.GetCurrentHash());
+        if (!isPng) return Encoding.ASCII.GetBytes($"<!-- {Build.Executable} {hash} -->\n");
+        byte[] text = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{hash}"), checksum = new byte[4];
+        BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32.HashToUInt32(text));
+        return [0, 0, 0, (byte)(text.Length - "tEXt".Length), .. text, .. checksum, .. PngEnd];
+    }
+}
