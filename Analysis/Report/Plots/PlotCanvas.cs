@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScottPlot;
 using ScottPlot.Plottables;
 
@@ -38,6 +39,9 @@ internal sealed class PlotCanvas(Plot plot)
         {
             int fits = Math.Clamp(EmbeddedFont.Fitting(text, TextSize, width), 1, text.Length - 1);
             int end = text.LastIndexOf(' ', fits);
+            // A number keeps its unit.
+            if (end > 0 && char.IsDigit(text[end - 1]) && Regex.IsMatch(text.AsSpan(end), @"^ (m?s|min|h)\b"))
+                end = text.LastIndexOf(' ', end - 1) is > 0 and var earlier ? earlier : end;
             if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fits - 1) + 1;
             if (end < 1) end = fits;
             lines.Add(text[..end]);

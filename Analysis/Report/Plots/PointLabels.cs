@@ -96,7 +96,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     }
 
     private int CountCovered(Place place) =>
-        drawn.Count(place.Left - 5, place.Top - 2, place.Left + place.Width + 5, place.Top + place.Height + 2);
+        drawn.Count(place.Left - 6, place.Top - 3, place.Left + place.Width + 6, place.Top + place.Height + 3);
 
     /// <summary>The index of a line's first sample that is not to the left of a position.</summary>
     private static int IndexAt((double X, double Y)[] line, double across)
@@ -187,7 +187,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
             foreach ((double atX, double atY) in Sampled([(across, up), place.NearestTo(across, up)]).Skip(1))
             {
                 Place sample = new(atX - 1, atY - 4, 2, 8);
-                cost += Detour * (sample.OverlapsAny(labels) ? 2 : CountCovered(sample) > 0 ? 0.5 : 0);
+                cost += Detour * (sample.OverlapsAny(labels) ? 4 : CountCovered(sample) > 0 ? 1 : 0);
                 if (cost >= min) break;
             }
 

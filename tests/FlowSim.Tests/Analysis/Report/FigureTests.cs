@@ -29,6 +29,14 @@ public sealed class FigureTests
         }
     }
 
+    [TestCase("it took 30 s, or more", "it took", "30 s, or more")]
+    [TestCase("it took 30 seeds", "it took 30", "seeds")]
+    public void A_wrapped_number_keeps_its_unit(string text, string first, string next)
+    {
+        string[] lines = PlotCanvas.Wrap(text, PlotCanvas.WidthOf("it took 30") + 1);
+        Assert.That((lines[0], string.Join(' ', lines[1..])), Is.EqualTo((first, next)));
+    }
+
     private static byte[] PngOf(PlotImage image)
     {
         using CaptionedPlot plot = image.LayOut();
