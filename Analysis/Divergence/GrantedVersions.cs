@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class GrantedVersions
 {
-    private readonly BoundaryCalls final;
+    private readonly BoundaryCalls finalizedCalls;
     private readonly List<ContractCall> pending;
     private readonly ServiceEvent.Activation[] activations;
     private Height newest;
@@ -25,8 +25,8 @@ internal sealed class GrantedVersions
         pending = [.. GovernanceCalls.Where(BoundaryCalls.IsOne)];
         activations = [.. GovernanceCalls.OfType<ContractCall.Emit>().Select(emit => emit.Event)
             .OfType<ServiceEvent.Activation>()];
-        final = new BoundaryCalls(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
-        Boundaries = Expected(final.Table);
+        finalizedCalls = new BoundaryCalls(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
+        Boundaries = PredictBoundaries(finalizedCalls.Table);
     }
 
     /// <summary>The governance calls, in time order.</summary>
@@ -42,16 +42,16 @@ internal sealed class GrantedVersions
         if (pending.Count == 0) return false;
         foreach (ContractCall call in BoundaryCalls.In(block))
         {
-            final.Execute(call, block.Height);
+            finalizedCalls.Execute(call, block.Height);
             pending.Remove(call);
         }
 
-        return Learn(final.Table, block.Height);
+        return UpdateBoundaries(finalizedCalls.Table, block.Height);
     }
 
     /// <summary>Handles an executed, possibly unfinalized block. Returns whether the boundaries changed.</summary>
     public bool Executed(ExecutionResult result) => pending.Count > 0 && result.Height > newest
-        && result.Contracts is SystemContracts contracts && Learn(contracts.Versions, result.Height);
+        && result.Contracts is SystemContracts contracts && UpdateBoundaries(contracts.Versions, result.Height);
 
     /// <summary>Whether all activation views requested for a version have passed without it activating.</summary>
     public bool HasLapsed(SpecifiedChange change) => finalBlock is { State: KeyValueSnapshot state } block
@@ -59,12 +59,12 @@ internal sealed class GrantedVersions
         && activations.Any(change.IsAnnouncedBy)
         && activations.Where(change.IsAnnouncedBy).All(requested => requested.ActiveView <= block.View);
 
-    private bool Learn(VersionTable table, Height height)
+    private bool UpdateBoundaries(VersionTable table, Height height)
     {
         if (height < newest && pending.Count > 0) return false;
         if (height > newest) newest = height;
         IReadOnlyList<VersionBoundary> before = Boundaries;
-        Boundaries = Expected(table);
+        Boundaries = PredictBoundaries(table);
         return !Boundaries.SequenceEqual(before);
     }
 
@@ -72,7 +72,7 @@ internal sealed class GrantedVersions
     /// The version boundaries expected once the pending calls are executed. A boundary with a lower version than an
     /// earlier boundary is ignored: it is a minimum, which the nodes that passed the earlier one meet already.
     /// </summary>
-    private List<VersionBoundary> Expected(VersionTable table)
+    private List<VersionBoundary> PredictBoundaries(VersionTable table)
     {
         BoundaryCalls next = new(table);
         foreach (ContractCall call in pending) next.Execute(call, newest.Next);

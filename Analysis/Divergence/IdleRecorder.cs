@@ -17,7 +17,7 @@ internal sealed class IdleRecorder
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
     /// <summary>The draw of a loading time that hardly any node exceeds.</summary>
-    private const ulong Slowest = ulong.MaxValue - ulong.MaxValue / 10_000;
+    private const ulong SlowestLoadDraw = ulong.MaxValue - ulong.MaxValue / 10_000;
 
     private readonly ObservedState state;
     private readonly IReadOnlyList<NodeCases> cases;
@@ -35,7 +35,7 @@ internal sealed class IdleRecorder
     {
         (this.state, this.cases) = (state, cases);
         watches = [.. cases.Select(_ => new Watch())];
-        loading = state.Run.LongestLoad(Slowest);
+        loading = state.Run.LongestLoad(SlowestLoadDraw);
     }
 
     /// <summary>
@@ -48,17 +48,17 @@ internal sealed class IdleRecorder
         switch (notice)
         {
             case Notice.Executed { Result.Height: var height }:
-                Reach(ref highestExecuted, height, executed, at);
-                Works(node, at);
+                RecordHeight(ref highestExecuted, height, executed, at);
+                RecordProgress(node, at);
                 break;
             case Notice.Finalized { Block.Height: var height }:
-                Reach(ref highestFinal, height, finalized, at);
+                RecordHeight(ref highestFinal, height, finalized, at);
                 if (state.RoleOf(node) == Role.Execution && !state.Run.Nodes[node].HasLeft(state.FinalState))
-                    Hears(node, at);
-                else Works(node, at);
+                    RecordReceived(node, at);
+                else RecordProgress(node, at);
                 break;
             case Notice.Unreadable:
-                Hears(node, at);
+                RecordReceived(node, at);
                 break;
             case Notice.Ending { Cause: StopCause.Failure or StopCause.Outdated } ending:
                 bool isForGood = ending.Cause == StopCause.Failure
@@ -76,17 +76,17 @@ internal sealed class IdleRecorder
                 watch.Open?.StuckAt = null;
                 break;
             case Notice.Started { Reload: StateReload.NewDisk }:
-                watch.ReloadedAt = at + state.Run.LongestLoad(Slowest, StateReload.NewDisk);
+                watch.ReloadedAt = at + state.Run.LongestLoad(SlowestLoadDraw, StateReload.NewDisk);
                 break;
             case Notice.Runs { Image: var image }:
-                (watch.ReadyAt, watch.HearsSince, watch.IsHeld) = (ReadyAt(node, at), null, false);
+                (watch.ReadyAt, watch.ReceivesSince, watch.IsHeld) = (ReadyAt(node, at), null, false);
                 if (image == state.ImageOf(node)) break;
                 // The new image may succeed where the previous one failed, so the node no longer counts as stuck.
                 (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
                 watch.Open?.StuckAt = null;
                 break;
             case Notice.Bootstrapped:
-                (watch.ReadyAt, watch.HearsSince) = (ReadyAt(node, at), null);
+                (watch.ReadyAt, watch.ReceivesSince) = (ReadyAt(node, at), null);
                 break;
         }
     }
@@ -98,15 +98,16 @@ internal sealed class IdleRecorder
         {
             NodeCases nodeCases = cases[period.Node];
             bool isStuck = period is { Until: null, StuckAt: { } since } && !nodeCases.IsDiverged
-                && HasGoneOn(state.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
+                && HasProgressedSince(state.RoleOf(period.Node) == Role.Execution ? executed : finalized, since);
             int first = period.FirstCase;
             // An outdated node can stop just before the new rules activate. Attribute its idle period to being on the
             // old version, not to its preceding start.
             if (period.HasWorkedInFirst && first + 1 < nodeCases.Indexes.Count
                 && all[nodeCases.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
-            for (int i = first; i < nodeCases.Indexes.Count && !(all[nodeCases.Indexes[i]].BeganAt > period.Until); i++)
+            for (int i = first; i < nodeCases.Indexes.Count; i++)
             {
                 DivergenceCase nodeCase = all[nodeCases.Indexes[i]];
+                if (nodeCase.BeganAt > period.Until) break;
                 all[nodeCases.Indexes[i]] = nodeCase with
                 {
                     Idle = new Outage(SimTime.Max(period.From, nodeCase.BeganAt), period.Until),
@@ -116,39 +117,39 @@ internal sealed class IdleRecorder
         }
     }
 
-    private static void Reach(ref Height highest, Height height, List<SimTime> times, SimTime at)
+    private static void RecordHeight(ref Height highest, Height height, List<SimTime> times, SimTime at)
     {
         if (height <= highest) return;
         highest = height;
         times.Add(at);
     }
 
-    private static bool HasGoneOn(List<SimTime> progress, SimTime since) =>
+    private static bool HasProgressedSince(List<SimTime> progress, SimTime since) =>
         progress.FindIndex(at => at >= since) is >= 0 and var next && progress[^1] >= progress[next] + Threshold;
 
     private SimTime ReadyAt(int node, SimTime start) => state.RoleOf(node) == Role.Execution && start > SimTime.Zero
         ? SimTime.Max(start + loading, watches[node].ReloadedAt)
         : start;
 
-    private void Works(int node, SimTime at)
+    private void RecordProgress(int node, SimTime at)
     {
         Watch watch = watches[node];
         watch.Open?.Until = at;
-        (watch.Open, watch.HearsSince, watch.HasExited) = (null, null, false);
-        watch.Worked = cases[node].Indexes.Count;
+        (watch.Open, watch.ReceivesSince, watch.HasExited) = (null, null, false);
+        watch.CasesAtProgress = cases[node].Indexes.Count;
     }
 
-    private void Hears(int node, SimTime at)
+    private void RecordReceived(int node, SimTime at)
     {
         Watch watch = watches[node];
         if (at < watch.ReadyAt || (state.Run.Pipeline is null && state.RoleOf(node) == Role.Execution)) return;
-        if (watch.HearsSince is not { } since)
+        if (watch.ReceivesSince is not { } since)
         {
-            (watch.HearsSince, watch.HeardIn) = (at, cases[node].Indexes.Count);
+            (watch.ReceivesSince, watch.CasesAtReceiving) = (at, cases[node].Indexes.Count);
         }
         else if (at >= since + Threshold)
         {
-            Open(node, since, watch.HeardIn);
+            Open(node, since, watch.CasesAtReceiving);
             if (!watch.IsHeld) watch.Open!.StuckAt ??= since;
         }
     }
@@ -157,12 +158,13 @@ internal sealed class IdleRecorder
     /// Opens an idle period. It is attributed to the node's first event (upgrade, restart, ...) since it last made
     /// progress or, without one, to its latest event.
     /// </summary>
-    private void Open(int node, SimTime from, int? begun = null)
+    private void Open(int node, SimTime from, int? caseCount = null)
     {
         Watch watch = watches[node];
         if (watch.Open is not null) return;
-        bool hasWorked = watch.Worked > 0 && watch.Worked == (begun ?? cases[node].Indexes.Count);
-        periods.Add(watch.Open = new Period(node, from, hasWorked ? watch.Worked - 1 : watch.Worked, hasWorked));
+        bool hasWorked = watch.CasesAtProgress > 0 && watch.CasesAtProgress == (caseCount ?? cases[node].Indexes.Count);
+        int firstCase = hasWorked ? watch.CasesAtProgress - 1 : watch.CasesAtProgress;
+        periods.Add(watch.Open = new Period(node, from, firstCase, hasWorked));
     }
 
     /// <summary>
@@ -171,7 +173,7 @@ internal sealed class IdleRecorder
     private sealed class Watch
     {
         /// <summary>How many events (upgrades, restarts, ...) the node had had when it last made progress.</summary>
-        public int Worked { get; set; }
+        public int CasesAtProgress { get; set; }
 
         /// <summary>The index of the node's first event (such as an upgrade) with its current image.</summary>
         public int FirstWithImage { get; set; }
@@ -183,10 +185,10 @@ internal sealed class IdleRecorder
         public SimTime ReloadedAt { get; set; }
 
         /// <summary>When the node's process began receiving blocks.</summary>
-        public SimTime? HearsSince { get; set; }
+        public SimTime? ReceivesSince { get; set; }
 
-        /// <summary>How many events (upgrades, restarts, ...) the node had had at <see cref="HearsSince"/>.</summary>
-        public int HeardIn { get; set; }
+        /// <summary>How many events (upgrades, restarts, ...) preceded <see cref="ReceivesSince"/>.</summary>
+        public int CasesAtReceiving { get; set; }
 
         /// <summary>Whether the node has exited by itself with its current image.</summary>
         public bool HasExited { get; set; }

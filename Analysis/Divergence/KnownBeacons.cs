@@ -52,19 +52,19 @@ internal sealed class KnownBeacons
                 all = new SealedBeacons();
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
-                byNode[node] = Indexed(LearnedAt(head));
+                byNode[node] = ToIndex(LearnedAt(head));
                 break;
             case Notice.BackedUp { Backup: var backup }:
-                backups[(node, backup)] = Indexed(byNode[node].ToList());
+                backups[(node, backup)] = ToIndex(byNode[node].ToList());
                 break;
             case Notice.Restored { Backup: { } backup } when backups.Remove((node, backup), out SealedBeacons? saved):
                 byNode[node] = saved;
                 break;
             case Notice.Restored { Head: var head }:
-                byNode[node] = Indexed(UpTo(head, byNode[node]));
+                byNode[node] = ToIndex(UpTo(head, byNode[node]));
                 break;
             case Notice.Cloned { From: var from }:
-                byNode[node] = Indexed(byNode[from.Index].ToList());
+                byNode[node] = ToIndex(byNode[from.Index].ToList());
                 break;
         }
     }
@@ -80,7 +80,7 @@ internal sealed class KnownBeacons
     private static List<SealedBeacon> UpTo(Height head, SealedBeacons beacons) =>
         [.. beacons.ToList().Where(beacon => beacon.SealHeight <= head)];
 
-    private static SealedBeacons Indexed(IEnumerable<SealedBeacon> beacons)
+    private static SealedBeacons ToIndex(IEnumerable<SealedBeacon> beacons)
     {
         SealedBeacons indexed = new();
         foreach (SealedBeacon beacon in beacons) indexed.Add(beacon);

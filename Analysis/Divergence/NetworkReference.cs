@@ -13,28 +13,28 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class NetworkReference
 {
-    private readonly KeyedRandom.Purpose chance;
+    private readonly KeyedRandom.Purpose sensitivity;
     private readonly IBehaviours[] behaviours;
 
     /// <summary>For each image, the index of the image that introduced its execution rules.</summary>
     private readonly int[] rulesOf;
-    private readonly int[] running;
+    private readonly int[] rulesByNode;
 
     /// <summary>The index of the image whose rules applied at each decided height, from the root on.</summary>
     private readonly List<int> rulesAt = [0];
     private readonly Dictionary<ulong, List<Group>> undecided = [];
     private readonly Dictionary<ulong, BlockId> finalized = [];
     private readonly Queue<(TraceEvent Entry, ulong Awaits)> waiting = new();
-    private ResultId? previous;
+    private ResultId? previousReference;
     private ulong highestFinalized;
     private ulong highest;
 
     public NetworkReference(RunSpec run)
     {
         UpgradeSpec upgrade = run.Upgrade!;
-        chance = Sensitivity.DrawsOf(run);
+        sensitivity = Sensitivity.DrawsOf(run);
         behaviours = [.. upgrade.Images.Select(image => upgrade.Strategy.BehavioursOf(image, new SealedBeacons()))];
-        running = new int[run.Nodes.Count];
+        rulesByNode = new int[run.Nodes.Count];
         rulesOf = new int[upgrade.Images.Count];
         for (int i = 1; i < rulesOf.Length; i++)
         {
@@ -52,17 +52,17 @@ internal sealed class NetworkReference
     /// <summary>The first height whose sealed result differs from what the first image's rules would give.</summary>
     public Height? FirstSealedChange { get; private set; }
 
-    private ulong Decided => (ulong)rulesAt.Count - 1;
+    private ulong DecidedHeight => (ulong)rulesAt.Count - 1;
 
     public void Add(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
             case Notice.Runs runs:
-                running[entry.Node.Index] = rulesOf[runs.Image];
+                rulesByNode[entry.Node.Index] = rulesOf[runs.Image];
                 break;
-            case Notice.Executed { Result: var result } when result.Height.Value > Decided:
-                GroupOf(result).Members[entry.Node.Index] = running[entry.Node.Index];
+            case Notice.Executed { Result: var result } when result.Height.Value > DecidedHeight:
+                GroupOf(result).Members[entry.Node.Index] = rulesByNode[entry.Node.Index];
                 highest = ulong.Max(highest, result.Height.Value);
                 break;
             case Notice.Finalized { Block: var block } when block.Height.Value > highestFinalized:
@@ -79,7 +79,7 @@ internal sealed class NetworkReference
     /// <summary>At the end of the run, decides which rules applied at the heights that were never sealed.</summary>
     public void End()
     {
-        while (Decided < highest) Decide(Largest(Decided + 1));
+        while (DecidedHeight < highest) Decide(FindLargestGroup(DecidedHeight + 1));
     }
 
     /// <summary>The height from which the network applied a change permanently; null if it never did.</summary>
@@ -91,7 +91,7 @@ internal sealed class NetworkReference
     /// </summary>
     public bool TryTake(out TraceEvent entry)
     {
-        bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= Decided;
+        bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= DecidedHeight;
         entry = isDue ? waiting.Dequeue().Entry : default;
         return isDue;
     }
@@ -119,8 +119,8 @@ internal sealed class NetworkReference
     /// The largest group of execution nodes with one result at a height. Ties go to the oldest rules, and results
     /// caused by a bug rank last.
     /// </summary>
-    private Group? Largest(ulong height) => undecided.GetValueOrDefault(height)?
-        .Where(group => (previous is null || group.Result.PreviousId == previous)
+    private Group? FindLargestGroup(ulong height) => undecided.GetValueOrDefault(height)?
+        .Where(group => (previousReference is null || group.Result.PreviousId == previousReference)
             && finalized.GetValueOrDefault(height, group.Result.BlockId) == group.Result.BlockId)
         .MinBy(group => (HasBug(group), -group.Members.Count, group.Rules));
 
@@ -137,20 +137,21 @@ internal sealed class NetworkReference
         if (rules < before && reference!.Members.ContainsValue(before) && !Differ(before, rules, reference.Result))
             rules = before;
         rulesAt.Add(rules);
-        previous = reference?.Result.Id ?? previous;
-        undecided.Remove(Decided);
-        finalized.Remove(Decided);
+        previousReference = reference?.Result.Id ?? previousReference;
+        undecided.Remove(DecidedHeight);
+        finalized.Remove(DecidedHeight);
     }
 
-    private bool Differ(int number, int other, ExecutionResult result) => number != other && result.Chunks.Any(chunk =>
-        !OutcomeOf(number, result, chunk).Matches(OutcomeOf(other, result, chunk)));
+    private bool Differ(int image, int otherImage, ExecutionResult result) =>
+        image != otherImage && result.Chunks.Any(chunk =>
+            !OutcomeOf(image, result, chunk).Matches(OutcomeOf(otherImage, result, chunk)));
 
     private bool HasBug(Group group) =>
         group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
 
     private ChunkOutcome OutcomeOf(int image, ExecutionResult result, Chunk chunk) =>
         behaviours[image].Get(result.Height, result.State, result.Timestamp).OnChunk(result.IsSystemChunk(chunk.Index))
-            .Outcome(chance, chunk.Start, chunk.Content);
+            .Outcome(sensitivity, chunk.Start, chunk.Content);
 
     /// <summary>The execution nodes that computed one result.</summary>
     private sealed record Group(ExecutionResult Result)
@@ -183,7 +184,7 @@ internal sealed class NetworkReference
     private sealed record Adoption(int Image, NetworkReference Network) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
-            Network.rulesAt[(int)ulong.Min(height.Value, Network.Decided)] >= Image;
+            Network.rulesAt[(int)ulong.Min(height.Value, Network.DecidedHeight)] >= Image;
     }
 }
 

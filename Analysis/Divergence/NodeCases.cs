@@ -11,24 +11,27 @@ namespace FlowSim.Analysis.Divergence;
 /// <param name="diverged">Called for each new divergence.</param>
 internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
 {
+    private const int NoCase = -1;
+
     private readonly List<int> indexes = [];
     private bool hasProcessed;
-    private int latest = -1;
+    private int latestCase = NoCase;
 
     /// <summary>The index of the case that began with the node's latest counted start.</summary>
-    private int started = -1;
+    private int startCase = NoCase;
 
-    /// <summary>The height from which a cold bug that made the node diverge no longer strikes.</summary>
+    /// <summary>If a bug that strikes only young processes made the node diverge, the height from which it no longer
+    /// does.</summary>
     private Height? warmAt;
 
     /// <summary>The index of the latest case known to have its <c>ObservedAt</c> set.</summary>
-    private int observed = -1;
+    private int observedCase = NoCase;
 
     /// <summary>
     /// The index of the latest event (upgrade, restore, ...) that changed the node's image, its disk or the rules that
     /// apply to it.
     /// </summary>
-    private int cause = -1;
+    private int causeCase = NoCase;
 
     /// <summary>
     /// The node's ongoing use of the wrong rules: the index of the event (such as a restart) that caused it, and the
@@ -40,7 +43,7 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// The unrepaired divergence: the index of the event (such as a restart) that led to it, its height, and whether a
     /// version mismatch caused it.
     /// </summary>
-    private (int Case, Height Height, bool WasExposed)? wrong;
+    private (int Case, Height Height, bool WasExposed)? unrepaired;
 
     /// <summary>
     /// The index of the event (such as an upgrade) that brought the node's bugs, and the first height processed
@@ -51,9 +54,9 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     private string imageAtDivergence = "";
 
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
-    public bool HasBegun => latest >= 0;
+    public bool HasBegun => latestCase != NoCase;
 
-    public bool IsDiverged => wrong is not null;
+    public bool IsDiverged => unrepaired is not null;
 
     /// <summary>The indexes of the node's cases in the shared list.</summary>
     public IReadOnlyList<int> Indexes => indexes;
@@ -69,30 +72,30 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     /// <param name="hadBugs">Whether the node's previous image had all bugs of this one.</param>
     public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight, bool hadBugs = false)
     {
-        bool hasNewImage = !HasBegun || image != all[latest].Image;
+        bool hasNewImage = !HasBegun || image != all[latestCase].Image;
         bool hasNewRules = hasNewImage || kind == CaseKind.OldVersion;
         if (hasNewImage && !(HasBegun && hadBugs)) installed = (all.Count, null);
         if (hasNewRules) EndExposure(at);
         if (HasBegun) EndLatest(at);
-        latest = all.Count;
-        if (kind.Traits().IsStart) started = latest;
-        indexes.Add(latest);
+        latestCase = all.Count;
+        if (kind.Traits().IsStart) startCase = latestCase;
+        indexes.Add(latestCase);
         all.Add(new DivergenceCase(node.Name, node.Role, kind, image, at)
         {
-            WasDiverged = wrong is not null,
+            WasDiverged = unrepaired is not null,
             StateHeight = stateHeight,
             // A node on the old version should stop at the version boundary, so it counts as observed even if it
             // processes no further block.
             ObservedAt = kind == CaseKind.OldVersion ? at : null,
         });
-        if (hasNewRules || kind != CaseKind.Restart) cause = latest;
+        if (hasNewRules || kind != CaseKind.Restart) causeCase = latestCase;
     }
 
     public void Observe(SimTime at)
     {
-        if (observed == latest) return;
-        observed = latest;
-        if (all[latest].ObservedAt is null) all[latest] = all[latest] with { ObservedAt = at };
+        if (observedCase == latestCase) return;
+        observedCase = latestCase;
+        if (all[latestCase].ObservedAt is null) all[latestCase] = all[latestCase] with { ObservedAt = at };
     }
 
     /// <summary>
@@ -112,17 +115,17 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         else if (height > exposure?.Last) EndExposure(at);
         installed.First ??= height;
         if (isInherited) trigger = null;
-        int ofBug = height < installed.First ? cause : installed.Case;
-        int of = trigger switch
+        int bugCase = height < installed.First ? causeCase : installed.Case;
+        int blamedCase = trigger switch
         {
-            { When: ProcessAge.Cold } => started,
-            not null => ofBug,
+            { When: ProcessAge.Cold } => startCase,
+            not null => bugCase,
             _ when isExposed => exposure!.Value.Case,
-            _ when isInherited => cause,
-            _ => isBug ? ofBug : latest,
+            _ when isInherited => causeCase,
+            _ => isBug ? bugCase : latestCase,
         };
-        if (isWrong) Diverge(of, height, isExposed && trigger is null, at, trigger);
-        else if (wrong is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
+        if (isWrong) Diverge(blamedCase, height, isExposed && trigger is null, at, trigger);
+        else if (unrepaired is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
     }
 
     /// <summary>
@@ -144,15 +147,15 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     {
         // Extend the current period under the wrong rules, unless a later event, such as a restore, has rewound the
         // node below that period's first height.
-        if (exposure is { } current && (height >= current.First || current.Case == cause))
+        if (exposure is { } current && (height >= current.First || current.Case == causeCase))
         {
             exposure = current with { Last = height > current.Last ? height : current.Last };
             return;
         }
 
         EndExposure(at);
-        exposure = (cause, height, height);
-        all[cause] = all[cause] with { Exposure = new Outage(all[cause].Exposure?.From ?? at, null) };
+        exposure = (causeCase, height, height);
+        all[causeCase] = all[causeCase] with { Exposure = new Outage(all[causeCase].Exposure?.From ?? at, null) };
     }
 
     private void EndExposure(SimTime at)
@@ -162,37 +165,41 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
         exposure = null;
     }
 
-    private void EndLatest(SimTime at) => all[latest] = all[latest] with { EndedAt = all[latest].EndedAt ?? at };
+    private void EndLatest(SimTime at) =>
+        all[latestCase] = all[latestCase] with { EndedAt = all[latestCase].EndedAt ?? at };
 
-    private void Diverge(int of, Height height, bool isExposed, SimTime at, BugTrigger? trigger)
+    private void Diverge(int blamedCase, Height height, bool isExposed, SimTime at, BugTrigger? trigger)
     {
-        if (wrong is not null) return;
+        if (unrepaired is not null) return;
         warmAt = trigger is { When: ProcessAge.Cold }
             ? new Height(height.Value + trigger.Memory - trigger.Blocks + 1)
             : null;
-        (wrong, imageAtDivergence) = ((of, height, isExposed), all[latest].Image);
+        (unrepaired, imageAtDivergence) = ((blamedCase, height, isExposed), all[latestCase].Image);
         EndLatest(at);
-        NodeDivergence? relapse = all[of].Divergence;
-        all[of] = all[of] with
+        NodeDivergence? earlier = all[blamedCase].Divergence;
+        all[blamedCase] = all[blamedCase] with
         {
-            Divergence = relapse is null ? new NodeDivergence(at, height.Value) { Trigger = trigger }
-                : relapse with { RepairedAt = null },
+            Divergence = earlier is null ? new NodeDivergence(at, height.Value) { Trigger = trigger }
+                : earlier with { RepairedAt = null },
         };
-        if (relapse is null) diverged(all[of]);
+        if (earlier is null) diverged(all[blamedCase]);
     }
 
     /// <summary>Whether a correct result proves that the node is repaired.</summary>
     /// <remarks>A diverged state carries over between blocks, so one correct block at or above the first incorrect one
     /// proves a repair. Chunk verdicts and scripts are independent and mostly correct even under the wrong rules, so
     /// for them the cause must be gone too.</remarks>
-    private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed) =>
-        height >= open.Height && (node.Role is not (Role.Verification or Role.Access)
-            || (!isExposed && exposure is null && (open.WasExposed || height >= warmAt
-                || imageAtDivergence != all[latest].Image)));
-
-    private void Repair(int of, SimTime at)
+    private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed)
     {
-        all[of] = all[of] with { Divergence = all[of].Divergence! with { RepairedAt = at } };
-        wrong = null;
+        if (height < open.Height) return false;
+        if (node.Role is not (Role.Verification or Role.Access)) return true;
+        if (isExposed || exposure is not null) return false;
+        return open.WasExposed || height >= warmAt || imageAtDivergence != all[latestCase].Image;
+    }
+
+    private void Repair(int blamedCase, SimTime at)
+    {
+        all[blamedCase] = all[blamedCase] with { Divergence = all[blamedCase].Divergence! with { RepairedAt = at } };
+        unrepaired = null;
     }
 }

@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Divergence;
 /// </summary>
 internal sealed class ObservedState
 {
-    private static readonly SimDuration Grace = SimDuration.FromSeconds(60);
+    private static readonly SimDuration OutdatedAfter = SimDuration.FromSeconds(60);
 
     private readonly Role[] roles;
     private readonly bool[] isUp;
@@ -103,7 +103,7 @@ internal sealed class ObservedState
         SpecifiedChange? last = null;
         foreach (SpecifiedChange change in specification.Changes)
         {
-            if (ProgressOf(change).Passed is { } since && since + Grace <= at) last = change;
+            if (ProgressOf(change).Passed is { } since && since + OutdatedAfter <= at) last = change;
         }
 
         if (last is null) return 0;
@@ -132,7 +132,7 @@ internal sealed class ObservedState
         (Final, FinalState) = (block.Height, block.State);
         Availability.Finality.Reach(block.Height, at);
         specification.Finalized(block);
-        Place(block);
+        RecordFirstHeights(block);
         foreach (SpecifiedChange change in specification.Changes)
         {
             if (FirstOf(change) <= Final) ProgressOf(change).Passed ??= at;
@@ -140,18 +140,18 @@ internal sealed class ObservedState
     }
 
     /// <summary>Handles a spork. Its root block is final by definition, and does not count as progress.</summary>
-    internal void BegunAnew(Notice.Sporked spork)
+    internal void OnSpork(Notice.Sporked spork)
     {
         Root = spork.Root;
         Final = spork.Root.Height;
         Sealed = ((Payload.Main)spork.Root.Payload!).LastSeal.Height;
         specification.Learn(spork.FirstExecuted);
-        Availability.BeginAnew(spork.FirstExecuted);
-        Place(spork.Root);
+        Availability.OnSpork(spork.FirstExecuted);
+        RecordFirstHeights(spork.Root);
     }
 
     /// <summary>Records the activation height of rule changes whose height is not known in advance.</summary>
-    private void Place(Block block)
+    private void RecordFirstHeights(Block block)
     {
         foreach (SpecifiedChange change in specification.Changes)
         {
@@ -231,32 +231,31 @@ internal readonly record struct Trigger(SpecifiedChange Change, Height? Height, 
 /// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
 internal static class Rejoins
 {
-    /// <summary>Classifies a process start.</summary>
     /// <param name="triggers">The run's rule changes, in order.</param>
     /// <param name="specification">Decides which images support which change.</param>
     public static RejoinClass Classify(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
-        if (start.IsBootstrapped) return OfNewNode(in start, triggers, specification);
+        if (start.IsBootstrapped) return ClassifyNewNode(in start, triggers, specification);
         if (start.Before is not { } before) return RejoinClass.First;
         if (start.HasDiverged) return RejoinClass.ClonedDiverged;
-        int crossed = 0;
+        int missed = 0;
         Trigger? last = null;
         foreach (Trigger trigger in triggers)
         {
             if (!trigger.IsPassed || start.Head >= trigger.Height) continue;
-            crossed++;
+            missed++;
             last = trigger;
         }
 
-        if (last is not { } newest) return OfNoAbsence(in start, before, triggers, specification);
+        if (last is not { } newest) return ClassifyWithoutMissedChange(in start, before, triggers, specification);
         if (!specification.IsNewFor(newest.Change, start.Image)) return RejoinClass.ReturnedOutdated;
         return start.IsRestored ? RejoinClass.RestoredBackup
-            : crossed > 1 ? RejoinClass.SkippedUpgrade
+            : missed > 1 ? RejoinClass.SkippedUpgrade
             : start.Cause == StopCause.Outdated ? RejoinClass.UpgradedAfterStop : RejoinClass.ReturnedUpgraded;
     }
 
-    private static RejoinClass OfNoAbsence(
+    private static RejoinClass ClassifyWithoutMissedChange(
         in StartFacts start, int before, IReadOnlyList<Trigger> triggers, Specification specification)
     {
         if (start.Image == before) return RejoinClass.RestartedUnchanged;
@@ -278,19 +277,19 @@ internal static class Rejoins
     /// activation before the snapshot is used. That earlier activation is also used if the node's image is outdated and
     /// the snapshot lacks the later activation's announcement.
     /// </summary>
-    private static RejoinClass OfNewNode(
+    private static RejoinClass ClassifyNewNode(
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
-        RejoinClass behind = RejoinClass.Unclassified;
+        RejoinClass byLastActivation = RejoinClass.Unclassified;
         foreach (Trigger trigger in triggers)
         {
             bool isNew = specification.IsNewFor(trigger.Change, start.Image);
             if (trigger.IsPassed && start.Head >= trigger.Height)
-                behind = isNew ? RejoinClass.JoinedLateUpgraded : RejoinClass.JoinedLateOutdated;
+                byLastActivation = isNew ? RejoinClass.JoinedLateUpgraded : RejoinClass.JoinedLateOutdated;
             else if (isNew) return RejoinClass.JoinedEarlyUpgraded;
-            else return start.Head >= trigger.AnnouncedAt ? RejoinClass.JoinedEarlyOutdated : behind;
+            else return start.Head >= trigger.AnnouncedAt ? RejoinClass.JoinedEarlyOutdated : byLastActivation;
         }
 
-        return behind;
+        return byLastActivation;
     }
 }

@@ -10,22 +10,23 @@ internal sealed class OpenStart(ProcessStart start)
     /// </summary>
     internal const ulong Near = 10;
 
-    private readonly HashSet<BlockId> blocks = [];
+    private readonly HashSet<BlockId> exposedBlocks = [];
     private readonly List<Detection> detections = [];
-    private readonly List<WrongBlocks> wrong = [];
-    private long chunks;
+    private readonly List<WrongBlocks> wrongRanges = [];
+    private long exposedChunks;
+    /// <summary>The log probability that none of the exposed chunks differs.</summary>
     private double logOfNone;
-    private OpenStart? before;
-    private (ulong Height, SimTime At)? manifest;
-    private long heirs;
+    private OpenStart? inheritedFrom;
+    private (ulong Height, SimTime At)? firstWrong;
+    private long inheritedResults;
     private (SimTime At, StopCause? By)? ended;
     private SimTime? worksSince;
     private SimTime? repairedAt;
     private bool hasWrongHistory;
 
-    public bool IsWrong => manifest is not null && repairedAt is null;
+    public bool IsWrong => firstWrong is not null && repairedAt is null;
 
-    public bool HasWrongBlocks => wrong.Count > 0;
+    public bool HasWrongBlocks => wrongRanges.Count > 0;
 
     public bool IsFirst => start.Class == RejoinClass.First;
 
@@ -36,9 +37,9 @@ internal sealed class OpenStart(ProcessStart start)
     /// <param name="perChunk">The probability that one chunk's result differs.</param>
     public void Exposed(BlockId block, int count, double perChunk)
     {
-        blocks.Add(block);
+        exposedBlocks.Add(block);
         if (hasWrongHistory) return;
-        chunks += count;
+        exposedChunks += count;
         logOfNone += count * Sensitivity.LogOfNone(perChunk);
     }
 
@@ -47,32 +48,33 @@ internal sealed class OpenStart(ProcessStart start)
     /// <param name="start">The process that left the state; null if that was another node's.</param>
     public void BeginsWrong(Height head, SimTime at, OpenStart? start)
     {
-        (hasWrongHistory, before, manifest) = (true, start, (head.Value, at));
+        (hasWrongHistory, inheritedFrom, firstWrong) = (true, start, (head.Value, at));
         logOfNone = double.NegativeInfinity;
     }
 
     /// <summary>Counts an incorrect result that was inherited from its parent result.</summary>
-    public void Inherited() => heirs++;
+    public void Inherited() => inheritedResults++;
 
     public void Works(SimTime at) => worksSince ??= at;
 
     /// <summary>Records an incorrect result, whether caused by the process's own rules or inherited.</summary>
     public void Wrong(Height height, SimTime at)
     {
-        manifest ??= (height.Value, at);
-        (ulong here, double now) = (height.Value, at.TotalSeconds);
-        if (wrong.Count > 0 && wrong[^1] is var last && here <= last.Last + Near && here + Near >= last.First)
+        firstWrong ??= (height.Value, at);
+        (ulong number, double now) = (height.Value, at.TotalSeconds);
+        if (wrongRanges.Count > 0 && wrongRanges[^1] is var last
+            && number <= last.Last + Near && number + Near >= last.First)
         {
-            wrong[^1] = last with
+            wrongRanges[^1] = last with
             {
-                First = ulong.Min(last.First, here),
-                Last = ulong.Max(last.Last, here),
+                First = ulong.Min(last.First, number),
+                Last = ulong.Max(last.Last, number),
                 UntilSeconds = now,
             };
         }
         else
         {
-            wrong.Add(new WrongBlocks(here, here, now, now));
+            wrongRanges.Add(new WrongBlocks(number, number, now, now));
         }
     }
 
@@ -88,14 +90,14 @@ internal sealed class OpenStart(ProcessStart start)
     public void Right(Height height, SimTime at)
     {
         hasWrongHistory = false;
-        if (manifest is { } first && height.Value >= first.Height) repairedAt ??= at;
+        if (firstWrong is { } first && height.Value >= first.Height) repairedAt ??= at;
     }
 
     /// <summary>Reclassifies the start as a bootstrap from a snapshot, ignoring the disk's state.</summary>
     public void Becomes(ProcessStart other)
     {
         start = other;
-        (hasWrongHistory, before, manifest, logOfNone) = (false, null, null, 0);
+        (hasWrongHistory, inheritedFrom, firstWrong, logOfNone) = (false, null, null, 0);
     }
 
     public ProcessStart Closed() => start with
@@ -103,17 +105,18 @@ internal sealed class OpenStart(ProcessStart start)
         EndedAtSeconds = ended?.At.TotalSeconds ?? double.NaN,
         EndedBy = ended?.By,
         WorksSinceSeconds = worksSince?.TotalSeconds ?? double.NaN,
-        ExposedBlocks = blocks.Count,
-        ExposedChunks = chunks,
+        ExposedBlocks = exposedBlocks.Count,
+        ExposedChunks = exposedChunks,
         ManifestChance = Sensitivity.OfAny(logOfNone),
-        ManifestHeight = manifest?.Height,
-        ManifestAtSeconds = manifest?.At.TotalSeconds ?? double.NaN,
-        Heirs = heirs,
-        Wrong = wrong,
-        Detections = Known,
+        ManifestHeight = firstWrong?.Height,
+        ManifestAtSeconds = firstWrong?.At.TotalSeconds ?? double.NaN,
+        Heirs = inheritedResults,
+        Wrong = wrongRanges,
+        Detections = KnownDetections,
         RepairedAtSeconds = repairedAt?.TotalSeconds ?? double.NaN,
     };
 
     /// <summary>The detections since the process started; if none, those of the inherited diverged state.</summary>
-    private List<Detection> Known => detections.Count > 0 || before is null ? detections : before.Known;
+    private List<Detection> KnownDetections =>
+        detections.Count > 0 || inheritedFrom is null ? detections : inheritedFrom.KnownDetections;
 }

@@ -20,7 +20,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
     private readonly NodeId[] participants = [.. Enumerable.Range(0, run.Nodes.Count)
         .Where(node => run.Nodes[node] is { IsParticipant: true, TwinOf: null }).Select(node => new NodeId(node))];
 
-    private Height final;
+    private Height finalizedHeight;
     private bool hasBegun = run.Pipeline is null;
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
@@ -32,8 +32,9 @@ internal sealed class PerformanceRecorder(RunSpec run)
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height > final) FirstFinalized(block, entry.At);
-                if (pending.TryGetValue(block.Id, out Pending? open)) Count(entry.Node, block, open, entry.At);
+                if (block.Height > finalizedHeight) FirstFinalized(block, entry.At);
+                if (pending.TryGetValue(block.Id, out Pending? open))
+                    CountFinalization(entry.Node, block, open, entry.At);
                 break;
             case Notice.Published { Block: var published }:
                 pending.TryAdd(published.Id, new Pending(entry.At, published.Height));
@@ -46,7 +47,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     private void TimeTransaction(Notice notice, SimTime at)
     {
-        int index = IndexOf(at);
+        int index = BinIndexOf(at);
         TransactionBin bin = bins[index].Transactions;
         switch (notice)
         {
@@ -68,39 +69,39 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     private void FirstFinalized(Block block, SimTime at)
     {
-        final = block.Height;
+        finalizedHeight = block.Height;
         foreach ((BlockId id, Pending other) in pending)
         {
-            if (other.Height == final && id != block.Id) pending.Remove(id);
+            if (other.Height == finalizedHeight && id != block.Id) pending.Remove(id);
         }
 
         if (block.Payload is not Payload.Main { LastSeal.Height.Value: > 0 and var sealedHeight }) return;
         hasBegun = true;
-        Add(at, new PerformanceBin(0, 0, 1, (long)(final.Value - sealedHeight)));
+        Add(at, new PerformanceBin(0, 0, 1, (long)(finalizedHeight.Value - sealedHeight)));
     }
 
-    private void Count(NodeId node, Block block, Pending open, SimTime at)
+    private void CountFinalization(NodeId node, Block block, Pending open, SimTime at)
     {
         if (run.Nodes[node.Index].Role != Role.Consensus) return;
-        if (open.Missing is null)
+        if (open.IsAwaited is null)
         {
-            open.Missing = new bool[run.Nodes.Count];
+            open.IsAwaited = new bool[run.Nodes.Count];
             foreach (NodeId member in block.State?.Active(Role.Consensus) ?? participants)
             {
-                open.Missing[member.Index] = true;
-                open.Total += (long)run.Nodes[member.Index].Weight;
+                open.IsAwaited[member.Index] = true;
+                open.TotalWeight += (long)run.Nodes[member.Index].Weight;
             }
         }
 
-        if (open.Missing[node.Index]) open.Weight += (long)run.Nodes[node.Index].Weight;
-        open.Missing[node.Index] = false;
-        if (2 * open.Weight <= open.Total) return;
+        if (open.IsAwaited[node.Index]) open.Weight += (long)run.Nodes[node.Index].Weight;
+        open.IsAwaited[node.Index] = false;
+        if (2 * open.Weight <= open.TotalWeight) return;
         pending.Remove(block.Id);
         if (hasBegun) Add(at, new PerformanceBin(1, (at - open.Published).Nanoseconds / 1_000, 0, 0, at));
     }
 
     /// <summary>The index of an instant's bin, which is added if necessary.</summary>
-    private int IndexOf(SimTime at)
+    private int BinIndexOf(SimTime at)
     {
         int index = (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
         while (bins.Count <= index) bins.Add(default);
@@ -109,7 +110,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
     private void Add(SimTime at, PerformanceBin more)
     {
-        int index = IndexOf(at);
+        int index = BinIndexOf(at);
         PerformanceBin bin = bins[index];
         bins[index] = new PerformanceBin(bin.Timed + more.Timed, bin.FinalityMicroseconds + more.FinalityMicroseconds,
             bin.Finalized + more.Finalized, bin.SealingLag + more.SealingLag,
@@ -125,9 +126,9 @@ internal sealed class PerformanceRecorder(RunSpec run)
         public Height Height => height;
 
         /// <summary>The consensus nodes that have not finalized the block; null until one has.</summary>
-        public bool[]? Missing { get; set; }
+        public bool[]? IsAwaited { get; set; }
 
-        public long Total { get; set; }
+        public long TotalWeight { get; set; }
 
         public long Weight { get; set; }
     }

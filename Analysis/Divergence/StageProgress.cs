@@ -30,35 +30,35 @@ internal sealed class StageProgress(StageProgress? finality = null)
     /// Heights per batch when estimating the normal latency. A batch must exceed the burst of blocks that are finalized
     /// together after a delay.
     /// </summary>
-    private const int TypicalBlocks = 50;
+    private const int BatchBlocks = 50;
 
     /// <summary>When each height was reached, from the root on.</summary>
-    private readonly List<SimTime> reached = [SimTime.Zero];
+    private readonly List<SimTime> reachedAt = [SimTime.Zero];
 
     /// <summary>Records that a height and all lower ones were reached.</summary>
     public void Reach(Height height, SimTime at)
     {
-        while ((ulong)reached.Count <= height.Value) reached.Add(at);
+        while ((ulong)reachedAt.Count <= height.Value) reachedAt.Add(at);
     }
 
-    public bool StandsStill(SimTime at) => at > reached[^1] + Tolerance;
+    public bool IsStalled(SimTime at) => at > reachedAt[^1] + Tolerance;
 
     /// <summary>The stalls: gaps between heights that exceed the tolerance.</summary>
     public IEnumerable<Outage> Standstills(SimTime end)
     {
-        for (int height = 1; height < reached.Count; height++)
+        for (int height = 1; height < reachedAt.Count; height++)
         {
-            if (reached[height] > reached[height - 1] + Tolerance)
-                yield return new Outage(reached[height - 1], reached[height]);
+            if (reachedAt[height] > reachedAt[height - 1] + Tolerance)
+                yield return new Outage(reachedAt[height - 1], reachedAt[height]);
         }
 
-        if (StandsStill(end)) yield return new Outage(reached[^1], null);
+        if (IsStalled(end)) yield return new Outage(reachedAt[^1], null);
     }
 
     /// <summary>Seconds stalled, minus the tolerance per stall; a censored value if still stalled at the end.</summary>
     public CensoredValue Lost(SimTime end) => new(
-        Standstills(end).Sum(still => ((still.Until ?? end) - still.From - Tolerance).TotalSeconds),
-        StandsStill(end) ? CensoringKind.AtLeast : CensoringKind.None);
+        Standstills(end).Sum(stall => ((stall.Until ?? end) - stall.From - Tolerance).TotalSeconds),
+        IsStalled(end) ? CensoringKind.AtLeast : CensoringKind.None);
 
     /// <summary>The degraded periods.</summary>
     public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union([.. Standstills(end), .. Delays(end)]);
@@ -67,28 +67,28 @@ internal sealed class StageProgress(StageProgress? finality = null)
 
     private IEnumerable<Outage> Delays(SimTime end)
     {
-        SimDuration usual = Typical();
-        for (int height = 1; Due(height) is { } due; height++)
+        SimDuration normal = NormalLatency();
+        for (int height = 1; LatencyStart(height) is { } start; height++)
         {
-            SimTime? at = height < reached.Count ? reached[height] : null;
-            if ((at ?? end) - due > usual + Tolerance)
-                yield return new Outage(SimTime.Max(due + usual, reached[height - 1]), at);
+            SimTime? at = height < reachedAt.Count ? reachedAt[height] : null;
+            if ((at ?? end) - start > normal + Tolerance)
+                yield return new Outage(SimTime.Max(start + normal, reachedAt[height - 1]), at);
             if (at is null) yield break;
         }
     }
 
-    private SimDuration Typical()
+    private SimDuration NormalLatency()
     {
         List<SimDuration> delays = [];
-        for (int height = 1; height < reached.Count && Due(height) is { } due; height++)
-            delays.Add(SimDuration.Max(SimDuration.Zero, reached[height] - due));
-        return delays.Chunk(TypicalBlocks).Where(row => row.Length == TypicalBlocks || delays.Count < TypicalBlocks)
-            .Select(row => row.Order().ElementAt(row.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
+        for (int height = 1; height < reachedAt.Count && LatencyStart(height) is { } start; height++)
+            delays.Add(SimDuration.Max(SimDuration.Zero, reachedAt[height] - start));
+        return delays.Chunk(BatchBlocks).Where(batch => batch.Length == BatchBlocks || delays.Count < BatchBlocks)
+            .Select(batch => batch.Order().ElementAt(batch.Length / 2)).DefaultIfEmpty(SimDuration.Zero).Min();
     }
 
     /// <summary>The time from which a height's latency is measured; null while the height is not finalized.</summary>
-    private SimTime? Due(int height) => finality is null ? reached[Math.Max(0, height - RateBlocks)]
-        : height < finality.reached.Count ? finality.reached[height]
+    private SimTime? LatencyStart(int height) => finality is null ? reachedAt[Math.Max(0, height - RateBlocks)]
+        : height < finality.reachedAt.Count ? finality.reachedAt[height]
         : null;
 }
 
@@ -144,7 +144,7 @@ internal sealed class Availability
     }
 
     /// <summary>Handles a spork: all execution nodes restart from one height.</summary>
-    public void BeginAnew(Height first) => Array.Fill(executed, new Height(first.Value - 1));
+    public void OnSpork(Height first) => Array.Fill(executed, new Height(first.Value - 1));
 
     public void Answered(Commitment? state, Commitment? specified) =>
         Wrong += state is not null && specified is not null && state != specified ? 1 : 0;

@@ -75,7 +75,7 @@ internal readonly record struct InvolvedNode(string Name, NodeStallState How, st
         How is NodeStallState.StoppedByOperator or NodeStallState.LoadingState or NodeStallState.CatchingUp;
 }
 
-/// <summary>A condition that prevents progress, as the trace shows it.</summary>
+/// <summary>The diagnosed cause of a disruption, with the block and the nodes involved.</summary>
 /// <param name="Height">The block concerned.</param>
 internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<InvolvedNode> Nodes)
 {
@@ -94,7 +94,7 @@ internal sealed record Blocker(StallCause Cause, ulong Height, IReadOnlyList<Inv
 
 /// <summary>A period in which a stage stalls or falls behind, or of epoch fallback mode, with its cause.</summary>
 /// <param name="View">The newest view when it began.</param>
-/// <param name="Held">How long the obstacle existed. Others may have preceded or followed it.</param>
+/// <param name="Held">How long that cause lasted. Others may have preceded or followed it.</param>
 internal sealed record Disruption(StalledStage Stage, Outage During, ulong View, Blocker Obstacle, SimDuration Held)
 {
     public bool IsStall => Stage is StalledStage.Finalization or StalledStage.Sealing;
@@ -102,7 +102,7 @@ internal sealed record Disruption(StalledStage Stage, Outage During, ulong View,
     /// <summary>Whether a whole stage stops, so that its length is a time that clients wait.</summary>
     public bool HasLength => IsStall || Stage is StalledStage.Collection;
 
-    /// <summary>When the obstacle was first seen.</summary>
+    /// <summary>When the cause was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;
 
     /// <summary>Whether operators diagnosed an outage during it, which a planned pause does not need.</summary>

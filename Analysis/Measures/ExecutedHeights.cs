@@ -3,9 +3,9 @@ using System.IO;
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>The heights that one process of an execution node executed over time, downsampled.</summary>
-/// <remarks>It keeps the first execution, the last, and those at which the pace changes. The straight line between two
-/// neighbours misses no dropped execution by more than a tolerance, which doubles whenever the points are too many
-/// (swinging door compression).</remarks>
+/// <remarks>It keeps the first execution, the last, and those at which the rate changes. Each dropped execution lies
+/// within a tolerance of the straight line between its kept neighbours (swinging door compression). The tolerance
+/// doubles whenever there are too many points.</remarks>
 /// <param name="node">The node's index.</param>
 /// <param name="image">The index of the process's image.</param>
 internal sealed class ExecutedHeights(int node, int image)

@@ -19,8 +19,8 @@ internal sealed record Health
     /// <summary>The longest stalls of each stage that last a minute, or may do so in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
 
-    /// <summary>The longest other stall of execution, and its longest other planned pause. Disruptions have the short
-    /// stalls of the other stages.</summary>
+    /// <summary>Of execution's stalls that are too short for <see cref="Stalls"/>, the longest unplanned and the
+    /// longest planned one. Disruptions have the short stalls of the other stages.</summary>
     public IReadOnlyList<Stall> ShortStalls { get; init; } = [];
 
     /// <summary>The stalls of sealing in which operators made a repair.</summary>
@@ -79,7 +79,7 @@ internal sealed record Health
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
     public IReadOnlyList<LaggingNode> Behind { get; init; } = [];
 
-    /// <summary>The rollouts that no longer run would finish.</summary>
+    /// <summary>The rollouts that would never finish, however long the run.</summary>
     public IReadOnlyList<HeldRollout> HeldRollouts { get; init; } = [];
 
     /// <summary>The share by which views miss the target while cruise control is saturated; null for none.</summary>
@@ -120,7 +120,7 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
 /// <param name="IsOpen">Whether it lasted to the end of the run.</param>
 internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Length, bool IsOpen)
 {
-    /// <summary>Answers tell only longer stalls.</summary>
+    /// <summary>Reports mention only stalls that are longer than this.</summary>
     public static readonly SimDuration ShortestReported = SimDuration.FromSeconds(10);
 
     /// <summary>The pause that the plan has at this time; null for none.</summary>
@@ -128,7 +128,7 @@ internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Leng
 
     public Outage? During => From is { } from ? new Outage(from, IsOpen ? null : from + Length) : null;
 
-    public bool Overlaps(Outage? other) => During is { } ownOutage && other is { } period && ownOutage.Overlaps(period);
+    public bool Overlaps(Outage? other) => During is { } during && other is { } period && during.Overlaps(period);
 }
 
 /// <summary>The planned length of a pause.</summary>
@@ -170,12 +170,13 @@ internal readonly record struct OperatorWait(
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
         SimTime late = From + (Until - From).Times(9, 10);
-        return (Stage == stage || stage.Follows(Stage)) && stall.From <= late && !(stall.Until < late);
+        bool isOpenThen = stall.From <= late && (stall.Until is null || late <= stall.Until);
+        return isOpenThen && (Stage == stage || stage.Follows(Stage));
     }
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>
-/// <param name="IsWithRole">Whether it executes blocks, and no other node has executed much further.</param>
+/// <param name="IsWithRole">Whether it is an execution node, and all of these lag far behind.</param>
 internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWithRole);
 
 /// <summary>A rollout that waits for a node which does not return.</summary>
@@ -186,8 +187,8 @@ internal sealed record HeldRollout(string Image, int Restarted, int Planned, boo
 
 /// <summary>The real seconds per simulated second in a compressed run.</summary>
 /// <param name="Factor">The factor of the operators' schedule.</param>
-/// <param name="Downtime">That of downtimes, which is smaller if compression reached their floor.</param>
-/// <param name="SwapDelay">That of swap delays.</param>
+/// <param name="Downtime">The factor of downtimes, which is smaller if compression reached their floor.</param>
+/// <param name="SwapDelay">The factor of swap delays.</param>
 internal sealed record RealClock(int Factor, CensoredValue Downtime, CensoredValue SwapDelay)
 {
     public CensoredValue Get(WaitKind kind) => kind switch

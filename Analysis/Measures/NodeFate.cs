@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Measures;
 /// have the names.</summary>
 internal enum FateKind : byte { CutOff, Offline, Late, Restored, Joining, Leaving, Ejected }
 
-/// <summary>What became of such a node, the gravest last. Run records and result.json have the names.</summary>
+/// <summary>What became of such a node, in order of severity. Run records and result.json have the names.</summary>
 internal enum FateEnding : byte
 {
     Left,
@@ -38,7 +38,7 @@ internal sealed record NodeFate(string Node, Role Role, FateKind Kind, FateEndin
     /// <summary>When a joining node became a member, or a leaving one ceased to be; otherwise null.</summary>
     public SimTime? SwitchedAt { get; init; }
 
-    /// <summary>Whether such events recur at random times. This is then the node's gravest.</summary>
+    /// <summary>Whether such events recur at random times. Only the node's most severe one is then kept.</summary>
     public bool IsRandom { get; init; }
 
     /// <summary>The time from its return until it caught up; null unless it did.</summary>

@@ -8,12 +8,12 @@ internal sealed class PeriodSums
     /// <summary>The seconds over which a peak is a mean.</summary>
     public const int PeakSeconds = 30;
 
-    private readonly long microseconds, heights, submitted;
+    private readonly long finalityMicroseconds, sealingLagSum, submitted;
     private readonly LatencySum finalTransactions, sealedTransactions;
 
     /// <summary>The summed whole bins from each submission to the end of the period.</summary>
     private readonly long waitedBins;
-    private readonly SimDuration span;
+    private readonly SimDuration intervalSum;
 
     /// <param name="from">The index of the first bin.</param>
     /// <param name="until">The index after the last bin.</param>
@@ -25,22 +25,23 @@ internal sealed class PeriodSums
         {
             PerformanceBin bin = bins[index];
             Timed += bin.Timed;
-            microseconds += bin.FinalityMicroseconds;
+            finalityMicroseconds += bin.FinalityMicroseconds;
             Finalized += bin.Finalized;
-            heights += bin.SealingLag;
+            sealingLagSum += bin.SealingLag;
             submitted += bin.Transactions.Submitted;
             waitedBins += (long)bin.Transactions.Submitted * (until - 1 - index);
             finalTransactions = finalTransactions.Plus(bin.Transactions.Finalized);
             sealedTransactions = sealedTransactions.Plus(bin.Transactions.Sealed);
             if (bin.Timed == 0 || LastTimedBefore(bins, index) is not { } earlier) continue;
             Spanned += bin.Timed;
-            span += bin.LastTimed - earlier;
+            intervalSum += bin.LastTimed - earlier;
         }
     }
 
     /// <summary>The period's length in seconds.</summary>
     public double Length { get; }
 
+    /// <summary>The number of blocks whose finalization time was measured.</summary>
     public long Timed { get; }
 
     public long Finalized { get; }
@@ -48,11 +49,13 @@ internal sealed class PeriodSums
     /// <summary>The number of timed blocks whose predecessor's time is known.</summary>
     public long Spanned { get; }
 
-    public double Seconds => microseconds / 1e6 / Timed;
+    /// <summary>The mean finalization time of a block.</summary>
+    public double Seconds => finalityMicroseconds / 1e6 / Timed;
 
-    public double Lag => (double)heights / Finalized;
+    public double Lag => (double)sealingLagSum / Finalized;
 
-    public double Interval => span.TotalSeconds / Spanned;
+    /// <summary>The mean seconds between two blocks.</summary>
+    public double Interval => intervalSum.TotalSeconds / Spanned;
 
     public static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
 

@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="Block">The height of the block concerned; otherwise 0.</param>
 internal readonly record struct TimelineEvent(SimTime At, TimelineEventKind Kind, int Node, long Value, ulong Block);
 
-/// <summary>What a run's story, its Run tab and its picture need of its trace.</summary>
+/// <summary>The compact extract of a run's trace from which reports describe and draw it: its rare events, and the
+/// progress of each stage.</summary>
 /// <remarks>Every run records it, so that a report simulates nothing again. It stays packed until it is shown.
 /// </remarks>
 internal sealed class RecordedTimeline
@@ -20,7 +21,8 @@ internal sealed class RecordedTimeline
 
     public List<TimelineEvent> Events { get; } = [];
 
-    /// <summary>The texts of procedures' notes and of rejected calls. Their landmarks hold an index.</summary>
+    /// <summary>The texts of procedures' notes and of rejected calls. Their events hold an index into this list.
+    /// </summary>
     public List<string> Texts { get; } = [];
 
     /// <summary>The newest view that any node entered.</summary>
@@ -46,7 +48,7 @@ internal sealed class RecordedTimeline
 
     public StepSeries[] Series => [Views, Leaders, Proposed, Finalized, Executed, Sealed];
 
-    /// <summary>Unpacks a course; null for none, and for a later version's.</summary>
+    /// <summary>Unpacks a timeline; null if there is none, or if it has a later format.</summary>
     public static RecordedTimeline? Of(byte[]? packed)
     {
         if (packed is not [Version or VersionWithExecutions, ..]) return null;
@@ -68,14 +70,15 @@ internal sealed class RecordedTimeline
         return timeline;
     }
 
-    /// <summary>A planned pause as a landmark's value: its milliseconds, and its role in the lowest byte.</summary>
+    /// <summary>Encodes a planned pause as an event's value: its milliseconds, and its role in the lowest byte.
+    /// </summary>
     public static long ValueOf(Notice.PausePlanned pause) =>
         (pause.Length.Nanoseconds / SimDuration.NanosecondsPerMillisecond << 8) | (long)pause.Role;
 
     public static Notice.PausePlanned PauseOf(TimelineEvent entry) =>
         new((int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
 
-    /// <summary>A live value's fate as a landmark's value: the setting, and the outcome in the lowest byte.</summary>
+    /// <summary>Encodes a live change as an event's value: the setting, and the outcome in the lowest byte.</summary>
     public static long ValueOf(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;
 
     public static (LiveSetting Setting, ConfigOutcome Outcome) ConfigOf(TimelineEvent entry) =>

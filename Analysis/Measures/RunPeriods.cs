@@ -10,7 +10,7 @@ internal enum Period : byte { Before, During, Recovery, After, Worst }
 internal enum DisturbanceKind : byte { Fault, LoadStep, LiveChange, Rollout, Restart, Activation, BehindSchedule }
 
 /// <summary>Something that happens to a network during its run, and does not hold for the whole of it.</summary>
-/// <param name="Until">Its start if it is an instant change. It may lie beyond the run's end.</param>
+/// <param name="Until">Its end, which may lie beyond the run's. For an instant change, it equals the start.</param>
 /// <param name="AffectsConsensus">Whether it can put the epoch off schedule.</param>
 internal sealed record Disturbance(DisturbanceKind Kind, SimTime From, SimTime Until, bool AffectsConsensus)
 {
@@ -23,7 +23,8 @@ internal enum Settling : byte
     /// <summary>The backlog has cleared, and the schedule has recovered or drifts steadily.</summary>
     Settled,
 
-    /// <summary>The network never settles, so the second half of the remaining time stands in.</summary>
+    /// <summary>The network never settles, so the second half of the remaining time counts as the period after.
+    /// </summary>
     Unsteady,
 
     /// <summary>The run ends during a disturbance, while it catches up, or too soon afterwards.</summary>
@@ -39,7 +40,7 @@ internal enum Settling : byte
 internal sealed record RunPeriods(
     IReadOnlyList<Disturbance> Disturbances, SimTime End, Settling Settling, IReadOnlyList<MetricValue> Values)
 {
-    /// <summary>Stands between a metric's name and its period.</summary>
+    /// <summary>Separates a metric's name from its period, as in <c>tx-seal-p99:during</c>.</summary>
     public const char Separator = ':';
 
     public const string RecoveryLength = "recovery-length";

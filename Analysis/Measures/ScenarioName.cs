@@ -1,14 +1,15 @@
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>A scenario in the base case, or under conditions and other assumptions.</summary>
+/// <summary>The name of a scenario, optionally with a variant that adds conditions or changes assumptions, as in
+/// <c>halt@tenth-away,jitter=triple</c>.</summary>
 internal sealed record ScenarioName
 {
-    private const char Mark = '@';
+    private const char Separator = '@';
 
     public ScenarioName(string inFile, string? variant)
     {
         (InFile, Variant, Parts) = (inFile, variant, VariantPart.Decode(variant));
-        Text = variant is null ? inFile : inFile + Mark + variant;
+        Text = variant is null ? inFile : inFile + Separator + variant;
     }
 
     public string InFile { get; }
@@ -28,7 +29,7 @@ internal sealed record ScenarioName
 
     /// <summary>Reads a name from a command or a stored file.</summary>
     public static ScenarioName Decode(string text) =>
-        text.Split(Mark, 2) is [var inFile, var variant] ? new(inFile, variant) : new(text, null);
+        text.Split(Separator, 2) is [var inFile, var variant] ? new(inFile, variant) : new(text, null);
 
     public bool Equals(ScenarioName? other) => Text == other?.Text;
 

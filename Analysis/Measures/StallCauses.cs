@@ -27,14 +27,15 @@ internal enum CauseTrait : byte
     /// <summary>It keeps transactions from reaching any cluster's pool.</summary>
     TurnsClientsAway = 32,
 
-    /// <summary>It says where the chain waits while the nodes that it needs work. A short such wait is normal after any
-    /// other obstacle, and under load.</summary>
+    /// <summary>It only says where the chain waits, although all nodes that it needs are working. A short wait of this
+    /// kind is normal after any other cause, and under load.</summary>
     Residual = 64 | Vague,
 }
 
 /// <summary>What observers and reports know of a <see cref="StallCause"/>.</summary>
-/// <param name="Name">The cause in counts.</param>
-/// <param name="Reason">The words after "because"; null if no cause is known.</param>
+/// <param name="Name">The cause's name where stalls are counted, such as "a lost quorum".</param>
+/// <param name="Reason">The words after "because", such as "consensus lost its quorum"; null if no cause is known.
+/// </param>
 internal sealed record CauseRow(string Name, string? Reason, CauseTrait Traits = CauseTrait.None);
 
 /// <summary>The table of the causes of stalls. Every list of causes is derived from it.</summary>
@@ -54,7 +55,7 @@ internal static class StallCauses
 
     public static bool Has(this StallCause cause, CauseTrait trait) => cause.Row().Traits.HasFlag(trait);
 
-    /// <summary>The row of an obstacle's cause, with its block, chunk or epoch in the reason.</summary>
+    /// <summary>The row of a blocker's cause, with its block, chunk or epoch in the reason.</summary>
     /// <param name="isGeneral">Whether to leave those out, as the reason stands for several runs.</param>
     public static CauseRow Row(this Blocker found, bool isGeneral = false)
     {
@@ -83,20 +84,20 @@ internal static class StallCauses
         return found.Cause switch
         {
             StallCause.NotIdentified => new("cause not identified", null, CauseTrait.Residual),
-            StallCause.NotExecuted => Waits("a wait for execution", $"{block} waited for execution"),
-            StallCause.UnavailableGuarantors => Waits("unavailable guarantors",
+            StallCause.NotExecuted => Residual("a wait for execution", $"{block} waited for execution"),
+            StallCause.UnavailableGuarantors => Residual("unavailable guarantors",
                 $"{block} waited for a collection from unavailable collection nodes"),
             StallCause.ReceiptsNotIncluded =>
-                Waits("a wait for receipts", $"the receipts for {block} waited for inclusion in a block"),
-            StallCause.NotVerified => Waits("a wait for verification", $"{chunk} waited for verification"),
-            StallCause.LostApprovals => Waits("lost approvals", $"consensus nodes lost the approvals for {block}"),
+                Residual("a wait for receipts", $"the receipts for {block} waited for inclusion in a block"),
+            StallCause.NotVerified => Residual("a wait for verification", $"{chunk} waited for verification"),
+            StallCause.LostApprovals => Residual("lost approvals", $"consensus nodes lost the approvals for {block}"),
             StallCause.SealNotIncluded =>
-                Waits("a wait for the seal", $"{block} was approved but waited for a leader to seal it"),
+                Residual("a wait for the seal", $"{block} was approved but waited for a leader to seal it"),
             StallCause.NotForwarded => new("a wait for access nodes",
                 "transactions waited between access and collection nodes",
                 CauseTrait.Residual | CauseTrait.TurnsClientsAway),
-            StallCause.TimedOutViews => Waits("timed-out views", "views timed out"),
-            StallCause.LongViews => Waits("long views", "views were slow"),
+            StallCause.TimedOutViews => Residual("timed-out views", "views timed out"),
+            StallCause.LongViews => Residual("long views", "views were slow"),
             StallCause.RefusedChunk => new("a refused chunk", $"verifiers refused {chunk}",
                 CauseTrait.Accumulates | CauseTrait.BlocksSeal),
             StallCause.UnavailableVerifiers =>
@@ -134,7 +135,7 @@ internal static class StallCauses
             StallCause.ShortTimeout => new("a timeout that is too short", "the timeout was too short for a view"),
             StallCause.Repair => new("a repair", "a repair stopped nodes that were working", CauseTrait.LacksNodes),
             StallCause.OversizedProposal => new("oversized proposals", "proposals were too large for gossip"),
-            StallCause.MessageFormat => Waits("a message format", "nodes could not read a message format"),
+            StallCause.MessageFormat => Residual("a message format", "nodes could not read a message format"),
             StallCause.NoCommittedEpoch => new("no committed epoch", "the views ran past the last committed epoch"),
             StallCause.EpochFallback =>
                 new("a missed commit deadline", Invariant($"epoch {found.Index} was not committed by its deadline")),
@@ -146,29 +147,30 @@ internal static class StallCauses
             StallCause.UnavailableAccessNodes => new("unavailable access nodes", "access nodes were unavailable",
                 CauseTrait.TurnsClientsAway),
             StallCause.UnreachableCluster => new("an unreachable cluster", $"{cluster} was cut off from consensus"),
-            StallCause.TransactionGasLimit => Refused("collection nodes", "exceed ingest-max-gas-limit"),
-            StallCause.TransactionSizeLimit => Refused("collection nodes", "exceed ingest-max-tx-byte-size"),
-            StallCause.ExpiredTransactions => Refused("nodes", "refer to an expired block"),
-            StallCause.AccessGasLimit => Refused("access nodes", "have a computation limit outside 1 to 9,999"),
-            StallCause.AccessSizeLimit => Refused("access nodes", "exceed 1.5 MB"),
+            StallCause.TransactionGasLimit => RefusalRow("collection nodes", "exceed ingest-max-gas-limit"),
+            StallCause.TransactionSizeLimit => RefusalRow("collection nodes", "exceed ingest-max-tx-byte-size"),
+            StallCause.ExpiredTransactions => RefusalRow("nodes", "refer to an expired block"),
+            StallCause.AccessGasLimit => RefusalRow("access nodes", "have a computation limit outside 1 to 9,999"),
+            StallCause.AccessSizeLimit => RefusalRow("access nodes", "exceed 1.5 MB"),
             StallCause.SlowExecution =>
                 new("slow execution", "blocks were executed more slowly than they were finalized"),
             StallCause.Throttle => new("the collection throttle, which reacts to the sealing lag",
                 "the sealing lag made collection nodes throttle their collections"),
-            StallCause.CollectionSizeLimit => Full("collections", "builder-max-collection-size"),
-            StallCause.CollectionByteLimit => Full("collections", "builder-max-collection-byte-size"),
-            StallCause.CollectionGasLimit => Full("collections", "builder-max-collection-total-gas"),
-            StallCause.GuaranteeLimit => Full("blocks", "max-guarantee-per-block"),
+            StallCause.CollectionSizeLimit => FullRow("collections", "builder-max-collection-size"),
+            StallCause.CollectionByteLimit => FullRow("collections", "builder-max-collection-byte-size"),
+            StallCause.CollectionGasLimit => FullRow("collections", "builder-max-collection-total-gas"),
+            StallCause.GuaranteeLimit => FullRow("blocks", "max-guarantee-per-block"),
             StallCause.ReceiptLimit =>
-                Full("blocks", Invariant($"a block holds at most {Sealing.SealingSpec.FlowGo.MaxReceipts} receipts")),
+                FullRow("blocks",
+                    Invariant($"a block holds at most {Sealing.SealingSpec.FlowGo.MaxReceipts} receipts")),
             StallCause.ChunkRequestTick => new("chunk workers that wait for the request tick",
                 "each chunk worker waited for the next request tick (chunk-request-interval)"),
             StallCause.SlowChunkData =>
                 new("chunk workers that wait for chunk data", "each chunk worker waited for its chunk data"),
             StallCause.SlowVerification => new("slow verification", "all chunk workers were busy verifying"),
             StallCause.ExceededUplink => new("an exceeded uplink", "relayed messages exceeded the uplink"),
-            StallCause.FullTransactionPool => Full("transaction pools", "tx-limit"),
-            StallCause.FullGuaranteePool => Full("guarantee pools", "guarantee-limit"),
+            StallCause.FullTransactionPool => FullRow("transaction pools", "tx-limit"),
+            StallCause.FullGuaranteePool => FullRow("guarantee pools", "guarantee-limit"),
             StallCause.RefusedSubmissions => new("refused submissions", "no collection node accepted them"),
             StallCause.LostTransactionPools => new("lost transaction pools", "collection nodes lost their pools"),
             StallCause.LostGuarantees => new("lost guarantees", "no consensus node held their guarantees"),
@@ -179,11 +181,12 @@ internal static class StallCauses
 
         bool AreAll(NodeStallState how) => found.Nodes.Count > 0 && found.Nodes.All(node => node.How == how);
 
-        static CauseRow Waits(string name, string reason) => new(name, reason, CauseTrait.Residual);
+        static CauseRow Residual(string name, string reason) => new(name, reason, CauseTrait.Residual);
 
-        static CauseRow Full(string what, string limit) => new($"full {what} ({limit})", $"{what} were full ({limit})");
+        static CauseRow FullRow(string what, string limit) =>
+            new($"full {what} ({limit})", $"{what} were full ({limit})");
 
-        static CauseRow Refused(string who, string why) =>
+        static CauseRow RefusalRow(string who, string why) =>
             new($"refused transactions that {why}", $"{who} refused transactions that {why}",
                 CauseTrait.TurnsClientsAway);
     }

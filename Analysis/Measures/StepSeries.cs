@@ -88,8 +88,10 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
 
     private void Append(Step step)
     {
-        if (steps is [.., { EndsStall: false } last] && !step.EndsStall
-            && (last.At + Resolution - 1) / Resolution == (step.At + Resolution - 1) / Resolution) steps[^1] = step;
+        // Steps in one interval of the resolution are merged, unless one of them ends a stall.
+        bool replacesLast = steps is [.., { EndsStall: false } last] && !step.EndsStall
+            && (last.At + Resolution - 1) / Resolution == (step.At + Resolution - 1) / Resolution;
+        if (replacesLast) steps[^1] = step;
         else steps.Add(step);
     }
 

@@ -2,7 +2,9 @@ using System.IO;
 
 namespace FlowSim.Analysis.Measures;
 
-/// <summary>The waits whose quantiles are metrics. Records store the numbers.</summary>
+/// <summary>The latencies whose quantiles are metrics. Those named <c>To…</c> are of arrivals at uniformly random
+/// times, <c>Tx…</c> of the clients' transactions, and <c>Told…</c> of these as a polling client sees them. Records
+/// store the numbers.</summary>
 internal enum LatencyKind : byte
 {
     ToFinality, ToExecution, ToSeal, BlockFinality, FirstFinality,
@@ -14,8 +16,8 @@ internal enum LatencyKind : byte
 /// <param name="Seconds">The time that each point covers: a power of two.</param>
 internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
 {
-    /// <summary>Marks the kind of a packed curve that holds shares.</summary>
-    private const LatencyKind OfShares = (LatencyKind)0x80;
+    /// <summary>Set in the kind of a packed curve that holds the shares of unfinished waits.</summary>
+    private const LatencyKind SharesFlag = (LatencyKind)0x80;
 
     /// <summary>Each point's share of waits that did not finish; it may leave out zeros at the end. Null if that is
     /// not stored.</summary>
@@ -33,8 +35,8 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
             writer.Write((byte)curve.Points.Count);
             foreach ((double mean, double longest) in curve.Points)
             {
-                writer.Write(Shortened(mean));
-                writer.Write(Shortened(longest));
+                writer.Write(ToHalf(mean));
+                writer.Write(ToHalf(longest));
             }
         }
 
@@ -43,9 +45,9 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
 
     /// <summary>Reads one of the packed curves; null if there is none of that kind.</summary>
     public static WaitCurve? Of(byte[]? packed, LatencyKind kind) => Find(packed, kind) is not { } curve ? null
-        : curve with { Unfinished = Find(packed, kind | OfShares)?.Points.Select(point => point.Mean).ToArray() };
+        : curve with { Unfinished = Find(packed, kind | SharesFlag)?.Points.Select(point => point.Mean).ToArray() };
 
-    private WaitCurve Shares() => new(Kind | OfShares, Seconds,
+    private WaitCurve Shares() => new(Kind | SharesFlag, Seconds,
         [.. Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse().Select(share => (share, 0.0))]);
 
     private static WaitCurve? Find(byte[]? packed, LatencyKind kind)
@@ -64,6 +66,6 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     }
 
     /// <remarks>Processors differ in the sign of a computed NaN.</remarks>
-    private static Half Shortened(double seconds) =>
+    private static Half ToHalf(double seconds) =>
         double.IsNaN(seconds) ? Half.NaN : (Half)Math.Min(seconds, (double)Half.MaxValue);
 }

@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Metrics;
 /// of the run, provided that those are no longer falling.</summary>
 internal static class BacklogSettling
 {
-    /// <summary>A mean wait is at a level if it exceeds that by at most this factor.</summary>
-    private const double Near = 1.1;
+    /// <summary>A mean wait has settled if it exceeds the final one by at most this factor.</summary>
+    private const double SettledFactor = 1.1;
 
     /// <summary>A mean wait is raised if it exceeds the usual one by this factor.</summary>
-    private const double Raised = 1.25;
+    private const double RaisedFactor = 1.25;
 
     /// <summary>The seconds by which a raised mean wait must change to be a trend.</summary>
-    private const double Trend = 1;
+    private const double TrendSeconds = 1;
 
     /// <summary>Stands in for the waits before a disturbance that begins with the run: about mainnet's time to seal.
     /// </summary>
@@ -23,7 +23,7 @@ internal static class BacklogSettling
     private const int MinSlices = 8;
 
     /// <summary>A backlog that holds up even the first waits for this long is taken to stay.</summary>
-    private static readonly SimDuration Endless = SimDuration.FromSeconds(600);
+    private static readonly SimDuration PermanentAfter = SimDuration.FromSeconds(600);
 
     /// <summary>Null if the backlog is still draining when the run ends.</summary>
     /// <param name="start">When the last disturbance ended.</param>
@@ -35,28 +35,28 @@ internal static class BacklogSettling
         // The ages of the last, open waits fall towards the end of the run, even while the backlog grows.
         int complete = Array.FindLastIndex(slices, slice => !slice[kind]!.HasOpen) + 1;
         bool isCutOff = complete == 0 || slices[^1].From - slices[complete - 1].From > TransactionTimes.Horizon;
-        SettledAt never = new(start.TotalSeconds, IsSteady: false);
+        SettledAt unsteady = new(start.TotalSeconds, IsSteady: false);
         // Lost transactions are no backlog, and a longer run would only lose more of them.
         if ((isLasting || HasLosses(log.Before)) && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice)))
-            return never;
-        if (complete < MinSlices && isCutOff) return slices[^1].From - start > Endless ? never : null;
+            return unsteady;
+        if (complete < MinSlices && isCutOff) return slices[^1].From - start > PermanentAfter ? unsteady : null;
         slices = slices[..complete];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
         SimTime lastQuarter = slices[^1].From - quarter;
-        double final = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
+        double finalMean = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
         double? earlier = Mean(slices.Where(slice => slice.From >= lastQuarter - quarter && slice.From < lastQuarter));
-        double usual = Mean([log.Before]) ?? TypicalSeconds;
+        double usualMean = Mean([log.Before]) ?? TypicalSeconds;
 
         // The next block takes all that waits for finality, so that has no queue to drain.
-        if (kind is not LatencyKind.ToFinality && final > Raised * usual)
+        if (kind is not LatencyKind.ToFinality && finalMean > RaisedFactor * usualMean)
         {
-            if (earlier - final > Trend) return null;
-            if (final - earlier > Trend) return never;
+            if (earlier - finalMean > TrendSeconds) return null;
+            if (finalMean - earlier > TrendSeconds) return unsteady;
         }
 
-        if (isCutOff && kind is not LatencyKind.ToFinality) return never;
+        if (isCutOff && kind is not LatencyKind.ToFinality) return unsteady;
 
-        return new SettledAt(slices.First(slice => Mean([slice]) <= Near * final).From.TotalSeconds);
+        return new SettledAt(slices.First(slice => Mean([slice]) <= SettledFactor * finalMean).From.TotalSeconds);
 
         bool HasLosses(WaitSlice slice) => slice.Endless[(int)kind].Share > 0;
 

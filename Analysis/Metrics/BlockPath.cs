@@ -25,8 +25,8 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     public SimTime Published { get; } = published;
 
-    /// <summary>When each stage ended that the block's transactions share, or zero for one that did not occur. Null
-    /// until the seal is final.</summary>
+    /// <summary>The end of each <see cref="LatencyStage"/> that the block's transactions share; zero for a stage that
+    /// did not occur. Null until the seal is finalized.</summary>
     public SimTime[]? Ends { get; private set; }
 
     public void Certified(SimTime at) => certified ??= at;
@@ -34,21 +34,21 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     public void ExecutionBegan(SimTime at, NodeId executor)
     {
         executions ??= [];
-        if (Unfinished(executor) is >= 0 and var crashed) executions.RemoveAt(crashed);
+        if (IndexOfUnfinished(executor) is >= 0 and var crashed) executions.RemoveAt(crashed);
         executions.Add(new Execution(executor, at));
     }
 
     /// <summary>Moves the execution to the end of the list, so that finished ones are in the order of time.</summary>
     public void Executed(SimTime at, NodeId executor, ResultId result)
     {
-        if (Unfinished(executor) is not (>= 0 and var index)) return;
+        if (IndexOfUnfinished(executor) is not (>= 0 and var index)) return;
         Execution done = executions![index] with { Result = result, Ended = at };
         executions.RemoveAt(index);
         executions.Add(done);
     }
 
-    /// <summary>Notes a finalized block with a receipt for this one. The first for a result assigns its chunks.
-    /// </summary>
+    /// <summary>Records a carrier: a finalized block with a receipt for this one. Only the first carrier of a result
+    /// counts, as that one assigns its chunks to verifiers.</summary>
     public void CarriedBy(BlockPath carrier, ResultId result)
     {
         if (CarrierOf(result) is null) (carriers ??= new(1)).Add((result, carrier.Id, carrier.Published));
@@ -73,25 +73,25 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     public void ChunkReached(SimTime at, NodeId verifier, ResultId result, int chunk, ChunkStep step)
     {
-        if (Unapproved(verifier, result, chunk) is not { } work) return;
+        if (FindUnapproved(verifier, result, chunk) is not { } work) return;
         if (step is ChunkStep.TakenUp) work.TakenUp = at;
         else if (step is ChunkStep.Requested) work.Requested = at;
         else if (step is ChunkStep.Received) work.Received = at;
         else work.Withheld = at;
     }
 
-    /// <summary>Notes an approval. An empty block matters only as it delays later seals, so it keeps one time.
-    /// </summary>
+    /// <summary>Records an approval. An empty block has no transactions to time and can only delay later seals, so it
+    /// keeps just the time of its last required approval.</summary>
     public void Approved(SimTime at, ResultApproval approval, int required)
     {
-        if (collections > 0) Unapproved(approval.Approver, approval.ResultId, approval.Chunk)?.Approved = at;
+        if (collections > 0) FindUnapproved(approval.Approver, approval.ResultId, approval.Chunk)?.Approved = at;
         else if (systemApprovals++ < required) systemApproved = at;
     }
 
     /// <summary>Settles the <see cref="Ends"/>, and returns when this block and all earlier ones could be sealed.
     /// </summary>
     /// <param name="within">The finalized block with the seal.</param>
-    /// <param name="rules">Those of its proposer.</param>
+    /// <param name="rules">The sealing rules of that block's proposer.</param>
     /// <param name="earlier">When the earlier blocks could be sealed.</param>
     public SimTime Sealed(Seal seal, BlockPath within, Sealing.SealingSpec rules, SimTime earlier)
     {
@@ -102,16 +102,16 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
         Ends = new SimTime[LatencyBudget.StageCount];
         Execution first = NthExecution(seal.Result.Id, 1);
-        End(LatencyStage.CollectionIntoBlock, Published);
-        End(LatencyStage.BlockCertified, certified ?? Published);
-        End(LatencyStage.WaitForExecution, first.Began);
-        End(LatencyStage.Execution, first.Ended);
-        End(LatencyStage.ResultIntoBlock, carrier.Published);
+        SetEnd(LatencyStage.CollectionIntoBlock, Published);
+        SetEnd(LatencyStage.BlockCertified, certified ?? Published);
+        SetEnd(LatencyStage.WaitForExecution, first.Began);
+        SetEnd(LatencyStage.Execution, first.Ended);
+        SetEnd(LatencyStage.ResultIntoBlock, carrier.Published);
         if (seal.IsEmergency)
         {
-            End(LatencyStage.WaitForEmergencySeal, approved);
+            SetEnd(LatencyStage.WaitForEmergencySeal, approved);
         }
-        else if (LastChunk(seal.Result.Id, carrier.Block, rules.RequiredApprovals) is { } last
+        else if (FindLastApproved(seal.Result.Id, carrier.Block, rules.RequiredApprovals) is { } last
             && last.Work.Approved <= within.Built)
         {
             approved = last.Work.Approved;
@@ -120,23 +120,23 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
         SimTime confirmed = SimTime.Min(NthExecution(seal.Result.Id, rules.RequiredExecutors).Ended, within.Built);
         SimTime sealable = SimTime.Max(earlier, SimTime.Max(approved, confirmed));
-        End(LatencyStage.WaitForEarlierBlocks, sealable);
-        End(LatencyStage.SealIntoBlock, within.Published);
+        SetEnd(LatencyStage.WaitForEarlierBlocks, sealable);
+        SetEnd(LatencyStage.SealIntoBlock, within.Published);
         return sealable;
     }
 
-    private void End(LatencyStage stage, SimTime at) => Ends![(int)stage] = at;
+    private void SetEnd(LatencyStage stage, SimTime at) => Ends![(int)stage] = at;
 
     private void EndVerification(Assignment last)
     {
-        End(LatencyStage.ChunkAssignment, last.At);
-        End(LatencyStage.WaitForWorker, last.Work.TakenUp);
-        End(LatencyStage.WaitForRequestTick, last.Work.Requested);
-        End(LatencyStage.ChunkData, last.Work.Received);
-        End(LatencyStage.Verification, last.Work.Withheld ?? last.Work.Approved);
+        SetEnd(LatencyStage.ChunkAssignment, last.At);
+        SetEnd(LatencyStage.WaitForWorker, last.Work.TakenUp);
+        SetEnd(LatencyStage.WaitForRequestTick, last.Work.Requested);
+        SetEnd(LatencyStage.ChunkData, last.Work.Received);
+        SetEnd(LatencyStage.Verification, last.Work.Withheld ?? last.Work.Approved);
     }
 
-    private int Unfinished(NodeId executor)
+    private int IndexOfUnfinished(NodeId executor)
     {
         ReadOnlySpan<Execution> all = executions.Items();
         int index = all.Length - 1;
@@ -164,7 +164,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         return null;
     }
 
-    private ChunkWork? Unapproved(NodeId verifier, ResultId result, int chunk)
+    private ChunkWork? FindUnapproved(NodeId verifier, ResultId result, int chunk)
     {
         Assignment? assignment = chunks?[chunk];
         while (assignment is not null && !assignment.Work.BelongsTo(verifier, result)) assignment = assignment.Earlier;
@@ -173,21 +173,21 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>The assignment whose approval completed a result; null if it needed none, or some chunk has none.
     /// </summary>
-    private Assignment? LastChunk(ResultId result, BlockId within, int required)
+    private Assignment? FindLastApproved(ResultId result, BlockId within, int required)
     {
         if (required == 0 || chunks is null) return null;
         Assignment? last = null;
         foreach (Assignment? newest in chunks)
         {
-            if (Deciding(newest, result, within, required) is not { } deciding) return null;
+            if (FindDecidingAssignment(newest, result, within, required) is not { } deciding) return null;
             if (last is null || deciding.Work.Approved > last.Work.Approved) last = deciding;
         }
 
         return last;
     }
 
-    /// <summary>Of a chunk's assignments, the first by whose approval it had enough of them.</summary>
-    private static Assignment? Deciding(Assignment? newest, ResultId result, BlockId within, int required)
+    /// <summary>The assignment whose approval brought a chunk to the required number; null if it has too few.</summary>
+    private static Assignment? FindDecidingAssignment(Assignment? newest, ResultId result, BlockId within, int required)
     {
         Assignment? first = null;
         for (Assignment? assignment = newest; assignment is not null; assignment = assignment.Earlier)

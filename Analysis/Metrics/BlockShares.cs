@@ -58,15 +58,22 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
                 && checkedNodes.IsHonest(new NodeId(node)))];
         (int blocks, double drawn) = (online.Sum(tally => tally.Blocks), online.Sum(tally => tally.Drawn));
         if (blocks == 0 || drawn < MinViews * online.Length) return;
-        (double kept, double weight) = (online.Sum(tally => tally.Kept) / drawn, online.Sum(tally => tally.Weight));
+        double successRate = online.Sum(tally => tally.Kept) / drawn;
+        double weight = online.Sum(tally => tally.Weight);
         double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
-        sheet.Put(Min, online.Min(tally =>
-            IsShort(tally.Blocks, tally.Drawn, kept) ? tally.Blocks / (blocks * (tally.Drawn / drawn))
-            : hasUserRule && IsShort(tally.Blocks, blocks, tally.Weight / weight)
-                ? tally.Blocks / (blocks * (tally.Weight / weight))
-                : 1));
+        sheet.Put(Min, online.Min(RelativeShare));
 
-        bool IsShort(int count, int trials, double chance) =>
+        double RelativeShare(Tally tally)
+        {
+            if (IsSignificantlyBelow(tally.Blocks, tally.Drawn, successRate))
+                return tally.Blocks / (blocks * (tally.Drawn / drawn));
+
+            double weightShare = tally.Weight / weight;
+            bool isBelowWeight = hasUserRule && IsSignificantlyBelow(tally.Blocks, blocks, weightShare);
+            return isBelowWeight ? tally.Blocks / (blocks * weightShare) : 1;
+        }
+
+        bool IsSignificantlyBelow(int count, int trials, double chance) =>
             count < trials * chance && Binomial.CDF(chance, trials, count) < level;
     }
 

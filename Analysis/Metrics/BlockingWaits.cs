@@ -4,46 +4,50 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds the operators' waits that held a stage up, in a finished run.</summary>
-/// <remarks>A node that merely returns near the end of a stall did not end it. So a wait counts only if too few nodes
-/// of a role were online without it, or if the stall's obstacle names the node.</remarks>
+/// <summary>Finds where a stage of a finished run was blocked while it waited for an operator, for example to restart a
+/// node. Such a wait is longer in real time than in a compressed run.</summary>
+/// <remarks>A node may return near the end of a stall by coincidence. So its wait counts only if too few nodes of its
+/// role were online without it, or if the stall's diagnosed cause names it.</remarks>
 internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime end)
 {
     /// <summary>Nodes that stop at one block or view do so within this time.</summary>
-    private static readonly SimDuration Together = SimDuration.FromSeconds(2);
+    private static readonly SimDuration SimultaneousWithin = SimDuration.FromSeconds(2);
 
     /// <summary>Execution stops, and resumes, within this time of the cluster that it waits for.</summary>
-    private static readonly SimDuration Following = SimDuration.FromSeconds(10);
+    private static readonly SimDuration ExecutionLag = SimDuration.FromSeconds(10);
 
     public IEnumerable<OperatorWait> FindAll(IReadOnlyList<Disruption> disruptions, IReadOnlyList<Stall> stalls)
     {
         List<OperatorWait> waits =
         [
-            .. Preparation(),
-            .. TooFew(StalledStage.Finalization, Role.Consensus, node => node.Weight, total => 2 * total / 3 + 1),
-            .. TooFew(StalledStage.Execution, Role.Execution, _ => 1, _ => 1),
+            .. FindPreparation(),
+            .. FindShortages(StalledStage.Finalization, Role.Consensus, node => node.Weight,
+                total => 2 * total / 3 + 1),
+            .. FindShortages(StalledStage.Execution, Role.Execution, _ => 1, _ => 1),
             // A seal needs two receipts.
-            .. TooFew(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
-            .. TooFew(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
+            .. FindShortages(StalledStage.Sealing, Role.Execution, _ => 1, total => ulong.Min(2, total)),
+            .. FindShortages(StalledStage.Collection, Role.Access, _ => 1, _ => 1),
         ];
         OperatorWait[] named =
-            [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(Named).OfType<OperatorWait>()];
+            [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(FindWaitOfNamedNode)
+                .OfType<OperatorWait>()];
         waits.AddRange(named);
+        // A cluster without a quorum also blocks execution, which needs its collections.
         waits.AddRange([.. from lost in disruptions
             where lost.Obstacle.Cause is StallCause.LostClusterQuorum
-            let wait = Named(lost)
-            where wait is { } ownWait && stalls.Any(stall => Spans(stall, ownWait))
+            let wait = FindWaitOfNamedNode(lost)
+            where wait is { } clusterWait && stalls.Any(stall => Spans(stall, clusterWait))
                 && !waits.Exists(other => other.Stage is StalledStage.Execution
-                    && other.During.Overlaps(ownWait.During))
+                    && other.During.Overlaps(clusterWait.During))
             select wait!.Value with { Stage = StalledStage.Execution }]);
-        return [.. waits, .. BackOffs(waits)];
+        return [.. waits, .. FindBackOffs(waits)];
 
         bool IsCounted(Disruption disruption) => disruption.Obstacle.Cause.Has(CauseTrait.LacksNodes)
             && waits.Exists(wait => wait.Stage == disruption.Stage && wait.During.Overlaps(disruption.During));
     }
 
     /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>
-    private IEnumerable<OperatorWait> Preparation()
+    private IEnumerable<OperatorWait> FindPreparation()
     {
         if (spec.Upgrade?.Strategy.Spork is not { Preparation.Nanoseconds: > 0 } spork || end <= spork.At) yield break;
         SimTime ready = SimTime.Min(end, spork.At + spork.Preparation);
@@ -55,48 +59,49 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     /// obstacle can hide that in the stall of sealing.</summary>
     private static bool Spans(Stall stall, OperatorWait wait) =>
         stall is { Stage: StalledStage.Execution, During: { } during }
-        && during.From <= wait.From + Following && wait.Until <= during.Until && during.Until <= wait.Until + Following;
+        && during.From <= wait.From + ExecutionLag && wait.Until <= during.Until
+        && during.Until <= wait.Until + ExecutionLag;
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
-    private IEnumerable<OperatorWait> TooFew(
+    private IEnumerable<OperatorWait> FindShortages(
         StalledStage stage, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
     {
         bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
         ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
-        (ulong total, ulong min) = (online, needed(online));
+        (ulong total, ulong neededWeight) = (online, needed(online));
         SimTime? since = null;
         OfflinePeriod[] periods =
             [.. offline.All.Concat(offline.ShortenedLoadings).Where(period => Counts(spec.Nodes[period.Node]))];
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in periods
-            .SelectMany(offlinePeriod => ((SimTime At, bool, OfflinePeriod)[])[(offlinePeriod.From, true,
-                offlinePeriod), (EndOf(offlinePeriod), false, offlinePeriod)])
+            .SelectMany(absence => ((SimTime At, bool IsStop, OfflinePeriod)[])
+                [(absence.From, true, absence), (EndOf(absence), false, absence)])
             .OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
             online = isStop ? online - weight : online + weight;
-            if (online < min) since ??= at;
-            if (online < min || since is not { } from) continue;
+            if (online < neededWeight) since ??= at;
+            if (online < neededWeight || since is not { } from) continue;
             since = null;
-            if (WaitOf(stage, Decisive(period, from), from) is { } wait) yield return wait;
+            if (WaitOf(stage, FindDecisive(period, from), from) is { } wait) yield return wait;
         }
 
         // Compression shortens an outage more than a restart. So in real time, restarts that caused a shortage also end
         // it, even if a node returns from its outage first in the run.
-        OfflinePeriod Decisive(OfflinePeriod ending, SimTime from)
+        OfflinePeriod FindDecisive(OfflinePeriod ending, SimTime from)
         {
             if (ending.Kind is not WaitKind.Outage) return ending;
             ulong inOutage = periods
                 .Where(period => period.Kind is WaitKind.Outage && period.From <= from && from < EndOf(period))
                 .Aggregate(0UL, (sum, period) => sum + weightOf(spec.Nodes[period.Node]));
-            if (total - inOutage < min) return ending;
+            if (total - inOutage < neededWeight) return ending;
             return periods.Where(period => period.Kind is not WaitKind.Outage
                 && period.From <= from && period.Until > ending.Until)
                 .MinBy(period => period.Until) ?? ending;
         }
     }
 
-    /// <summary>The wait of the named node whose return removed an obstacle.</summary>
-    private OperatorWait? Named(Disruption stall)
+    /// <summary>Among the nodes that a stall's cause names, the wait of the one whose return ended the stall.</summary>
+    private OperatorWait? FindWaitOfNamedNode(Disruption stall)
     {
         if (stall.Stage is StalledStage.Epochs or StalledStage.Execution
             || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)
@@ -109,10 +114,11 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod[] periods = [.. offline.All.Where(period => names.Contains(spec.Nodes[period.Node].Name)
             && new Outage(period.From, period.Until).Overlaps(stall.During))];
         SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
-        OfflinePeriod[] back = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
+        OfflinePeriod[] returned = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
             .OrderBy(EndOf)];
-        if ((back.FirstOrDefault(period => !(period.Until < cleared)) ?? back.LastOrDefault()) is not { } last)
-            return null;
+        OfflinePeriod? last = returned.FirstOrDefault(period => period.Until is null || period.Until >= cleared)
+            ?? returned.LastOrDefault();
+        if (last is null) return null;
         SimTime since = periods.Select(period => period.From).Where(from => from <= stall.SeenAt)
             .Append(last.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
@@ -121,12 +127,12 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     }
 
     /// <summary>The periods in which consensus nodes waited although the others had a quorum.</summary>
-    private IEnumerable<OperatorWait> BackOffs(List<OperatorWait> blocking) =>
+    private IEnumerable<OperatorWait> FindBackOffs(List<OperatorWait> blocking) =>
         from period in offline.All
         where spec.Nodes[period.Node].Role is Role.Consensus && period.Cause is not StopCause.Fault
         let during = new Outage(period.From, EndOf(period))
         where !blocking.Exists(wait => wait is { Stage: StalledStage.Finalization, Effect: WaitEffect.Blocks }
-            && wait.From <= during.From + Together && during.From <= wait.From + Together)
+            && wait.From <= during.From + SimultaneousWithin && during.From <= wait.From + SimultaneousWithin)
         group during by OfflineNodes.KindOf(period) into kind
         from merged in Outage.Union(kind)
         select new OperatorWait(
@@ -139,7 +145,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     {
         (SimTime from, SimTime until) = (SimTime.Max(since, period.WaitsFrom), period.LaunchedAt ?? EndOf(period));
         if (period.Cause is StopCause.Fault || until <= from) return null;
-        return from - period.WaitsFrom <= Together
+        return from - period.WaitsFrom <= SimultaneousWithin
             ? new OperatorWait(stage, OfflineNodes.KindOf(period), WaitEffect.Blocks, period.WaitsFrom, until)
             : new OperatorWait(stage, OfflineNodes.KindOf(period), WaitEffect.BlocksByOverlap, from, until);
     }

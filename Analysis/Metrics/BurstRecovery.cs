@@ -28,7 +28,7 @@ internal sealed class BurstRecovery(Workload workload)
     /// <summary>Handles the first finalization of a height.</summary>
     public void Sample(SimTime at, bool hasBacklog)
     {
-        Reach(at);
+        BeginBursts(at);
         if (hasBacklog || at - lastSample > LongestGap) lastBacklog = at;
         lastSample = at;
         if (burstEnd is not { } end || at < end || at - SimTime.Max(end, lastBacklog) < QuietPeriod) return;
@@ -38,7 +38,7 @@ internal sealed class BurstRecovery(Workload workload)
     /// <summary>The longest recovery in seconds; null without a burst that has an end.</summary>
     public CensoredValue? Longest(SimTime runEnd)
     {
-        Reach(runEnd);
+        BeginBursts(runEnd);
         if (burstEnd is { } end && end != SimTime.Never)
             return new CensoredValue(LongestWith(end), CensoringKind.AtLeast);
         return longest;
@@ -47,14 +47,14 @@ internal sealed class BurstRecovery(Workload workload)
     /// <summary>Steps at the base rate count only if none exceeds it, so that a control set has a value.</summary>
     private static IReadOnlyList<Outage> BurstsOf(Workload load)
     {
-        long usual = load.CallsPerThousandSeconds;
-        LoadStep[] steps = [.. load.Steps.Where(step => step.CallsPerThousandSeconds > usual)];
-        if (steps is []) steps = [.. load.Steps.Where(step => step.CallsPerThousandSeconds == usual)];
+        long baseRate = load.CallsPerThousandSeconds;
+        LoadStep[] steps = [.. load.Steps.Where(step => step.CallsPerThousandSeconds > baseRate)];
+        if (steps is []) steps = [.. load.Steps.Where(step => step.CallsPerThousandSeconds == baseRate)];
         return Outage.Union(steps.Select(step => new Outage(step.During.From, step.During.Until)));
     }
 
     /// <summary>Begins the bursts up to a time. One that interrupts a recovery takes over its backlog.</summary>
-    private void Reach(SimTime at)
+    private void BeginBursts(SimTime at)
     {
         while (bursts.TryPeek(out Outage next) && next.From < at)
         {

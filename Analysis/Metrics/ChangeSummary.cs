@@ -3,75 +3,80 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Divides the time that a run has into the phases of its change, and measures each.</summary>
+/// <summary>Divides a run with an upgrade or a live change into the phases before, during and after that change, and
+/// measures each.</summary>
 internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBin> bins, SimTime end)
 {
     /// <summary>Limits of the phases, in seconds.</summary>
-    private const int ShortestBefore = 10, ShortestAfter = 30, Longest = 300;
+    private const int ShortestBefore = 10, ShortestAfter = 30, LongestPhase = 300;
 
     /// <summary>The seconds after the last step that still belong to the change.</summary>
-    private const int Settling = 30;
+    private const int SettlingSeconds = 30;
 
     private const int MaxPoints = 240;
 
-    private static readonly int Width = (int)PerformanceBin.Width.TotalSeconds;
+    private static readonly int BinSeconds = (int)PerformanceBin.Width.TotalSeconds;
 
     /// <summary>The end of the last whole bin, in seconds.</summary>
-    private readonly int last = Floor(end.TotalSeconds);
+    private readonly int endSecond = FloorToBin(end.TotalSeconds);
 
-    private int PointSeconds => Width * Math.Max(2, (last / Width + MaxPoints - 1) / MaxPoints);
+    private int PointSeconds => BinSeconds * Math.Max(2, (endSecond / BinSeconds + MaxPoints - 1) / MaxPoints);
 
     public LatencyAroundChange Summarize(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
     {
-        RunPeriod[] joined = Joined(steps);
-        ChangePhases phases = Phases(joined[0].From, joined[^1].Until);
-        PeriodSums whole = Sums(new RunPeriod(0, last));
+        RunPeriod[] joined = JoinSteps(steps);
+        ChangePhases phases = FindPhases(joined[0].From, joined[^1].Until);
+        PeriodSums whole = Sums(new RunPeriod(0, endSecond));
         ChangeMeasure[] measures =
             [.. Enum.GetValues<ChangeMeasure>().Where(measure => whole.Mean(measure) is not null)];
         PeriodSums[] sliding = phases.During is not { } during ? []
-            : PeriodSums.Sliding(bins, (int)during.From / Width, (int)(phases.After?.From ?? last) / Width);
+            : PeriodSums.Sliding(bins, (int)during.From / BinSeconds,
+                (int)(phases.After?.From ?? endSecond) / BinSeconds);
         List<MeasureCurve> curves = [.. Curves(measures)];
         if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
         return new LatencyAroundChange(joined, phases,
-            [.. measures.Select(measure => Values(measure, phases, sliding))], PointSeconds, curves)
+            [.. measures.Select(measure => MeasurePhases(measure, phases, sliding))], PointSeconds, curves)
         { ParametersChangedAt = parametersChangedAt?.TotalSeconds };
     }
 
-    private static int Floor(double seconds) => (int)(seconds / Width) * Width;
+    private static int FloorToBin(double seconds) => (int)(seconds / BinSeconds) * BinSeconds;
 
     private static int? Thousandths(double? value) => value is { } known ? (int)Math.Round(1e3 * known) : null;
 
     /// <summary>Joins the steps that a chart could not tell apart.</summary>
-    private RunPeriod[] Joined(IEnumerable<Outage> steps)
+    private RunPeriod[] JoinSteps(IEnumerable<Outage> steps)
     {
         var gap = SimDuration.FromSeconds(2 * PointSeconds);
         return [.. Outage.Union(steps.Select(step => step with { Until = step.Until + gap }))
             .Select(step => new RunPeriod(step.From.TotalSeconds, (step.Until!.Value - gap).TotalSeconds))];
     }
 
-    /// <remarks>Before and after leave out the first half of their time, as the network settles in it.</remarks>
-    private ChangePhases Phases(double firstStep, double lastStep)
+    /// <remarks>The phases before and after omit the first half of their time, in which the network still settles.
+    /// </remarks>
+    private ChangePhases FindPhases(double firstStep, double lastStep)
     {
-        int start = Floor(firstStep), before = Math.Max(Floor(start / 2.0), start - Longest);
-        int settled = Math.Min(last, Width * (int)Math.Ceiling(Recovered(lastStep + Settling) / Width));
-        int after = last - Math.Clamp(Floor((last - settled) / 2.0), ShortestAfter, Longest);
+        int start = FloorToBin(firstStep), before = Math.Max(FloorToBin(start / 2.0), start - LongestPhase);
+        int settled = Math.Min(endSecond,
+            BinSeconds * (int)Math.Ceiling(FindRecovery(lastStep + SettlingSeconds) / BinSeconds));
+        int after = endSecond - Math.Clamp(FloorToBin((endSecond - settled) / 2.0), ShortestAfter, LongestPhase);
         return new ChangePhases(
             start - before >= ShortestBefore ? new RunPeriod(before, start) : null,
             settled > start ? new RunPeriod(start, settled) : null,
-            after >= settled ? new RunPeriod(after, last) : null);
+            after >= settled ? new RunPeriod(after, endSecond) : null);
     }
 
     /// <summary>The first time from a given one at which no stage stalls or catches up, or else the run's end.
     /// </summary>
-    private double Recovered(double from) =>
+    private double FindRecovery(double from) =>
         Outage.Union((run.Upgrade?.Layers ?? []).SelectMany(layer => layer.Outages)
                 .Where(outage => outage.From > SimTime.Zero))
             .Where(outage => outage.From.TotalSeconds <= from)
             .Select(outage => (outage.Until ?? end).TotalSeconds).Append(from).Max();
 
-    private PeriodSums Sums(RunPeriod period) => new(bins, (int)period.From / Width, (int)period.Until / Width);
+    private PeriodSums Sums(RunPeriod period) =>
+        new(bins, (int)period.From / BinSeconds, (int)period.Until / BinSeconds);
 
-    private PhaseValues Values(ChangeMeasure measure, ChangePhases phases, PeriodSums[] sliding)
+    private PhaseValues MeasurePhases(ChangeMeasure measure, ChangePhases phases, PeriodSums[] sliding)
     {
         // Early in a run, nothing may have completed yet.
         double? usual = phases.Before is null ? null : Sums(phases.Before).Mean(measure);
@@ -79,7 +84,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
         if (during is not { } mean) return new PhaseValues(measure, before, null, null, after);
         double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
-        CensoringKind censoring = Mean(measure, phases.During! with { Until = last }, usual)?.Censoring
+        CensoringKind censoring = Mean(measure, phases.During! with { Until = endSecond }, usual)?.Censoring
             ?? mean.Censoring;
         return new PhaseValues(measure, before, during, new CensoredValue(peak, censoring), after);
     }
@@ -97,14 +102,14 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
             mean = sums.TransactionTime(measure, usual ?? completed ?? 0) ?? mean;
 
         // A stall dates from the last progress, which may be just before the step that caused it.
-        bool isStalled = stalledSince?.TotalSeconds < period.Until - Width;
+        bool isStalled = stalledSince?.TotalSeconds < period.Until - BinSeconds;
         return isStalled && mean is { } known ? known with { Censoring = CensoringKind.AtLeast } : mean;
     }
 
     /// <summary>The curves that the chart draws. The times of transactions replace those of blocks.</summary>
     private IEnumerable<MeasureCurve> Curves(ChangeMeasure[] measures)
     {
-        PeriodSums[] points = [.. Enumerable.Range(0, last / PointSeconds)
+        PeriodSums[] points = [.. Enumerable.Range(0, endSecond / PointSeconds)
             .Select(point => Sums(new RunPeriod(point * PointSeconds, (point + 1) * PointSeconds)))];
         ChangeMeasure[] replaced = measures.Contains(ChangeMeasure.TransactionSeal)
             ? [ChangeMeasure.BlockFinality, ChangeMeasure.SealingLag]
@@ -119,6 +124,6 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
             .Where(row => double.IsFinite(row.PublishedSeconds) && double.IsFinite(row.ScheduleErrorSeconds))
             .ToLookup(row => (int)(row.PublishedSeconds / PointSeconds), row => (double?)row.ScheduleErrorSeconds);
         return new MeasureCurve(ChangeMeasure.ScheduleError,
-            [.. Enumerable.Range(0, last / PointSeconds).Select(point => Thousandths(errors[point].Average()))]);
+            [.. Enumerable.Range(0, endSecond / PointSeconds).Select(point => Thousandths(errors[point].Average()))]);
     }
 }

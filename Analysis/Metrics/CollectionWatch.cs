@@ -9,8 +9,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <remarks>Empty blocks are still finalized and sealed meanwhile, so no measure of blocks shows such an outage.
 /// </remarks>
 /// <param name="clusters">Clusters per epoch.</param>
-/// <param name="life">The age in blocks at which clusters reject a transaction's reference block.</param>
-internal sealed class CollectionWatch(int clusters, ulong life)
+/// <param name="maxReferenceAge">The age in blocks at which clusters reject a transaction's reference block.</param>
+internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
 {
     public static readonly MetricDefinition Longest = new("collection-outage", "s",
         "Longest period of a minute or more in which transactions waited, also for an access node, and their cluster "
@@ -27,11 +27,8 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     /// <summary>A healthy cluster collects a transaction well within this time.</summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(10);
 
-    /// <summary>
-    /// Per cluster, when the oldest waiting transaction was submitted, and a clearly later one. One transaction shows
-    /// no outage: its access node may have lost it, at a load so low that no other follows for a minute. A last entry
-    /// has the same for guarantees that wait for a block.
-    /// </summary>
+    /// <summary>For each queue, when its oldest waiting item arrived, and a clearly later one. The queues are the
+    /// transactions of each cluster, and the guarantees that wait for a block.</summary>
     private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
 
     private readonly Dictionary<ClusterId, (Height Own, Height Reference)> newest = [];
@@ -42,18 +39,21 @@ internal sealed class CollectionWatch(int clusters, ulong life)
     /// <summary>The outages, and the shorter waits that may be outages in real time.</summary>
     public IReadOnlyList<Stall> Stalls => stalls;
 
+    /// <summary>The index of the guarantees' queue, which follows those of the clusters.</summary>
+    private int GuaranteeQueue => clusters;
+
     /// <summary>Handles a transaction whose client waits for an access node.</summary>
     public void Unanswered(TransactionId transaction, SimTime at)
     {
-        if (clusters > 0) Wait(ClusterPlan.PlaceOf(transaction, clusters), at);
+        if (clusters > 0) BeginWait(ClusterPlan.PlaceOf(transaction, clusters), at);
     }
 
     /// <summary>Handles a new transaction. After a long stall of sealing, it has expired already and waits for nothing.
     /// </summary>
     public void Submitted(Transaction transaction, SimTime at)
     {
-        if (clusters == 0 || transaction.ReferenceHeight.Value + life <= finalized.Value) return;
-        Wait(ClusterPlan.PlaceOf(transaction.Id, clusters), at);
+        if (clusters == 0 || transaction.ReferenceHeight.Value + maxReferenceAge <= finalized.Value) return;
+        BeginWait(ClusterPlan.PlaceOf(transaction.Id, clusters), at);
     }
 
     /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
@@ -64,49 +64,54 @@ internal sealed class CollectionWatch(int clusters, ulong life)
         bool refersToLater = guarantee.ReferenceHeight > reference;
         if (guarantee.ClusterHeight <= height && !refersToLater) return;
         newest[guarantee.Cluster] = (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
-        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, CensoringKind.None);
-        Wait(clusters, at);
+        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, isOpen: false);
+        BeginWait(GuaranteeQueue, at);
     }
 
     /// <summary>Handles a newly finalized block of the main chain.</summary>
     public void Finalized(Height height, bool hasGuarantees, SimTime at)
     {
-        if (IsUnfinalized(at)) CloseAll(at, CensoringKind.None);
-        if (hasGuarantees || at - finalizedAt >= Threshold) Close(clusters, finalizedAt, CensoringKind.None);
+        if (IsFinalizationStalled(at)) CloseAll(at, isOpen: false);
+        if (hasGuarantees || at - finalizedAt >= Threshold) Close(GuaranteeQueue, finalizedAt, isOpen: false);
         (finalized, finalizedAt) = (height, at);
     }
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        CloseAll(end, CensoringKind.AtLeast);
+        CloseAll(end, isOpen: true);
         List<Stall> outages = stalls.FindAll(stall => stall.Length >= EndedOutages.Shortest);
         sheet.Put(Longest, new CensoredValue(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
             outages.Exists(stall => stall.IsOpen) ? CensoringKind.AtLeast : CensoringKind.None));
         sheet.Put(Start, outages.Min(stall => stall.From)?.TotalSeconds);
     }
 
-    private void Wait(int cluster, SimTime at)
+    private void BeginWait(int queue, SimTime at)
     {
-        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[cluster];
+        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[queue];
         wait.Oldest ??= at;
         if (at - wait.Oldest.Value >= Threshold) wait.Later ??= at;
     }
 
-    private bool IsUnfinalized(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
+    private bool IsFinalizationStalled(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
 
-    private void CloseAll(SimTime at, CensoringKind censoring)
+    private void CloseAll(SimTime at, bool isOpen)
     {
-        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, censoring);
-        Close(clusters, finalizedAt, censoring);
+        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, isOpen);
+        Close(GuaranteeQueue, finalizedAt, isOpen);
     }
 
-    private void Close(int cluster, SimTime at, CensoringKind censoring)
+    /// <summary>Ends a queue's wait, and records it if it was a stall.</summary>
+    private void Close(int queue, SimTime at, bool isOpen)
     {
-        SimTime until = IsUnfinalized(at) ? finalizedAt : at;
-        if (waiting[cluster] is ({ } since, var later) && since + Threshold <= until
-            && (until < since + EndedOutages.Shortest || later + Threshold <= until))
-            stalls.Add(
-                new Stall(StalledStage.Collection, since, until - since, IsOpen: censoring is not CensoringKind.None));
-        waiting[cluster] = default;
+        (SimTime? oldest, SimTime? later) = waiting[queue];
+        waiting[queue] = default;
+        SimTime until = IsFinalizationStalled(at) ? finalizedAt : at;
+        if (oldest is not { } since || until < since + Threshold) return;
+
+        // One transaction shows no outage: its access node may have lost it, at a load so low that no other follows.
+        bool isOutageLength = until >= since + EndedOutages.Shortest;
+        bool hasAnotherWaited = later + Threshold <= until;
+        if (!isOutageLength || hasAnotherWaited)
+            stalls.Add(new Stall(StalledStage.Collection, since, until - since, isOpen));
     }
 }

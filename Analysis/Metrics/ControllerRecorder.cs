@@ -13,18 +13,18 @@ internal sealed class ControllerRecorder
     private readonly CheckedNodes checkedNodes;
     private readonly ViewWindow window;
     private readonly CruiseControlConfig[] configs;
-    private readonly NodeSettings nodes;
+    private readonly NodeSettings nodeSettings;
     private readonly bool[] isOffline;
     private readonly bool[] hasOwnRule;
     private readonly List<ControllerSetting> settings = [];
-    private int offline;
-    private ulong newest;
+    private int offlineCount;
+    private ulong newestView;
 
     public ControllerRecorder(CheckedNodes checkedNodes, ObservedCommittee committee, ViewWindow window)
     {
-        (this.checkedNodes, this.window, newest) = (checkedNodes, window, committee.FirstView);
+        (this.checkedNodes, this.window, newestView) = (checkedNodes, window, committee.FirstView);
         configs = new CruiseControlConfig[committee.Population];
-        nodes = new NodeSettings(checkedNodes.Spec);
+        nodeSettings = new NodeSettings(checkedNodes.Spec);
         isOffline = new bool[committee.Population];
         hasOwnRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
@@ -54,9 +54,9 @@ internal sealed class ControllerRecorder
     public void Entered(Notice.EnteredView entry)
     {
         if (entry.ByTc) window.At(entry.View.Value - 1).EndedByTc = true;
-        if (entry.View.Value <= newest) return;
-        newest = entry.View.Value;
-        window.At(newest).Offline = offline;
+        if (entry.View.Value <= newestView) return;
+        newestView = entry.View.Value;
+        window.At(newestView).Offline = offlineCount;
     }
 
     /// <summary>Counts a node's first timeout in a view.</summary>
@@ -71,25 +71,26 @@ internal sealed class ControllerRecorder
         ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
         if (view.Value <= last?.View || checkedNodes.Epochs.Find(view) is not { } epoch) return;
         CruiseControlConfig config = configs[leader];
-        ControllerSetting now = new(view.Value, epoch.Timing.TargetViewTimeSeconds, config.MinViewDuration.TotalSeconds,
-            config.MaxViewDuration.TotalSeconds, config.Kp, config.Ki, config.Kd, config.Enabled)
+        ControllerSetting setting = new(view.Value, epoch.Timing.TargetViewTimeSeconds,
+            config.MinViewDuration.TotalSeconds, config.MaxViewDuration.TotalSeconds,
+            config.Kp, config.Ki, config.Kd, config.Enabled)
         { IsOwnRule = hasOwnRule[leader] };
-        if (last is null || now != last with { View = now.View }) settings.Add(now);
+        if (last is null || setting != last with { View = setting.View }) settings.Add(setting);
     }
 
     public void Heard(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Started or Notice.Stopped) SetOffline(node, notice is Notice.Stopped);
-        nodes.On(node, notice, at);
-        configs[node] = nodes.CruiseControlOf(node);
+        nodeSettings.On(node, notice, at);
+        configs[node] = nodeSettings.CruiseControlOf(node);
     }
 
-    private void SetOffline(int node, bool isNow)
+    private void SetOffline(int node, bool isOfflineNow)
     {
-        if (isOffline[node] == isNow) return;
-        isOffline[node] = isNow;
-        offline += isNow ? 1 : -1;
-        ref ViewSlot slot = ref window.At(newest);
-        slot.Offline = Math.Max(slot.Offline, offline);
+        if (isOffline[node] == isOfflineNow) return;
+        isOffline[node] = isOfflineNow;
+        offlineCount += isOfflineNow ? 1 : -1;
+        ref ViewSlot slot = ref window.At(newestView);
+        slot.Offline = Math.Max(slot.Offline, offlineCount);
     }
 }

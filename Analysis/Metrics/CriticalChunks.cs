@@ -7,7 +7,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts the chunks that would halt sealing if the release changed them.</summary>
+/// <summary>Counts an upgrade's critical chunks: those that would halt sealing if the release changed their result,
+/// because too few of their verifiers apply the same rules as the execution nodes.</summary>
 /// <remarks>The observed run cannot tell, as verifiers drop the chunks of sealed blocks. So its seed is simulated again
 /// with every chunk changed and, if a changed chunk disturbed it, with none.</remarks>
 internal sealed class CriticalChunks(RunSpec spec) : IMeter
@@ -37,12 +38,13 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         new([Count, Transition, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
         { Needs = Requested, Frequent = [typeof(Notice.Finalized)] };
 
-    private readonly Stalls stalls = new();
+    private readonly SealingProbe probe = new();
 
     /// <summary>Ends the additional simulations.</summary>
     public CancellationToken Cancel { get; set; }
 
-    /// <summary>What keeps critical chunks from giving a run's halt risk; null for nothing.</summary>
+    /// <summary>The feature of a run that prevents estimating its halt risk from critical chunks; null if it has none.
+    /// </summary>
     public static string? Obstacle(RunSpec spec)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
@@ -53,7 +55,8 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ when upgrade.Images.Any(image => image.Bugs.Count > 0) || spec.Pipeline.Deviations.Count > 0 => "bugs",
             _ when upgrade.Operators.Restores is not null => "restores",
             { Upgrade.Operators.Restarts.Lasting: not null } => "a time offline",
-            _ when upgrade.Rollouts.Any(rollout => Executes(rollout.Nodes)) => "early or staged execution nodes",
+            _ when upgrade.Rollouts.Any(rollout => HasExecutionNode(rollout.Nodes)) =>
+                "early or staged execution nodes",
             _ when spec.Nodes.Any(node => node.FirstEpoch > 0) => "joiners",
             _ when upgrade.Initial.Any(image => image > 0) => "outdated nodes",
             _ when spec.SwitchesOf(Role.Consensus).Any(pipeline => pipeline.HasEmergencySealing) => "emergency sealing",
@@ -68,15 +71,16 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
             _ => null,
         };
 
-        bool Executes(NodeSet nodes) => nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution);
+        bool HasExecutionNode(NodeSet nodes) =>
+            nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution);
     }
 
-    public void On(in TraceEvent entry) => stalls.On(entry);
+    public void On(in TraceEvent entry) => probe.On(entry);
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        if (Obstacle(spec) is not null || Planned(end) is not { } planned) return;
-        RunSpec saturated = Changing(Billion);
+        if (Obstacle(spec) is not null || MeasurePlannedDowntime(end) is not { } planned) return;
+        RunSpec saturated = WithSensitivity(Billion);
         if (SaturatedRun.Count(saturated with { Upgrade = saturated.Upgrade! with { Runbook = null } }, Cancel)
             is not var (critical, transition)) return;
         sheet.Put(Count, critical);
@@ -84,14 +88,14 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         sheet.Put(PlannedDowntime, planned);
     }
 
-    private double? Planned(SimTime end)
+    private double? MeasurePlannedDowntime(SimTime end)
     {
-        if (!stalls.HasFault) return stalls.Seconds(end);
-        Stalls clean = new();
-        return clean.Seconds(Simulation.Run(Changing(0), [clean], cancel: Cancel).EndedAt);
+        if (!probe.HasFault) return probe.Seconds(end);
+        SealingProbe unchanged = new();
+        return unchanged.Seconds(Simulation.Run(WithSensitivity(0), [unchanged], cancel: Cancel).EndedAt);
     }
 
-    private RunSpec Changing(long perBillion) => spec with
+    private RunSpec WithSensitivity(long perBillion) => spec with
     {
         Upgrade = spec.Upgrade! with
         {
@@ -103,7 +107,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         },
     };
 
-    private sealed class Stalls : IProbe
+    private sealed class SealingProbe : IProbe
     {
         private readonly StageProgress sealing = new();
         private bool isRepaired;
@@ -111,7 +115,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         public bool HasFault { get; private set; }
 
         /// <summary>The downtime of sealing; null if it did not end without a repair.</summary>
-        public double? Seconds(SimTime end) => isRepaired || sealing.StandsStill(end) ? null : sealing.Lost(end).Value;
+        public double? Seconds(SimTime end) => isRepaired || sealing.IsStalled(end) ? null : sealing.Lost(end).Value;
 
         public void On(in TraceEvent entry)
         {

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="IsSlowest">Whether it could not lengthen them.</param>
 internal readonly record struct PacedViews(ulong Views, double Target, double Actual, bool IsFastest, bool IsSlowest);
 
-/// <summary>Judges the schedule over the periods into which changes divide a run.</summary>
+/// <summary>Decides whether a run drifts off schedule. Changes of parameters or of lasting faults divide the run into
+/// periods, which are judged separately.</summary>
 /// <remarks>A drift stands until later views show another one, or that it is over. Only the views since the last change
 /// of parameters can show that a run is on schedule.</remarks>
 internal sealed class DriftPeriods
@@ -20,15 +21,15 @@ internal sealed class DriftPeriods
     /// <summary>About the views over which one episode of timeout back-off extends.</summary>
     private const int BatchViews = Recovery.HoldViews / 2;
 
-    /// <summary>Under the current parameters, the views since the last change of lasting faults that can be judged,
-    /// and since each later one.</summary>
+    /// <summary>Overlapping periods under the current parameters, each from a change of lasting faults until now. The
+    /// oldest is dropped once the next has enough views to be judged.</summary>
     private readonly List<Period> periods = [new()];
 
     /// <summary>The views since the last verdict, across changes too frequent to be judged one by one.</summary>
     private Period spanning = new();
 
     /// <summary>The period whose drift stood at the last change of parameters; null for none.</summary>
-    private Period? standing;
+    private Period? earlierDrift;
 
     /// <summary>The drift that stood when the lasting faults changed, until the views since then can be judged.
     /// </summary>
@@ -37,36 +38,37 @@ internal sealed class DriftPeriods
     private bool hasNewParameters;
 
     /// <summary>The drift; 0 if the run is on schedule, and null if its views cannot tell.</summary>
-    public double? Drift => Drifting()?.Drift ?? beforeFaults?.Drift ?? (IsDecided() ? 0 : null);
+    public double? Drift => FindDrifting()?.Drift ?? beforeFaults?.Drift ?? (IsDecided() ? 0 : null);
 
-    public Saturation Saturation => Drifting()?.Saturation ?? beforeFaults?.Saturation ?? Current.Saturation;
+    public Saturation Saturation => FindDrifting()?.Saturation ?? beforeFaults?.Saturation ?? MostDrifting.Saturation;
 
     /// <summary>Whether the views since the last change lose time, but are too few to tell a drift.</summary>
     public bool HasBegunToSlip => periods[^1] is { Counted: < JudgedViews, IsSlipping: true };
 
-    private Period Current => periods.MaxBy(period => Math.Abs(period.Drift))!;
+    private Period MostDrifting => periods.MaxBy(period => Math.Abs(period.Drift))!;
 
     public void ChangeFaults()
     {
         // The first timeouts of a fault would otherwise cancel an early drift.
-        if (Drifting() is { } drifting) beforeFaults = (drifting.Drift, drifting.Saturation);
+        if (FindDrifting() is { } drifting) beforeFaults = (drifting.Drift, drifting.Saturation);
         periods.Add(new Period());
     }
 
     public void ChangeParameters()
     {
-        Period? drifting = Drifting();
-        bool hasVerdict = drifting != standing || Current.IsSettled || Current.Refutes(spanning);
+        Period? drifting = FindDrifting();
+        bool hasVerdict = drifting != earlierDrift || MostDrifting.IsSettled || MostDrifting.Refutes(spanning);
         // Healthy views would cancel the loss after a later change.
         bool isHealthy = drifting is null && !spanning.MayBeginToDrift;
         if (hasVerdict || isHealthy) spanning = new Period();
-        standing = drifting;
+        earlierDrift = drifting;
         hasNewParameters = true;
         periods.Clear();
         periods.Add(new Period());
     }
 
-    /// <param name="isCounted">False if the views only pass, and are no evidence.</param>
+    /// <param name="isCounted">False for disturbed views, which add to a period's length but are no evidence of drift.
+    /// </param>
     public void Add(in PacedViews views, bool isCounted)
     {
         spanning.Add(in views, isCounted);
@@ -76,23 +78,23 @@ internal sealed class DriftPeriods
     }
 
     /// <summary>The period whose drift stands now; null for none.</summary>
-    private Period? Drifting()
+    private Period? FindDrifting()
     {
-        Period current = Current;
-        if (current.Drift != 0) return current;
+        Period worst = MostDrifting;
+        if (worst.Drift != 0) return worst;
         if (!hasNewParameters) return null;
-        Period? earlier = spanning.Drift != 0 ? spanning : standing;
-        if (earlier is null || current.Refutes(earlier) || spanning.Refutes(earlier)) return null;
+        Period? earlier = spanning.Drift != 0 ? spanning : earlierDrift;
+        if (earlier is null || worst.Refutes(earlier) || spanning.Refutes(earlier)) return null;
         return earlier;
     }
 
     /// <summary>Whether the views suffice to say that there is no drift.</summary>
     private bool IsDecided()
     {
-        Period current = Current;
-        if (hasNewParameters) return current.IsSettled;
-        if (current.Counted < BatchViews) return false;
-        return current.Passed >= JudgedViews || !current.IsSlipping;
+        Period worst = MostDrifting;
+        if (hasNewParameters) return worst.IsSettled;
+        if (worst.Counted < BatchViews) return false;
+        return worst.Passed >= JudgedViews || !worst.IsSlipping;
     }
 
     private sealed class Period
@@ -100,7 +102,7 @@ internal sealed class DriftPeriods
         private readonly Side late = new(1), early = new(-1);
 
         /// <summary>Whether these views have shown, at any time, that such a drift was over.</summary>
-        private bool endedLate, endedEarly;
+        private bool lateDriftEnded, earlyDriftEnded;
 
         public ulong Passed { get; private set; }
 
@@ -116,13 +118,14 @@ internal sealed class DriftPeriods
 
         /// <summary>Whether the controller has held the schedule for long enough. While it catches up at one limit,
         /// nothing shows whether the other limit lets it stay on schedule.</summary>
-        public bool IsSettled => Counted >= JudgedViews + Math.Max(late.CatchingUp, early.CatchingUp) && !IsSlipping;
+        public bool IsSettled =>
+            Counted >= JudgedViews + Math.Max(late.LongestSaturation, early.LongestSaturation) && !IsSlipping;
 
         /// <summary>Whether these views show that the drift of an earlier period is over.</summary>
         public bool Refutes(Period earlier) => Drift == 0 && earlier.Drift switch
         {
-            > 0 => endedLate,
-            < 0 => endedEarly,
+            > 0 => lateDriftEnded,
+            < 0 => earlyDriftEnded,
             _ => false,
         };
 
@@ -133,8 +136,8 @@ internal sealed class DriftPeriods
             Counted += views.Views;
             late.Add(views.IsFastest, views.Views, views.Target, views.Actual);
             early.Add(views.IsSlowest, views.Views, views.Target, views.Actual);
-            endedLate |= IsSettled || late.IsGaining;
-            endedEarly |= IsSettled || early.IsGaining;
+            lateDriftEnded |= IsSettled || late.IsGaining;
+            earlyDriftEnded |= IsSettled || early.IsGaining;
         }
     }
 
@@ -142,43 +145,45 @@ internal sealed class DriftPeriods
     /// <param name="sign">1 if views cannot be shorter, -1 if they cannot be longer.</param>
     private sealed class Side(int sign)
     {
-        private double planned;
-        private double lost;
-        private double largestLoss;
+        private double targetSeconds;
+        private double lostSeconds;
+        private double worstBatchLoss;
         private (ulong Views, double Loss) batch;
         private ulong consecutive;
 
         /// <summary>The lasting drift; null for none. A single stall is no drift, so the worst batch of views cannot
         /// decide.</summary>
-        public double? Drift => consecutive >= Recovery.HoldViews && lost - largestLoss > Recovery.BandSeconds
-            ? sign * lost / planned
+        public double? Drift => consecutive >= Recovery.HoldViews && lostSeconds - worstBatchLoss > Recovery.BandSeconds
+            ? sign * lostSeconds / targetSeconds
             : null;
 
         /// <summary>Whether the controller is still saturated, and has lost time in that state.</summary>
-        private bool IsLosing => consecutive > 0 && lost > Recovery.BandSeconds;
+        private bool IsLosing => consecutive > 0 && lostSeconds > Recovery.BandSeconds;
 
         /// <summary>Whether the controller has been saturated for a batch of views, and has lost any time.</summary>
-        public bool IsSlipping => IsLosing || (consecutive >= BatchViews && lost > 0);
+        public bool IsSlipping => IsLosing || (consecutive >= BatchViews && lostSeconds > 0);
 
         /// <summary>Whether the controller is saturated, and has lost any time in that state.</summary>
-        public bool MayBeginToDrift => consecutive > 0 && lost > 0;
+        public bool MayBeginToDrift => consecutive > 0 && lostSeconds > 0;
 
         /// <summary>Whether the controller has long been making up time at this limit.</summary>
-        public bool IsGaining => consecutive >= JudgedViews && lost < -Recovery.BandSeconds;
+        public bool IsGaining => consecutive >= JudgedViews && lostSeconds < -Recovery.BandSeconds;
 
         /// <summary>The most views in a row that were saturated; 0 if they are fewer than a batch.</summary>
-        public ulong CatchingUp { get; private set; }
+        public ulong LongestSaturation { get; private set; }
 
-        public SaturatedViews Total => new((long)Math.Round(1e3 * planned), (long)Math.Round(1e3 * sign * lost));
+        public SaturatedViews Total =>
+            new((long)Math.Round(1e3 * targetSeconds), (long)Math.Round(1e3 * sign * lostSeconds));
 
         public void Add(bool isSaturated, ulong views, double target, double actual)
         {
             consecutive = isSaturated ? consecutive + views : 0;
             if (!isSaturated) return;
-            if (consecutive >= BatchViews) CatchingUp = Math.Max(CatchingUp, consecutive);
+            if (consecutive >= BatchViews) LongestSaturation = Math.Max(LongestSaturation, consecutive);
             double loss = sign * (actual - target);
             batch = batch.Views < BatchViews ? (batch.Views + views, batch.Loss + loss) : (views, loss);
-            (planned, lost, largestLoss) = (planned + target, lost + loss, Math.Max(largestLoss, batch.Loss));
+            (targetSeconds, lostSeconds) = (targetSeconds + target, lostSeconds + loss);
+            worstBatchLoss = Math.Max(worstBatchLoss, batch.Loss);
         }
     }
 }

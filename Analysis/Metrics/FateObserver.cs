@@ -6,7 +6,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Follows the nodes that a scenario singles out, until they have caught up.</summary>
+/// <summary>Follows the nodes that a scenario singles out, for example by a restart or a late upgrade, until they have
+/// caught up. The outcome of each such event is a <see cref="NodeFate"/>.</summary>
 internal sealed class FateObserver : IMeter
 {
     public static readonly MetricDefinition CatchUpTime = new("catch-up-time", "s",
@@ -26,38 +27,38 @@ internal sealed class FateObserver : IMeter
     private readonly SingledOutNodes selection;
     private readonly Queue<(SimTime At, int Node, FateKind Kind)> planned;
     private readonly Queue<(SimTime At, int Node)> resumptions;
-    private readonly Watch[] nodes;
-    private TimelineRecorder course = null!;
+    private readonly NodeWatch[] nodes;
+    private TimelineRecorder timeline = null!;
     private DivergenceObserver? divergence;
-    private long highest;
+    private long highestFinalized;
 
     private FateObserver(RunSpec spec)
     {
         (this.spec, selection) = (spec, new SingledOutNodes(spec));
         (planned, resumptions) = (new(selection.Planned()), new(selection.Resumptions()));
-        nodes = [.. spec.Nodes.Select(node => new Watch(spec.Pipeline is not null && node.Role is Role.Execution))];
+        nodes = [.. spec.Nodes.Select(node => new NodeWatch(spec.Pipeline is not null && node.Role is Role.Execution))];
     }
 
     /// <summary>Connects the run's other meters.</summary>
-    public void Use(TimelineRecorder recorder, DivergenceObserver? cases) => (course, divergence) = (recorder, cases);
+    public void Use(TimelineRecorder recorder, DivergenceObserver? cases) => (timeline, divergence) = (recorder, cases);
 
     public void On(in TraceEvent entry)
     {
         FollowPlan(entry.At);
-        Watch watch = nodes[entry.Node.Index];
+        NodeWatch watch = nodes[entry.Node.Index];
         switch (entry.Notice)
         {
             case Notice.Finalized { Block.Height.Value: var height }:
                 watch.Finalized = (long)height;
-                highest = Math.Max(highest, watch.Finalized);
-                watch.Progress(highest, entry.At, hasWorked: !watch.Executes);
+                highestFinalized = Math.Max(highestFinalized, watch.Finalized);
+                watch.Progress(highestFinalized, entry.At, hasWorked: !watch.Executes);
                 break;
             case Notice.Executed { Result.Height.Value: var height }:
                 watch.Executed = (long)height;
-                watch.Progress(highest, entry.At, hasWorked: true);
+                watch.Progress(highestFinalized, entry.At, hasWorked: true);
                 break;
             default:
-                OnRare(entry.Node.Index, entry.Notice, entry.At);
+                OnLifecycleNotice(entry.Node.Index, entry.Notice, entry.At);
                 break;
         }
     }
@@ -66,10 +67,10 @@ internal sealed class FateObserver : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        (int Node, NodeFate Fate)[] returns = [.. Returns(end)];
+        (int Node, NodeFate Fate)[] returns = [.. ListFates(end)];
         if (returns.Max(entry => entry.Fate.CatchUp ?? end - entry.Fate.BackAt) is not { } longest) return;
 
-        // A node that a fault holds offline is not due, and so hides no longer time.
+        // A node that has not caught up makes the time a lower bound, unless a fault still keeps it offline.
         bool isOpen = returns.Any(entry => entry.Fate.CatchUp is null
             && (entry.Fate.BackAt is not null || !selection.IsHeldOffline(entry.Node, end)));
         sheet.Put(CatchUpTime,
@@ -80,7 +81,7 @@ internal sealed class FateObserver : IMeter
     /// <param name="stuck">The nodes that stopped working for good.</param>
     public NodeFate[] Conclude(SimTime end, IReadOnlyCollection<string> stuck)
     {
-        ILookup<int, NodeFate> returns = Returns(end).ToLookup(entry => entry.Node, entry => entry.Fate);
+        ILookup<int, NodeFate> returns = ListFates(end).ToLookup(entry => entry.Node, entry => entry.Fate);
         List<NodeFate> all = [];
         for (int node = 0; node < nodes.Length; node++)
         {
@@ -90,7 +91,7 @@ internal sealed class FateObserver : IMeter
             all.AddRange(fates.Where(fate => !fate.IsRandom));
             all.AddRange(fates.Where(fate => fate.IsRandom)
                 .GroupBy(fate => fate.Kind, (_, same) => same.MaxBy(fate => (fate.Ending, fate.CatchUp))!));
-            if (Departure(node) is { } departure) all.Add(departure);
+            if (FindDeparture(node) is { } departure) all.Add(departure);
         }
 
         return [.. all];
@@ -100,36 +101,36 @@ internal sealed class FateObserver : IMeter
     {
         while (planned.TryPeek(out var due) && due.At <= now)
         {
-            (Watch watch, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
-            if (isCut && (!watch.IsUp || highest - watch.Height < TimelineRecorder.Far)) continue;
+            (NodeWatch watch, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
+            if (isCut && (!watch.IsUp || highestFinalized - watch.Height < TimelineRecorder.Far)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
-            if (isCut && watch.Open is { } open && !(open.BackAt is { } back && selection.IsCutOff(due.Node, back)))
-                continue;
+            bool returnedDuringCut = isCut && watch.Open?.BackAt is { } back && selection.IsCutOff(due.Node, back);
+            if (isCut && watch.Open is not null && !returnedDuringCut) continue;
             watch.Begin(due.Kind, due.At, isRandom: false);
             watch.AwaitsOperator |= due.Kind is FateKind.Late;
             watch.AwaitsSnapshot |= due.Kind is FateKind.Joining && spec.Protocol is not null;
-            if (isCut) Return(due.Node, due.At);
+            if (isCut) RecordReturn(due.Node, due.At);
         }
 
-        while (resumptions.TryPeek(out var due) && due.At <= now) Return(resumptions.Dequeue().Node, due.At);
+        while (resumptions.TryPeek(out var due) && due.At <= now) RecordReturn(resumptions.Dequeue().Node, due.At);
     }
 
-    private void OnRare(int node, Notice notice, SimTime at)
+    private void OnLifecycleNotice(int node, Notice notice, SimTime at)
     {
-        Watch watch = nodes[node];
+        NodeWatch watch = nodes[node];
         switch (notice)
         {
             case Notice.Started:
                 watch.IsUp = true;
-                Return(node, at);
+                RecordReturn(node, at);
                 break;
             case Notice.Stopped:
                 watch.IsUp = false;
                 break;
             case Notice.Bootstrapped { Head.Height.Value: var head }:
                 (watch.Finalized, watch.Executed, watch.AwaitsSnapshot) = ((long)head, (long)head, false);
-                Return(node, at);
+                RecordReturn(node, at);
                 break;
             case Notice.OperatorReturned:
                 watch.AwaitsOperator = false;
@@ -143,13 +144,13 @@ internal sealed class FateObserver : IMeter
         }
     }
 
-    private void Return(int node, SimTime at)
+    private void RecordReturn(int node, SimTime at)
     {
         if (nodes[node] is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, Open: { BackAt: null } open }
             && !selection.IsHeldOffline(node, at)) open.BackAt = at;
     }
 
-    private IEnumerable<(int Node, NodeFate Fate)> Returns(SimTime end)
+    private IEnumerable<(int Node, NodeFate Fate)> ListFates(SimTime end)
     {
         ILookup<string, NodeDivergence> diverged = (divergence?.Log.Cases ?? [])
             .Where(found => found.Divergence is not null).ToLookup(found => found.Node, found => found.Divergence!);
@@ -158,58 +159,60 @@ internal sealed class FateObserver : IMeter
             .. from node in Enumerable.Range(0, nodes.Length)
                let divergences = diverged[spec.Nodes[node].Name]
                from episode in nodes[node].Episodes
-               let fate = Judge(node, episode, divergences, end)
+               let fate = DetermineFate(node, episode, divergences, end)
                where fate is not null
                select (node, fate),
         ];
 
-        // Some random event is under way whenever a run ends. That says something only if it is overdue.
-        SimDuration usual = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
+        // With random outages, some node is always catching up when a run ends. So an unfinished random event is listed
+        // only if it has taken longer than usual.
+        SimDuration usualCatchUp = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
         return all.Where(entry => !entry.Fate.IsRandom
-            || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind || end - entry.Fate.BackAt > usual);
+            || entry.Fate.Ending is < FateEnding.Pending or > FateEnding.Behind
+            || end - entry.Fate.BackAt > usualCatchUp);
     }
 
-    /// <summary>Null if the event came to nothing, or the node's departure says all.</summary>
-    private NodeFate? Judge(int node, Episode episode, IEnumerable<NodeDivergence> divergences, SimTime end)
+    /// <summary>How an episode ended; null if it had no effect, or if the node's departure is reported instead.
+    /// </summary>
+    private NodeFate? DetermineFate(int node, Episode episode, IEnumerable<NodeDivergence> divergences, SimTime end)
     {
-        Watch watch = nodes[node];
+        NodeWatch watch = nodes[node];
         NodeFate fate = new(spec.Nodes[node].Name, spec.Nodes[node].Role, episode.Kind, FateEnding.CaughtUp)
         {
             BackAt = episode.BackAt,
-            SwitchedAt = episode.Kind is FateKind.Joining ? course.FindFirst(TimelineEventKind.Member, node) : null,
+            SwitchedAt = episode.Kind is FateKind.Joining ? timeline.FindFirst(TimelineEventKind.Member, node) : null,
             IsRandom = episode.IsRandom,
         };
 
         // Without an upgrade, only the node's own check tells of a divergence.
         if (divergence is null && watch.FoundDivergedAt is { } found) divergences = [new NodeDivergence(found, 0)];
-        if (divergences.LastOrDefault(wrong => wrong.At < episode.Next && !(wrong.RepairedAt <= episode.From))
-            is { } last)
+        if (divergences.LastOrDefault(episode.Overlaps) is { } last)
         {
             FateEnding ending = last.RepairedAt is null ? FateEnding.Diverged : FateEnding.Repaired;
             return fate with { Ending = ending, EndedAt = last.At };
         }
 
         if (episode.CaughtUpAt is { } at) return fate with { EndedAt = at };
-        if (course.FindFirst(TimelineEventKind.NoLongerMember, node) is { } left
+        if (timeline.FindFirst(TimelineEventKind.NoLongerMember, node) is { } left
             && (episode.From >= left || episode.BackAt is not null)) return null;
         if (!watch.IsUp || selection.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
         if (watch.AwaitsOperator || watch.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
         if (episode.BackAt is null) return null;
-        bool isBehind = episode.WasBehind || highest - watch.Height > TimelineRecorder.Close;
+        bool isBehind = episode.WasBehind || highestFinalized - watch.Height > TimelineRecorder.Close;
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
-    private NodeFate? Departure(int node)
+    private NodeFate? FindDeparture(int node)
     {
-        NodeSpec ownNode = spec.Nodes[node];
-        SimTime? left = course.FindFirst(TimelineEventKind.NoLongerMember, node);
-        if (ownNode.TwinOf is not null || (left is null && ownNode.LastEpoch is int.MaxValue)) return null;
-        FateKind kind = left is { } at && !course.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
-        return new NodeFate(ownNode.Name, ownNode.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
+        NodeSpec nodeSpec = spec.Nodes[node];
+        SimTime? left = timeline.FindFirst(TimelineEventKind.NoLongerMember, node);
+        if (nodeSpec.TwinOf is not null || (left is null && nodeSpec.LastEpoch is int.MaxValue)) return null;
+        FateKind kind = left is { } at && !timeline.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
+        return new NodeFate(nodeSpec.Name, nodeSpec.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
         { SwitchedAt = left };
     }
 
-    /// <summary>The time from an event until the node has caught up.</summary>
+    /// <summary>The time from an event, such as a restart, until the node has caught up.</summary>
     private sealed record Episode(SimTime From, bool IsRandom)
     {
         public FateKind Kind { get; set; }
@@ -219,15 +222,18 @@ internal sealed class FateObserver : IMeter
         public SimTime? CaughtUpAt { get; set; }
 
         /// <summary>When the node's next episode begins.</summary>
-        public SimTime Next { get; set; } = SimTime.Never;
+        public SimTime NextFrom { get; set; } = SimTime.Never;
 
         /// <summary>Whether it has processed a block since its return. Until then, its heights may be stale.</summary>
         public bool HasWorked { get; set; }
 
         public bool WasBehind { get; set; }
+
+        public bool Overlaps(NodeDivergence divergence) =>
+            divergence.At < NextFrom && (divergence.RepairedAt is null || divergence.RepairedAt > From);
     }
 
-    private sealed class Watch(bool executes)
+    private sealed class NodeWatch(bool executes)
     {
         public bool Executes => executes;
 
@@ -247,15 +253,16 @@ internal sealed class FateObserver : IMeter
 
         public List<Episode> Episodes { get; } = [];
 
-        /// <summary>Null once it has caught up.</summary>
+        /// <summary>The episode in progress; null once the node has caught up.</summary>
         public Episode? Open { get; private set; }
 
-        /// <summary>An event that strikes before the node has caught up prolongs the earlier one.</summary>
+        /// <summary>Starts an episode. If the node has not caught up from the previous one, that is extended instead.
+        /// </summary>
         public void Begin(FateKind kind, SimTime at, bool isRandom)
         {
             if (Open is null)
             {
-                Episodes.LastOrDefault()?.Next = at;
+                Episodes.LastOrDefault()?.NextFrom = at;
                 Episodes.Add(Open = new Episode(at, isRandom));
             }
 
@@ -264,15 +271,15 @@ internal sealed class FateObserver : IMeter
             if (kind > Open.Kind) Open.Kind = kind;
         }
 
-        public void Progress(long highest, SimTime at, bool hasWorked)
+        public void Progress(long highestFinalized, SimTime at, bool hasWorked)
         {
             if (Open is not { BackAt: { } back } open) return;
-            bool isBehind = highest - Height > TimelineRecorder.Close;
+            bool isBehind = highestFinalized - Height > TimelineRecorder.Close;
             open.HasWorked |= hasWorked;
             open.WasBehind |= isBehind;
             if (isBehind || !open.HasWorked) return;
 
-            // A node that missed nothing has only waited for the chain.
+            // A node that was never behind counts as caught up on its return: it only waited for the next block.
             (open.CaughtUpAt, Open) = (open.WasBehind ? at : back, null);
         }
     }

@@ -2,13 +2,14 @@ using FlowSim.Faults;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Reads the periods of faults as a run shows them, so that their spelling changes no symptom.</summary>
+/// <summary>Normalizes the periods of faults, so that equivalent ways to write them give the same symptoms. For
+/// example, two crashes of a node from 10 s to 20 s and from 20 s to 30 s are one crash.</summary>
 internal static class FaultWindows
 {
     /// <summary>Whether a fault is active when a run ends. Nothing then tells it from one without an end.</summary>
     public static bool LastsUntil(this Window during, SimTime end) => during.From < end && end <= during.Until;
 
-    /// <summary>The faults, with equal ones as one wherever their periods meet.</summary>
+    /// <summary>Merges equal faults whose periods meet.</summary>
     public static NodeFault[] Joined(this IEnumerable<NodeFault> faults) =>
     [
         .. from same in faults.GroupBy(fault => fault with { During = default }, fault => fault.During)

@@ -5,11 +5,13 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Fills a run's <see cref="Health"/>. It ignores divergence windows and the kind of study.</summary>
-/// <remarks>It follows the progress of each stage itself, and takes the rest from the meters that have it.</remarks>
+/// <summary>Collects a run's <see cref="Health"/>: stalls, overloads, lagging nodes and other signs of trouble. It
+/// always covers the whole run, whatever the kind of study or its divergence window.</summary>
+/// <remarks>It tracks finalization, execution and sealing itself, and takes the rest from other meters.</remarks>
 internal sealed class HealthObserver : IMeter
 {
-    /// <summary>Its value is added with the plan, which knows the real time. Run records do not store it.</summary>
+    /// <summary>Run records do not store this metric. It is computed later, as only the plan knows the real durations
+    /// of a compressed run.</summary>
     public static readonly MetricDefinition Symptoms = new("symptoms", "kinds",
         "How many kinds of [symptom](../read-results.md#symptoms) the run has, at any time and in real durations.",
         Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
@@ -20,8 +22,7 @@ internal sealed class HealthObserver : IMeter
         Frequent = [typeof(Notice.Finalized)],
     };
 
-    /// <summary>A record keeps this many stalls of each stage.</summary>
-    private const int MaxKept = CauseObserver.MaxOutages;
+    private const int MaxStallsPerStage = CauseObserver.MaxOutages;
 
     private readonly RunSpec spec;
     private readonly List<Stall> stalls = [];
@@ -38,7 +39,7 @@ internal sealed class HealthObserver : IMeter
     private HealthObserver(RunSpec spec)
     {
         this.spec = spec;
-        // Only an operator's wait can stretch a short stall to a minute.
+        // With an upgrade, shorter stalls count too: one that waits for an operator may last a minute in real time.
         SimDuration shortest = spec.Upgrade is null ? EndedOutages.Shortest : StallTracker.Onset;
         finalization = new Progress(StalledStage.Finalization, shortest, stalls);
         execution = new Progress(StalledStage.Execution, StallTracker.Onset, stalls);
@@ -72,7 +73,7 @@ internal sealed class HealthObserver : IMeter
                 if (block.Height > finalization.Height) Finalized(entry.Node.Index, block, entry.At);
                 break;
             case Notice.Executed executed:
-                execution.Reach(executed.Result.Height, entry.At);
+                execution.Advance(executed.Result.Height, entry.At);
                 offline.On(entry.Node.Index, executed, entry.At);
                 Backlogs?.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 break;
@@ -106,20 +107,17 @@ internal sealed class HealthObserver : IMeter
     /// <param name="meters">All meters of the run.</param>
     public Measurement Added(Measurement run, SimTime end, RunResult? result, IReadOnlyList<IMeter> meters)
     {
-        Stall[] all = [.. All(end).Select(stall => stall with { Planned = pauses.Find(stall) })];
+        Stall[] all = [.. ListStalls(end).Select(stall => stall with { Planned = pauses.Find(stall) })];
         OperatorWait[] waits =
             spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).FindAll(run.Disruptions!, all)];
-        Stall[] kept = [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
-                || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Bears(wait, stall)))
-            .GroupBy(stall => stall.Stage)
-            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length)).Take(MaxKept))];
+        Stall[] kept = SelectStallsToStore(all, waits);
         Outage[] repairs =
         [
             .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.Repairs(end)),
             .. meters.OfType<ScriptedRecoveries>().SelectMany(script => script.Repairs(end)),
         ];
-        Health counted = HealthIndicators.Count(run);
-        string[] stuck = [.. counted.Stuck, .. lags.Stuck(end, finalization.Since)];
+        Health indicators = HealthIndicators.Count(run);
+        string[] stuck = [.. indicators.Stuck, .. lags.Stuck(end, finalization.Since)];
         LossMetrics? losses = meters.OfType<LossObserver>().SingleOrDefault()?.Counts;
         PeriodObserver periods = meters.OfType<PeriodObserver>().Single();
         // Without clients, the only transactions are the few of governance.
@@ -127,7 +125,7 @@ internal sealed class HealthObserver : IMeter
         return run with
         {
             Outages = EndedOutages.Of(finalization.Longest, LongestOwnSealingStall(all)),
-            Health = counted with
+            Health = indicators with
             {
                 End = end,
                 Stalls = kept,
@@ -135,13 +133,13 @@ internal sealed class HealthObserver : IMeter
                     .OrderByDescending(stall => stall.Length).DistinctBy(stall => stall.Planned is null)],
                 Repairs = repairs,
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
-                Waits = [.. Relevant(waits, kept, run.Disruptions!)],
+                Waits = [.. SelectRelevant(waits, kept, run.Disruptions!)],
                 UnsealedShare = clients?.Harm.UnsealedShare,
                 LateShare = clients?.Harm.LateShare,
                 Overloads = Overloads.Among(Backlogs?.End() ?? [], run, kept, end),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Course(end, losses!.Taken),
                 Drops = losses?.Fates().Drops(),
-                Fates = clients is null ? null : Fates(losses!, clients.Transactions, periods),
+                Fates = clients is null ? null : CollectFates(losses!, clients.Transactions, periods),
                 LongestWaits = clients?.Harm.FindLongest(),
                 WorstLoss = clients?.Harm.FindWorst(end),
                 WorstScripts = scripts.FindWorst(end),
@@ -160,7 +158,16 @@ internal sealed class HealthObserver : IMeter
         };
     }
 
-    private static TransactionFates Fates(LossMetrics losses, TransactionTimes clients, PeriodObserver periods) =>
+    /// <summary>The longest of the stalls that are long, or that an operator's wait blocked.</summary>
+    private static Stall[] SelectStallsToStore(Stall[] all, OperatorWait[] waits) =>
+        [.. all.Where(stall => stall.Length >= EndedOutages.Shortest
+                || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && BearsOn(wait, stall)))
+            .GroupBy(stall => stall.Stage)
+            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length))
+                .Take(MaxStallsPerStage))];
+
+    private static TransactionFates CollectFates(
+        LossMetrics losses, TransactionTimes clients, PeriodObserver periods) =>
         losses.Fates() with
         {
             Endless = [.. clients.Endless.Concat(periods.Endless).Where(latency => latency.Waits.Share > 0)],
@@ -170,32 +177,34 @@ internal sealed class HealthObserver : IMeter
     private static bool IsShortStallOfExecution(Stall stall) =>
         stall.Stage is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestReported;
 
-    private static bool Bears(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Stage, stall.During!.Value);
+    private static bool BearsOn(OperatorWait wait, Stall stall) => wait.BearsOn(stall.Stage, stall.During!.Value);
 
     /// <summary>The waits behind stalls and disruptions, and one back-off of each kind, which may hide a stall.
     /// </summary>
-    private static IEnumerable<OperatorWait> Relevant(
+    private static IEnumerable<OperatorWait> SelectRelevant(
         OperatorWait[] waits, Stall[] stalls, IReadOnlyList<Disruption> disruptions) =>
-        waits.Where(wait => stalls.Any(stall => Bears(wait, stall))
+        waits.Where(wait => stalls.Any(stall => BearsOn(wait, stall))
                 || disruptions.Any(disruption => disruption.Stage is not StalledStage.Epochs
                     && wait.BearsOn(disruption.Stage, disruption.During)))
             .GroupBy(wait => (wait.Stage, wait.Effect))
-            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxKept))
+            .SelectMany(same => same.OrderByDescending(wait => wait.Until - wait.From).Take(MaxStallsPerStage))
             .Union(waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind))
             .OrderBy(wait => wait.From);
 
+    /// <summary>The longest ended stall of sealing that finalization stalls and planned pauses do not explain.
+    /// </summary>
     private SimDuration LongestOwnSealingStall(Stall[] all) => (
         from stall in all
         where stall is { Stage: StalledStage.Sealing, IsOpen: false }
         let unfinalized = all.Where(other => other.Stage is StalledStage.Finalization
             && other.Length >= EndedOutages.Shortest && other.Overlaps(stall.During))
                 .Sum(candidate => candidate.Length.Nanoseconds)
-        let isKeptUp = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
-        let drained = isKeptUp ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
+        let hasDrainOrProcedure = spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any())
+        let drained = hasDrainOrProcedure ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero
         where stall.Length - new SimDuration(unfinalized) - drained >= EndedOutages.Shortest
         select stall.Length).DefaultIfEmpty().Max();
 
-    private IEnumerable<Stall> All(SimTime end)
+    private IEnumerable<Stall> ListStalls(SimTime end)
     {
         Progress[] stages = pipeline is null ? [finalization] : [finalization, execution, sealing];
         IEnumerable<Stall> open = stages.Select(stage => stage.OpenAt(end)).OfType<Stall>();
@@ -205,10 +214,10 @@ internal sealed class HealthObserver : IMeter
     private void Finalized(int node, Block block, SimTime at)
     {
         if (spec.Nodes[node].Role is not Role.Consensus) return;
-        finalization.Reach(block.Height, at);
+        finalization.Advance(block.Height, at);
         if (pipeline is not null && block.Payload is Payload.Main payload)
         {
-            sealing.Reach(payload.LastSeal.Height, at);
+            sealing.Advance(payload.LastSeal.Height, at);
             Backlogs!.Finalized(block.Height, payload, at);
         }
 
@@ -226,7 +235,7 @@ internal sealed class HealthObserver : IMeter
         /// <summary>The longest time between two heights.</summary>
         public SimDuration Longest { get; private set; }
 
-        public void Reach(Height height, SimTime at)
+        public void Advance(Height height, SimTime at)
         {
             if (height <= Height) return;
             SimDuration gap = at - Since;

@@ -3,19 +3,20 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>How and when a copy ended.</summary>
+/// <summary>Why and when a pool lost its copy of a transaction or guarantee.</summary>
 /// <param name="Height">The finalized height at that time.</param>
 internal readonly record struct CopyEnd(LossReason Reason, SimTime At, ulong Height);
 
 /// <summary>The copies of a transaction or guarantee, in pools and in unfinalized blocks.</summary>
 /// <param name="pools">The number of nodes that have such a pool.</param>
-/// <param name="unreceived">Its end if no pool ever takes it.</param>
+/// <param name="unreceived">The end to report if no pool ever takes it.</param>
 internal sealed class HeldCopies(int pools, CopyEnd unreceived)
 {
-    private const int PerWord = 64;
+    private const int PoolsPerWord = 64;
 
-    private readonly ulong[] holders = new ulong[pools / PerWord + 1];
-    private CopyEnd last = unreceived;
+    /// <summary>One bit per pool, set while that holds a copy.</summary>
+    private readonly ulong[] holders = new ulong[pools / PoolsPerWord + 1];
+    private CopyEnd lastEnd = unreceived;
 
     public bool IsGuarantee { get; init; }
 
@@ -25,20 +26,20 @@ internal sealed class HeldCopies(int pools, CopyEnd unreceived)
     public bool IsPooled => holders.AsSpan().ContainsAnyExcept(0UL);
 
     /// <summary>The end of the last copy; null while there is one.</summary>
-    public CopyEnd? End => Proposals > 0 || IsPooled ? null : last;
+    public CopyEnd? End => Proposals > 0 || IsPooled ? null : lastEnd;
 
-    public void Add(int pool) => holders[pool / PerWord] |= Bit(pool);
+    public void Add(int pool) => holders[pool / PoolsPerWord] |= Bit(pool);
 
     public void Remove(int pool, CopyEnd end)
     {
-        if ((holders[pool / PerWord] & Bit(pool)) == 0) return;
-        holders[pool / PerWord] &= ~Bit(pool);
+        if ((holders[pool / PoolsPerWord] & Bit(pool)) == 0) return;
+        holders[pool / PoolsPerWord] &= ~Bit(pool);
 
         // Guarantees are delivered in batches, so an earlier eviction may be reported later.
-        if (end.At >= last.At) last = end;
+        if (end.At >= lastEnd.At) lastEnd = end;
     }
 
-    private static ulong Bit(int pool) => 1UL << (pool % PerWord);
+    private static ulong Bit(int pool) => 1UL << (pool % PoolsPerWord);
 }
 
 /// <summary>The pools of one role's nodes. A stopped node's pool is gone.</summary>
@@ -47,7 +48,7 @@ internal sealed class RolePools
     private readonly int?[] poolOfNode;
     private readonly HashSet<NodeId> stopped = [];
 
-    /// <summary>What any pool holds. The pools' limits bound it, and so the work of a stop.</summary>
+    /// <summary>Everything that any pool holds. The pools' limits bound its size, and so the work per stop.</summary>
     private readonly HashSet<HeldCopies> pooled = [];
 
     public RolePools(RunSpec spec, Role role)

@@ -5,12 +5,12 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds the nodes whose gap to the chain persists when a run ends.</summary>
-/// <remarks>A gap persists if, at the rate of the last minute, it would not close within five minutes.</remarks>
+/// <summary>Finds the nodes that are stuck, or that persistently lag behind the chain, when a run ends.</summary>
+/// <remarks>A lag persists if, at the rate of the last minute, it would not be made up within five minutes.</remarks>
 internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 {
     /// <summary>The smallest lag that counts, in blocks.</summary>
-    private const long Far = 100;
+    private const long MinLag = 100;
 
     /// <summary>A steady lag varies by fewer blocks than this between two samples.</summary>
     private const long Jitter = 10;
@@ -22,33 +22,35 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     /// <summary>The samples of the last period, and one before it.</summary>
     public static readonly long KeptSamples = Period.Nanoseconds / Interval.Nanoseconds + 2;
 
-    /// <summary>How long the network must stay live without a node for that to be stuck, or behind.</summary>
+    /// <summary>How long the network must progress without a node before that counts as stuck or behind.</summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
     private readonly NodeFault[] nodeFaults = spec.NodeFaults.Joined();
     private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
-    private readonly Queue<Gaps> samples = new();
+    private readonly Queue<LagSample> samples = new();
 
     private TimelineRecorder recorder = null!;
-    private SimTime due;
+    private SimTime nextSampleAt;
 
     public void Use(TimelineRecorder heights) => recorder = heights;
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
     {
-        if (at < due) return;
-        due = at + Interval;
+        if (at < nextSampleAt) return;
+        nextSampleAt = at + Interval;
         long[] lags = samples.Count >= KeptSamples ? samples.Dequeue().Lags : new long[spec.Nodes.Count];
         for (int node = 0; node < lags.Length; node++) lags[node] = recorder.LagOf(node);
-        samples.Enqueue(new Gaps(at, lags));
+        samples.Enqueue(new LagSample(at, lags));
     }
 
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
     public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
-        let random = spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
-        where recorder.IsMember(node) && offline.Open(node) is { } down && down.From + Threshold + random < finalizedAt
+        let outageLength =
+            spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero
+        where recorder.IsMember(node) && offline.Open(node) is { } down
+            && down.From + Threshold + outageLength < finalizedAt
             && !nodeFaults.Any(fault => fault.Nodes.Contains(node) && fault.Effect.KeepsAway
                 && fault.During.From + Threshold < end && fault.During.LastsUntil(end))
         select spec.Nodes[node].Name;
@@ -57,32 +59,32 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     {
         int[] executors = [.. Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
-        bool allLag = executors.All(node => recorder.LagOf(node) >= Far);
+        bool allLag = executors.All(node => recorder.LagOf(node) >= MinLag);
         return
             from node in Enumerable.Range(0, spec.Nodes.Count)
             let lag = recorder.LagOf(node)
-            where lag >= Far && recorder.IsMember(node) && Before(end, WorksSince(node, end)) is { } before
+            where lag >= MinLag && recorder.IsMember(node)
+                && FindEarlierSample(end, WorksSince(node, end)) is { } before
                 && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
             select new LaggingNode(spec.Nodes[node].Name, lag, allLag && executors.Contains(node));
     }
 
-    /// <summary>Whether a node's gap has grown of late, although it could have caught up. The gap may be small.
-    /// </summary>
+    /// <summary>Whether a node's lag, however small, has recently grown although it could have caught up.</summary>
     public bool FallsBehind(int node, SimTime end) =>
-        Before(end, WorksSince(node, end)) is { } before && recorder.LagOf(node) > before.Lags[node];
+        FindEarlierSample(end, WorksSince(node, end)) is { } before && recorder.LagOf(node) > before.Lags[node];
 
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
-        samples.LastOrDefault(gaps => gaps.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
+        samples.LastOrDefault(sample => sample.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
     public static bool Persists(double gap, double before, SimDuration ago) =>
         gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
 
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
-    private Gaps? Before(SimTime end, SimTime since) =>
-        samples.LastOrDefault(gaps => since <= gaps.At && gaps.At + Period <= end)
-            ?? samples.FirstOrDefault(gaps => since <= gaps.At && gaps.At + Interval <= end
+    private LagSample? FindEarlierSample(SimTime end, SimTime since) =>
+        samples.LastOrDefault(sample => since <= sample.At && sample.At + Period <= end)
+            ?? samples.FirstOrDefault(sample => since <= sample.At && sample.At + Interval <= end
                 && since + Threshold <= end);
 
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
@@ -91,8 +93,9 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         SimTime undisturbed = DisturbedUntil(node, end);
         if (offline.HasFailed(node)) return undisturbed;
         if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
+        const ulong SlowLoad = ulong.MaxValue / 1_000 * 999;
         bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
-        return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, ulong.MaxValue / 1_000 * 999) : start);
+        return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, SlowLoad) : start);
     }
 
     /// <summary>When the last fault ends that holds a node offline, or when another fault last ended for it.</summary>
@@ -110,5 +113,5 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
             .Select(during => during.Until).Append(SimTime.Zero).Max();
     }
 
-    private sealed record Gaps(SimTime At, long[] Lags);
+    private sealed record LagSample(SimTime At, long[] Lags);
 }

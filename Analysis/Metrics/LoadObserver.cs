@@ -38,14 +38,14 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private static readonly SimDuration LeadIn = SimDuration.FromSeconds(30);
 
     /// <summary>For so long, collections or blocks may be full without a backlog.</summary>
-    private static readonly SimDuration FullByChance = SimDuration.FromSeconds(5);
+    private static readonly SimDuration ToleratedFullTime = SimDuration.FromSeconds(5);
 
     private readonly BurstRecovery recovery = new(pipeline.Workload);
 
     /// <summary>The clusters of two epochs, as no more run at once.</summary>
     private readonly ClusterRoom[] clusters = new ClusterRoom[2 * pipeline.Clusters.Count];
 
-    private List<int> lags = [];
+    private List<int> lagSeries = [];
     private int secondsPerPoint = 1, lag, lagBeforeBurst;
     private int? smallestLag;
     private ulong finalized;
@@ -71,7 +71,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         CensoredValue? recovered = recovery.Longest(end);
         sheet.Put(RecoveryTime, recovered);
         // The lag of a backlog can peak long after its burst.
-        if (recovered?.Censoring is not CensoringKind.None && IsLagging && lag + NormalLag >= lags.Max())
+        if (recovered?.Censoring is not CensoringKind.None && IsLagging && lag + NormalLag >= lagSeries.Max())
             sheet.Grows([PipelineMetrics.SealingLagMax]);
     }
 
@@ -81,24 +81,24 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     {
         Workload load = pipeline.Workload;
         long peak = load.Periods().Where(IsReached).Select(step => step.CallsPerThousandSeconds).DefaultIfEmpty().Max();
-        Outage[] steps = [.. load.Steps.Where(IsReached).Select(InRun)];
+        Outage[] steps = [.. load.Steps.Where(IsReached).Select(ClipToRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
-            load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(InRun));
-        return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lags, steps)
+            load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(ClipToRun));
+        return new LoadTimeline(peak / 1e3, transactions, secondsPerPoint, lagSeries, steps)
         {
             PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds)
                 .DefaultIfEmpty().Max(),
         };
 
-        Outage InRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));
+        Outage ClipToRun(LoadStep step) => new(step.During.From, SimTime.Min(step.During.Until, end));
 
         bool IsReached(LoadStep step) => step.During.From < end;
     }
 
     private bool IsLagging => lag > Math.Max(NormalLag, 2 * smallestLag ?? 0) && lag > lagBeforeBurst + LagJitter;
 
-    private bool IsFull => finalizedAt - roomAt > FullByChance
-        || Array.Exists(clusters, room => finalizedAt - room.RoomAt > FullByChance);
+    private bool IsFull => finalizedAt - roomAt > ToleratedFullTime
+        || Array.Exists(clusters, room => finalizedAt - room.RoomAt > ToleratedFullTime);
 
     private void Finalized(ulong height, Payload.Main payload, SimTime at)
     {
@@ -117,16 +117,17 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     {
         while (at.TotalSeconds >= (double)MaxPoints * secondsPerPoint)
         {
-            lags = [.. lags.Chunk(2).Select(pair => pair.Max())];
+            lagSeries = [.. lagSeries.Chunk(2).Select(pair => pair.Max())];
             secondsPerPoint *= 2;
         }
 
         int point = (int)(at.TotalSeconds / secondsPerPoint);
-        while (lags.Count <= point) lags.Add(lag);
+        while (lagSeries.Count <= point) lagSeries.Add(lag);
         lag = blocks;
-        lags[point] = Math.Max(lags[point], lag);
+        lagSeries[point] = Math.Max(lagSeries[point], lag);
     }
 
+    /// <summary>Tracks whether a cluster's collections are full, and so leave transactions waiting.</summary>
     private struct ClusterRoom
     {
         private CollectionTally proposed;

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts the fates of an account's records as they close.</summary>
+/// <summary>Counts how many transactions were sealed, are under way, or were refused or lost, and why.</summary>
 internal sealed class LossMetrics(TransactionAccount account)
 {
     public static readonly MetricDefinition Expired = new("tx-expired", "transactions",
@@ -32,6 +32,7 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];
     private long sealedCount, underWay, expired;
+    /// <summary>Whether transactions under way may still raise each count, which is then a lower bound.</summary>
     private bool mayExpire, mayDrop, mayLose;
 
     /// <summary>The transactions whose call an access node took.</summary>

@@ -5,7 +5,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Notes in each transaction's record which nodes hold a copy, and why it was refused.</summary>
+/// <summary>Finds why transactions are lost. For each transaction, it tracks which pools and proposed blocks hold a
+/// copy of it or of its guarantee, what removed the last copy, and why it was refused.</summary>
 internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter, IStageProbe
 {
     public static readonly MeterKind Kind = new([LossMetrics.Expired, LossMetrics.Dropped, LossMetrics.Lost],
@@ -15,16 +16,17 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         Frequent = [typeof(Notice.Finalized), typeof(Notice.Pledged)],
     };
 
-    /// <summary>A cluster block so far below the newest is finalized or orphaned. Following the clusters' finality
-    /// instead would take every notice of every member.</summary>
+    /// <summary>A cluster block this far below the newest is taken as finalized or orphaned. Tracking the clusters'
+    /// real finality would mean reading every notice of every member.</summary>
     private const ulong DecidedDepth = 10;
 
     /// <summary>The age of a reference block from which some node refuses a transaction.</summary>
     private readonly ulong greatestAge = spec.SwitchesOf(Role.Collection)
-        .Select(ownPipeline => ownPipeline.Clusters.TransactionExpiry - ownPipeline.Clusters.IngestExpiryBuffer)
+        .Select(switches => switches.Clusters.TransactionExpiry - switches.Clusters.IngestExpiryBuffer)
         .Append(pipeline.Access.GreatestAge).Min();
 
-    private readonly RolePools transactions = new(spec, Role.Collection), guarantees = new(spec, Role.Consensus);
+    private readonly RolePools transactionPools = new(spec, Role.Collection);
+    private readonly RolePools guaranteePools = new(spec, Role.Consensus);
     private readonly ProposedCopies inBlocks = new();
     private readonly Dictionary<ClusterId, ProposedCopies> inClusterBlocks = [];
     private TransactionAccount account = null!;
@@ -55,16 +57,16 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     public void Pooled(SimTime at, NodeId node, Transaction added, Transaction? evicted)
     {
-        if (CopiesOf(added) is { } taken) transactions.Add(node, taken);
+        if (CopiesOf(added) is { } taken) transactionPools.Add(node, taken);
         if (evicted is not null && CopiesOf(evicted) is { } lost)
-            transactions.Evict(node, lost, Ending(LossReason.FullTransactionPool, at));
+            transactionPools.Evict(node, lost, Ending(LossReason.FullTransactionPool, at));
     }
 
     public void Pooled(SimTime at, NodeId node, Guarantee added, Guarantee? evicted)
     {
-        if (CopiesOf(added) is { } taken) guarantees.Add(node, taken);
+        if (CopiesOf(added) is { } taken) guaranteePools.Add(node, taken);
         if (evicted is not null && CopiesOf(evicted) is { } lost)
-            guarantees.Evict(node, lost, Ending(LossReason.FullGuaranteePool, at));
+            guaranteePools.Evict(node, lost, Ending(LossReason.FullGuaranteePool, at));
     }
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock)
@@ -82,7 +84,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height > finalized && guarantees.Has(entry.Node)) Finalized(block);
+                if (block.Height > finalized && guaranteePools.Has(entry.Node)) Finalized(block);
                 break;
             case Notice.Pledged { Guarantee: var guarantee }:
                 if (CopiesOf(guarantee) is null) Guaranteed(guarantee.Collection, entry.At);
@@ -94,12 +96,12 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
                 if (account.Find(id) is { Transaction: { } refused } record) record.Refusal = WhyRefused(refused);
                 break;
             case Notice.Started:
-                guarantees.Start(entry.Node);
-                transactions.Start(entry.Node);
+                guaranteePools.Start(entry.Node);
+                transactionPools.Start(entry.Node);
                 break;
             case Notice.Stopped:
-                guarantees.Stop(entry.Node, Ending(LossReason.ConsensusNodesStopped, entry.At));
-                transactions.Stop(entry.Node, Ending(LossReason.CollectionNodesStopped, entry.At));
+                guaranteePools.Stop(entry.Node, Ending(LossReason.ConsensusNodesStopped, entry.At));
+                transactionPools.Stop(entry.Node, Ending(LossReason.CollectionNodesStopped, entry.At));
                 break;
         }
     }
@@ -124,10 +126,10 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private void BeginCopies(TransactionId transaction, LossReason ifUnreceived, SimTime at)
     {
         if (account.Find(transaction) is { Block: null, Copies: null } record)
-            record.Copies = new HeldCopies(transactions.Count, Ending(ifUnreceived, at));
+            record.Copies = new HeldCopies(transactionPools.Count, Ending(ifUnreceived, at));
     }
 
-    /// <summary>Null once it is guaranteed, as no cluster collects a transaction twice.</summary>
+    /// <summary>A transaction's own copies; null once it is guaranteed, as no cluster collects it twice.</summary>
     private HeldCopies? CopiesOf(Transaction transaction) =>
         account.Find(transaction.Id)?.Copies is { IsGuarantee: false } copies ? copies : null;
 
@@ -147,8 +149,8 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private void Guaranteed(Collection collection, SimTime at)
     {
         LossReason ifUnreceived =
-            guarantees.AreAllStopped ? LossReason.ConsensusNodesStopped : LossReason.GuaranteeNotReceived;
-        HeldCopies shared = new(guarantees.Count, Ending(ifUnreceived, at)) { IsGuarantee = true };
+            guaranteePools.AreAllStopped ? LossReason.ConsensusNodesStopped : LossReason.GuaranteeNotReceived;
+        HeldCopies shared = new(guaranteePools.Count, Ending(ifUnreceived, at)) { IsGuarantee = true };
         foreach (Transaction transaction in collection.Transactions.Items())
         {
             if (account.Find(transaction.Id) is not { Block: null } record) continue;
@@ -159,7 +161,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
 
     private void Forget(HeldCopies? copies)
     {
-        if (copies is not null) (copies.IsGuarantee ? guarantees : transactions).Forget(copies);
+        if (copies is not null) (copies.IsGuarantee ? guaranteePools : transactionPools).Forget(copies);
     }
 
     private void Finalized(Block block)

@@ -42,14 +42,17 @@ internal sealed class OfflineNodes(RunSpec spec)
     /// <summary>Whether a node exited on an error, and its operator has changed nothing since.</summary>
     public bool HasFailed(int node) => nodes[node].HasFailed;
 
-    /// <summary>A quantile of the time that a started execution node needs to load its state.</summary>
+    /// <summary>The time that a started execution node needs to load its state, at the quantile that a uniform random
+    /// <paramref name="draw"/> selects.</summary>
     public SimDuration Loading(ulong draw) => spec.LongestLoad(draw);
 
-    /// <summary>A quantile of when an execution node that has started has its state.</summary>
+    /// <summary>When a started execution node has loaded its state, at the quantile of <paramref name="draw"/>.
+    /// </summary>
     public SimTime LoadedAt(int node, ulong draw)
     {
-        SimTime usual = nodes[node].StartedAt!.Value + Loading(draw);
-        return nodes[node].Reloads is var (from, why) ? SimTime.Max(usual, from + spec.LongestLoad(draw, why)) : usual;
+        SimTime afterStart = nodes[node].StartedAt!.Value + Loading(draw);
+        return nodes[node].Reloads is var (from, why)
+            ? SimTime.Max(afterStart, from + spec.LongestLoad(draw, why)) : afterStart;
     }
 
     public void On(int node, Notice notice, SimTime at)
@@ -59,6 +62,7 @@ internal sealed class OfflineNodes(RunSpec spec)
             (loading.Until, status.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
         switch (notice)
         {
+            // An outage of a node that is already down begins a new period.
             case Notice.Ending { Cause: StopCause.Outage } when status.Open is { } earlier:
                 (earlier.Until, status.Cause) = (at, StopCause.Outage);
                 status.Open = new OfflinePeriod(node, at, status.Cause) { Kind = WaitKind.Outage };
@@ -70,8 +74,8 @@ internal sealed class OfflineNodes(RunSpec spec)
                 break;
             case Notice.Stopped:
                 status.Open = new OfflinePeriod(node, at, status.Cause);
-                if (status is { HasOperatorReturned: false, Cause: StopCause.Outdated or StopCause.Failure }
-                    && spec.Upgrade!.Late?.Nodes.Contains(node) == true) status.Open.Kind = WaitKind.Lateness;
+                if (status.Cause is StopCause.Outdated or StopCause.Failure && AwaitsLateOperator(node))
+                    status.Open.Kind = WaitKind.Lateness;
                 if (status.Cause is StopCause.Outage) status.Open.Kind = WaitKind.Outage;
                 if (spec.Upgrade is not null) all.Add(status.Open);
                 break;
@@ -104,9 +108,8 @@ internal sealed class OfflineNodes(RunSpec spec)
                 SimDuration preparation = spec.Upgrade!.Strategy.Spork?.Preparation ?? SimDuration.Zero;
                 foreach (OfflinePeriod open in nodes.Select(candidate => candidate.Open).OfType<OfflinePeriod>())
                 {
-                    bool isLate = spec.Upgrade.Late?.Nodes.Contains(open.Node) == true
-                        && !nodes[open.Node].HasOperatorReturned;
-                    (open.Kind, open.WaitsFrom) = (isLate ? WaitKind.Lateness : WaitKind.SwapDelay, at + preparation);
+                    open.Kind = AwaitsLateOperator(open.Node) ? WaitKind.Lateness : WaitKind.SwapDelay;
+                    open.WaitsFrom = at + preparation;
                 }
 
                 break;
@@ -119,7 +122,8 @@ internal sealed class OfflineNodes(RunSpec spec)
             ? WaitKind.SwapDelay
             : period.Kind;
 
-    /// <summary>An in-process ledger loads in real time, and a loading of seconds is too short for a stall.</summary>
+    /// <summary>Whether time compression shortens a node's loading enough to hide a stall. It does not if the ledger is
+    /// in-process, and so loads in real time, or if loading takes only seconds.</summary>
     private bool ShortensLoading(int node)
     {
         const ulong Median = 1UL << 63;
@@ -127,6 +131,9 @@ internal sealed class OfflineNodes(RunSpec spec)
         return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoad(Median, StateReload.RollBack)
             > SimDuration.Max(Divergence.StageProgress.Tolerance, Loading(Median));
     }
+
+    private bool AwaitsLateOperator(int node) =>
+        !nodes[node].HasOperatorReturned && spec.Upgrade!.Late?.Nodes.Contains(node) == true;
 
     private record struct Status(
         OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,

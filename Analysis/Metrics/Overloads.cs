@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 internal static class Overloads
 {
     /// <summary>The time in which held-up work reaches the last stage.</summary>
-    private static readonly SimDuration Passage = SimDuration.FromSeconds(15);
+    private static readonly SimDuration PipelineTransit = SimDuration.FromSeconds(15);
 
     /// <summary>The largest overload of each stage, the largest backlog first.</summary>
     /// <param name="measured">The run's long stalls, with or without a known cause.</param>
@@ -20,7 +20,7 @@ internal static class Overloads
             .. disruptions
                 .Where(disruption => disruption.Stage is not StalledStage.Collection && IsIndependent(disruption))
                 .Select(disruption => (disruption.During, FirstHeldUp(disruption))),
-            .. Uncollected(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
+            .. FindCollectionStalls(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
         ];
         BacklogGrowth[] throttled = [.. backlogs.Where(growth => growth.Overload.Cause is StallCause.Throttle)];
         BacklogGrowth[] growths = [.. backlogs.Except(throttled)];
@@ -30,11 +30,12 @@ internal static class Overloads
             .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle)
                 .Select(disruption => disruption.During),
         ];
-        BacklogGrowth[] counted = [.. growths.Where(growth =>
-            IsLarge(growth, run, StallsOf(growth.Overload.Stage).Concat(Upstream(growth.Overload, growths))))];
+        BacklogGrowth[] large = [.. growths.Where(growth =>
+            IsLarge(growth, run,
+                StallsOf(growth.Overload.Stage).Concat(FindUpstreamBacklogs(growth.Overload, growths))))];
         // The throttle answers a sealing lag. It is the bottleneck only if nothing else explains that lag.
-        if (counted is []) counted = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, []))];
-        return [.. counted.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
+        if (large is []) large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, []))];
+        return [.. large.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
             .DistinctBy(overload => overload.Stage)];
 
         bool PrecedesStalls(BacklogGrowth growth) => stalls.All(stall => growth.LargeAt < stall.During.From);
@@ -55,15 +56,15 @@ internal static class Overloads
         _ => StageLoads.Sealing,
     };
 
-    /// <summary>The periods in which collection held work up. Several obstacles at once hold it up only once.</summary>
-    private static IEnumerable<Outage> Uncollected(IReadOnlyList<Disruption> disruptions, Stall[] measured)
+    /// <summary>The periods in which collection held work up. Overlapping ones count once.</summary>
+    private static IEnumerable<Outage> FindCollectionStalls(IReadOnlyList<Disruption> disruptions, Stall[] measured)
     {
-        var blockers = disruptions.Where(disruption => disruption.Stage is StalledStage.Collection)
+        var byIndependence = disruptions.Where(disruption => disruption.Stage is StalledStage.Collection)
             .ToLookup(IsIndependent, disruption => disruption.During);
         var periods = measured
             .Where(stall => stall.Stage is StalledStage.Collection
-                && !blockers[false].Any(outage => stall.Overlaps(outage)))
-            .Select(stall => stall.During!.Value).Concat(blockers[true]);
+                && !byIndependence[false].Any(outage => stall.Overlaps(outage)))
+            .Select(stall => stall.During!.Value).Concat(byIndependence[true]);
         // A cluster that never resumes must not hide the work that another one releases.
         return periods.GroupBy(during => during.Until is null).SelectMany(Outage.Union);
     }
@@ -87,20 +88,22 @@ internal static class Overloads
     };
 
     /// <summary>The backlogs of earlier stages that were already draining when this one began.</summary>
-    private static IEnumerable<HoldUp> Upstream(Overload later, BacklogGrowth[] all) =>
+    private static IEnumerable<HoldUp> FindUpstreamBacklogs(Overload later, BacklogGrowth[] all) =>
         from overload in all.Select(growth => growth.Overload)
         where overload.Stage < later.Stage && overload.During.Until <= later.During.From
         select new HoldUp(overload.During, SimDuration.FromSeconds((long)overload.BacklogSeconds));
 
-    /// <remarks>A stage with enough capacity needs less than a minute for the work that was held up for a minute.
-    /// </remarks>
+    /// <summary>Whether a backlog is large even without the work that hold-ups released. A stage with enough capacity
+    /// needs less than a minute for the work that was held up for a minute.</summary>
     private static bool IsLarge(BacklogGrowth growth, Measurement run, IEnumerable<HoldUp> holdUps)
     {
         Overload overload = growth.Overload;
         HoldUp[] near = [.. holdUps.Where(held => held.Aftermath.Overlaps(overload.During))];
-        if (growth.LargeAt is { } largeAt && near.All(held => largeAt < held.During.From)) return true;
+        bool wasLargeBefore = growth.LargeAt is { } largeAt && near.All(held => largeAt < held.During.From);
+        if (wasLargeBefore) return true;
         double excused = near.Sum(held => held.Time.TotalSeconds);
-        if (excused == 0 && overload.During.Until is null && run[MetricOf(overload.Stage).Name] > 1) return true;
+        bool isStillOverloaded = overload.During.Until is null && run[MetricOf(overload.Stage).Name] > 1;
+        if (excused == 0 && isStillOverloaded) return true;
         return overload.BacklogSeconds - excused >= Backlog.LargeSeconds;
     }
 
@@ -109,7 +112,7 @@ internal static class Overloads
     {
         /// <summary>When the delayed work may arrive. None does if the period never ends.</summary>
         public Outage Aftermath => During.Until is { } until
-            ? During with { Until = until + Time + Passage }
+            ? During with { Until = until + Time + PipelineTransit }
             : new Outage(SimTime.Zero, SimTime.Zero);
     }
 }

@@ -7,9 +7,9 @@ namespace FlowSim.Analysis.Metrics;
 /// version. Those with which a node first starts are no change.</summary>
 internal sealed class ParameterChanges(RunSpec spec)
 {
-    private readonly Parameters?[] flags = new Parameters?[spec.Nodes.Count];
+    private readonly Parameters?[] lastStartParameters = new Parameters?[spec.Nodes.Count];
     private readonly int?[] agreed = new int?[spec.Nodes.Count];
-    private readonly List<ConsensusRules> inactive =
+    private readonly List<ConsensusRules> inactiveRules =
         [.. spec.RulesByImage.Where(rules => rules.Activation is not null)];
     private readonly NodeSettings settings = new(spec);
     private int? newestAgreed;
@@ -21,9 +21,9 @@ internal sealed class ParameterChanges(RunSpec spec)
     {
         bool isChange = notice switch
         {
-            Notice.Runs runs => StartsWith(node, spec.ParametersOf(runs.Image)),
+            Notice.Runs runs => StartsWithOthers(node, spec.ParametersOf(runs.Image)),
             Notice.ParametersAgreed now => Adopts(node, now.Number),
-            Notice.Published published => inactive.Count > 0 && Activates(published.Block),
+            Notice.Published published => inactiveRules.Count > 0 && Activates(published.Block),
             Notice.ConfigSet { Outcome: ConfigOutcome.Applied, Value: var value } =>
                 value.IsCruiseControl && !settings.Has(node, value),
             Notice.ConfigSet { Outcome: ConfigOutcome.Undone } undone => undone.Value.IsCruiseControl,
@@ -35,10 +35,10 @@ internal sealed class ParameterChanges(RunSpec spec)
         return true;
     }
 
-    private bool StartsWith(int node, Parameters now)
+    private bool StartsWithOthers(int node, Parameters now)
     {
-        Parameters before = flags[node] ?? now;
-        flags[node] = now;
+        Parameters before = lastStartParameters[node] ?? now;
+        lastStartParameters[node] = now;
         return (before.Pacemaker, before.CruiseControl, before.Rules) != (now.Pacemaker, now.CruiseControl, now.Rules);
     }
 
@@ -52,5 +52,5 @@ internal sealed class ParameterChanges(RunSpec spec)
     }
 
     private bool Activates(Block block) =>
-        inactive.RemoveAll(rules => ReferenceEquals(rules.In(block.View, block), rules)) > 0;
+        inactiveRules.RemoveAll(rules => ReferenceEquals(rules.In(block.View, block), rules)) > 0;
 }

@@ -3,24 +3,27 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Divides a disturbed run into its periods, and measures the latencies in each.</summary>
+/// <summary>Divides a disturbed run into the periods before, during, recovery and after, and measures the latencies in
+/// each.</summary>
 internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes recoveries, SimTime end)
 {
     /// <summary>The seconds that a run must last beyond its recovery.</summary>
     public const int ShortestAfter = 60;
 
-    /// <summary>With flow-go's limits, an epoch that is a second ahead needs about eight to get back.</summary>
+    /// <summary>The recovery time to allow per second of schedule error. With flow-go's limits, an epoch that is one
+    /// second ahead needs about eight to get back.</summary>
     private const int SecondsPerError = 10;
 
     /// <summary>The waits that end at each queue of the pipeline.</summary>
-    private static readonly LatencyKind[] Queued = [LatencyKind.ToFinality, LatencyKind.ToSeal, LatencyKind.TxSeal];
+    private static readonly LatencyKind[] QueueLatencies =
+        [LatencyKind.ToFinality, LatencyKind.ToSeal, LatencyKind.TxSeal];
 
     private readonly IReadOnlyList<Disturbance> disturbances = recoveries.Disturbances;
     private readonly SimTime lastEnd = recoveries.Disturbances.Max(disturbance => disturbance.Until);
 
     private bool IsHalted => run.Halted is not null || run.UnsealedSince is not null;
 
-    private double Remaining => (end - lastEnd).TotalSeconds;
+    private double SecondsSinceLastEnd => (end - lastEnd).TotalSeconds;
 
     /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
     /// </summary>
@@ -31,31 +34,33 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
 
     public RunPeriods Periods()
     {
-        SettledAt? settled = IsHalted || lastEnd >= end ? null : Settled();
-        SimTime? after = settled is { } known ? AfterFrom(known) : null;
-        Settling settling = after is null ? Settling.TooShort : Settling.Settled;
-        if (after is not null && settled is { IsSteady: false }) settling = Settling.Unsteady;
+        SettledAt? settled = IsHalted || lastEnd >= end ? null : FindSettling();
+        SimTime? afterFrom = settled is { } known ? AfterFrom(known) : null;
+        Settling settling = afterFrom is null ? Settling.TooShort : Settling.Settled;
+        if (afterFrom is not null && settled is { IsSteady: false }) settling = Settling.Unsteady;
         if (IsHalted && lastEnd < end) settling = Settling.Halted;
-        return new RunPeriods(disturbances, end, settling, [.. Latencies(after), .. Length(settled, settling)])
+        return new RunPeriods(disturbances, end, settling,
+            [.. MeasureLatencies(afterFrom), .. MeasureRecovery(settled, settling)])
         {
-            AfterFrom = after,
+            AfterFrom = afterFrom,
             NeededEnd = settling is Settling.TooShort ? NeededEnd() : null,
         };
     }
 
-    public IEnumerable<EndlessLatency> Endless(SimTime? after) =>
+    public IEnumerable<EndlessLatency> Endless(SimTime? afterFrom) =>
         from slice in log.Slices.Prepend(log.Before)
-        group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, after) into period
+        group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, afterFrom) into period
         from kind in Enum.GetValues<LatencyKind>()
         let waits = period.Select(slice => slice.Endless[(int)kind]).Aggregate((sum, more) => sum.Plus(more))
         select new EndlessLatency(kind, period.Key, waits);
 
     /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
-    private SettledAt? Settled()
+    private SettledAt? FindSettling()
     {
         bool isLasting = disturbances.Any(disturbance => disturbance.From == lastEnd
             && disturbance.Kind is not DisturbanceKind.Activation);
-        List<SettledAt?> parts = [.. Queued.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
+        List<SettledAt?> parts =
+            [.. QueueLatencies.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
         if (disturbances.Where(disturbance => disturbance.AffectsConsensus)
             .MaxBy(disturbance => disturbance.Until) is { Until: var start })
             parts.Add(new ScheduleSettling(run.Views, start).Find(
@@ -67,18 +72,18 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         { Drifts = parts.Exists(at => at!.Value.Drifts) };
     }
 
-    /// <remarks>The first slice has the waits that the change caught in flight, so it is always of the recovery.
-    /// </remarks>
+    /// <remarks>The first slice after a disturbance holds the waits that were in progress during it, so it always
+    /// belongs to the recovery.</remarks>
     private SimTime? AfterFrom(SettledAt settled)
     {
         double from = settled.Seconds;
-        if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + Remaining / 2);
+        if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + SecondsSinceLastEnd / 2);
         SimTime? first =
             log.Slices.FirstOrDefault(slice => slice.From > lastEnd && slice.From.TotalSeconds >= from)?.From;
         return (end - first)?.TotalSeconds >= ShortestAfter ? first : null;
     }
 
-    private MetricValue[] Length(SettledAt? settled, Settling settling)
+    private MetricValue[] MeasureRecovery(SettledAt? settled, Settling settling)
     {
         if (lastEnd >= end) return [];
         double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastEnd.TotalSeconds;
@@ -87,41 +92,45 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         return [new(RunPeriods.RecoveryLength, seconds, isOver ? CensoringKind.None : CensoringKind.AtLeast)];
     }
 
-    private IEnumerable<MetricValue> Latencies(SimTime? after)
+    private IEnumerable<MetricValue> MeasureLatencies(SimTime? afterFrom)
     {
         WaitSlice[] periods = [.. RunPeriods.Parts.Select(_ => new WaitSlice(default))];
         periods[(int)Period.Before].Add(log.Before);
-        foreach (WaitSlice slice in log.Slices) periods[(int)PeriodAt(slice.From, after)].Add(slice);
+        foreach (WaitSlice slice in log.Slices) periods[(int)PeriodAt(slice.From, afterFrom)].Add(slice);
         foreach (PeriodMetric metric in PeriodMetrics.Quantiles.Where(metric => metric.Period is not Period.Worst))
         {
             if (periods[(int)metric.Period][metric.Kind]?.Quantile(metric.Level) is not { } value) continue;
-            yield return metric.ValueOf(value with { Censoring = BoundOf(metric.Period, value) });
+            yield return metric.ValueOf(value with { Censoring = CensoringOf(metric.Period, value) });
         }
     }
 
     /// <summary>The time between two disturbances belongs to the recovery.</summary>
-    private Period PeriodAt(SimTime time, SimTime? after)
+    private Period PeriodAt(SimTime time, SimTime? afterFrom)
     {
         if (time < disturbances[0].From) return Period.Before;
-        if (time >= after) return Period.After;
+        if (time >= afterFrom) return Period.After;
         return disturbances.Any(disturbance => disturbance.From <= time && time < disturbance.Until)
             ? Period.During : Period.Recovery;
     }
 
-    /// <summary>A halted chain has no blocks to time, and an unfinished rollout has restarts to come.</summary>
-    private CensoringKind BoundOf(Period period, CensoredValue value)
+    /// <summary>A period's latency is only a lower bound if the chain halted, as it then has no blocks to time, or if a
+    /// rollout is unfinished, as restarts are still to come.</summary>
+    private CensoringKind CensoringOf(Period period, CensoredValue value)
     {
         if (period is Period.During && lastEnd == SimTime.Never) return CensoringKind.AtLeast;
         if (run.Halted is not { Since: var since } || period is Period.Before) return value.Censoring;
         return period is Period.During && lastEnd < since ? value.Censoring : CensoringKind.AtLeast;
     }
 
+    /// <summary>Estimates how long the run would have to last to include a period after its recovery.</summary>
     private SimTime NeededEnd()
     {
-        const int Ample = 5 * ShortestAfter;
-        double over = lastEnd == SimTime.Never ? 2 * end.TotalSeconds : SimTime.Max(lastEnd, end).TotalSeconds;
+        const int MinExtraSeconds = 5 * ShortestAfter;
+        double baseSeconds = lastEnd == SimTime.Never ? 2 * end.TotalSeconds : SimTime.Max(lastEnd, end).TotalSeconds;
         double error = run.Views.Rows.Select(row => Math.Abs(row.ScheduleErrorSeconds)).LastOrDefault(double.IsFinite);
-        double more = Math.Max(Ample, lastEnd < end ? Remaining : 0) + SecondsPerError * error;
-        return new SimTime((long)Math.Min(long.MaxValue / 2.0, (over + more) * SimDuration.NanosecondsPerSecond));
+        double extraSeconds =
+            Math.Max(MinExtraSeconds, lastEnd < end ? SecondsSinceLastEnd : 0) + SecondsPerError * error;
+        return new SimTime(
+            (long)Math.Min(long.MaxValue / 2.0, (baseSeconds + extraSeconds) * SimDuration.NanosecondsPerSecond));
     }
 }

@@ -15,7 +15,8 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
         new(Metric.Name, Math.Round(seconds.Value * 1e4) / 1e4, seconds.Censoring);
 }
 
-/// <summary>The metrics by period. <see cref="RunPeriods"/> holds their values.</summary>
+/// <summary>Defines the metrics restricted to one period of a disturbed run, such as <c>tx-seal-p99:during</c>.
+/// <see cref="RunPeriods"/> holds their values.</summary>
 internal static class PeriodMetrics
 {
     /// <summary>Names a latency's whole-run value. Under <c>decides</c>, it asks for the verdict on that.</summary>
@@ -30,28 +31,29 @@ internal static class PeriodMetrics
 
     public static readonly IReadOnlyList<PeriodMetric> Quantiles =
     [
-        .. Select(LatencyKind.ToFinality, [ArrivalObserver.FinalP50, ArrivalObserver.FinalP99]),
-        .. Select(LatencyKind.ToExecution, [ArrivalObserver.ExecutedP50, ArrivalObserver.ExecutedP99]),
-        .. Select(LatencyKind.ToSeal, [ArrivalObserver.SealedP50, ArrivalObserver.SealedP99]),
-        .. Select(LatencyKind.BlockFinality, [FinalityTimes.P50, FinalityTimes.P99]),
-        .. Select(LatencyKind.FirstFinality, [FinalityTimes.FirstP50, FinalityTimes.FirstP99]),
-        .. Select(LatencyKind.TxSubmission, PipelineMetrics.TimeToSubmission),
-        .. Select(LatencyKind.TxFinality, PipelineMetrics.TimeToFinality),
-        .. Select(LatencyKind.TxExecution, PipelineMetrics.TimeToExecution),
-        .. Select(LatencyKind.TxSoftFinality, PipelineMetrics.TimeToSoftFinality),
-        .. Select(LatencyKind.TxSeal, PipelineMetrics.TimeToSeal),
-        .. Select(LatencyKind.ToldExecuted, PipelineMetrics.NotifiedExecuted),
-        .. Select(LatencyKind.ToldSealed, PipelineMetrics.NotifiedSealed),
-        .. Select(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
-        .. Select(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
+        .. DefineByPeriod(LatencyKind.ToFinality, [ArrivalObserver.FinalP50, ArrivalObserver.FinalP99]),
+        .. DefineByPeriod(LatencyKind.ToExecution, [ArrivalObserver.ExecutedP50, ArrivalObserver.ExecutedP99]),
+        .. DefineByPeriod(LatencyKind.ToSeal, [ArrivalObserver.SealedP50, ArrivalObserver.SealedP99]),
+        .. DefineByPeriod(LatencyKind.BlockFinality, [FinalityTimes.P50, FinalityTimes.P99]),
+        .. DefineByPeriod(LatencyKind.FirstFinality, [FinalityTimes.FirstP50, FinalityTimes.FirstP99]),
+        .. DefineByPeriod(LatencyKind.TxSubmission, PipelineMetrics.TimeToSubmission),
+        .. DefineByPeriod(LatencyKind.TxFinality, PipelineMetrics.TimeToFinality),
+        .. DefineByPeriod(LatencyKind.TxExecution, PipelineMetrics.TimeToExecution),
+        .. DefineByPeriod(LatencyKind.TxSoftFinality, PipelineMetrics.TimeToSoftFinality),
+        .. DefineByPeriod(LatencyKind.TxSeal, PipelineMetrics.TimeToSeal),
+        .. DefineByPeriod(LatencyKind.ToldExecuted, PipelineMetrics.NotifiedExecuted),
+        .. DefineByPeriod(LatencyKind.ToldSealed, PipelineMetrics.NotifiedSealed),
+        .. DefineByPeriod(LatencyKind.SealAfterExecution, [PipelineMetrics.SealAfterExecution]),
+        .. DefineByPeriod(LatencyKind.PublicationDelay, [PublicationDelays.P50]),
     ];
 
     /// <summary>The shares that healthy time dilutes, as it does a quantile.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Shares =
         [ArrivalObserver.LongWaits, PipelineMetrics.Unsealed, PipelineMetrics.Refused, LossMetrics.Lost];
 
-    /// <summary>The periods in which a bound without one must hold. The <see cref="Shares"/> have only these.</summary>
-    /// <remarks>The first wins a tie, as when it stands in for the second.</remarks>
+    /// <summary>The periods in which a bound must hold if it names none. The <see cref="Shares"/> have only these.
+    /// </summary>
+    /// <remarks>The order matters: the first is reported in a tie, as when the second only copies its value.</remarks>
     public static readonly Period[] OfBounds = [Period.After, Period.Worst];
 
     private static readonly Dictionary<(string, Period), MetricDefinition> ByPeriod = Quantiles
@@ -135,7 +137,8 @@ internal static class PeriodMetrics
         _ => "after the recovery",
     };
 
-    private static IEnumerable<PeriodMetric> Select(LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
+    private static IEnumerable<PeriodMetric> DefineByPeriod(
+        LatencyKind kind, IEnumerable<MetricDefinition> latencies) =>
         from latency in latencies
         let percent = int.Parse(latency.Name[^2..], CultureInfo.InvariantCulture)
         from period in Enum.GetValues<Period>()

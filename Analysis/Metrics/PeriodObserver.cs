@@ -4,7 +4,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps a run's list of disturbances, and its waits by when they began.</summary>
+/// <summary>Records a run's disturbances and latencies, and finally divides it into the periods before, during and
+/// after them.</summary>
 internal sealed class PeriodObserver : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, warmupViews) => new PeriodObserver(spec, warmupViews))
@@ -18,14 +19,14 @@ internal sealed class PeriodObserver : IMeter
     private readonly ParameterChanges parameters;
     private readonly WaitLog log;
 
-    /// <summary>It has no warm-up, whose length depends on that of the run, and may hide a disturbance.</summary>
+    /// <summary>Measures without a warm-up, which depends on the run's length and could hide a disturbance.</summary>
     private readonly ArrivalObserver arrivals;
 
     private RecoveryTimes recoveries = null!;
-    private DivergenceObserver? rules;
+    private DivergenceObserver? divergenceObserver;
     private TransactionHarm? transactions;
     private View newestFinal;
-    private int activated;
+    private int activationsSeen;
 
     private PeriodObserver(RunSpec spec, ulong warmupViews)
     {
@@ -49,7 +50,7 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>Connects the meters that time blocks, transactions and activations.</summary>
     public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
-        (recoveries, rules) = (consensus.Recoveries, divergence);
+        (recoveries, divergenceObserver) = (consensus.Recoveries, divergence);
         foreach (Disturbance disturbance in planned.Where(candidate => candidate.AffectsConsensus))
             recoveries.Watch(disturbance.Until);
         consensus.FinalityTimes.Log = log;
@@ -89,10 +90,11 @@ internal sealed class PeriodObserver : IMeter
     /// <summary>Completes the list of disturbances, which the other meters need for their reports.</summary>
     public void Conclude(SimTime at, RunResult? result)
     {
-        Holds = new RolloutHolds(spec, result?.Rollouts ?? [], rules, node => upgrade!.IsStopped(node));
-        IEnumerable<Disturbance> passing =
+        Holds = new RolloutHolds(spec, result?.Rollouts ?? [], divergenceObserver, node => upgrade!.IsStopped(node));
+        // A disturbance that spans the whole run divides nothing.
+        IEnumerable<Disturbance> changes =
             planned.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
-        recoveries.Disturbances = [.. passing.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
+        recoveries.Disturbances = [.. changes.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
             .Where(disturbance => disturbance.From < at).Distinct().OrderBy(disturbance => disturbance.From)];
     }
 
@@ -124,9 +126,9 @@ internal sealed class PeriodObserver : IMeter
     private void Finalized(View view, in TraceEvent entry)
     {
         newestFinal = view;
-        if (rules?.Activations is { } count && count > activated)
+        if (divergenceObserver?.Activations is { } count && count > activationsSeen)
         {
-            activated = count;
+            activationsSeen = count;
             Activate(entry.At, isOfConsensus: false);
         }
 

@@ -5,7 +5,7 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>The disturbances whose times a run's inputs give.</summary>
-/// <remarks>Byzantine nodes and random outages hold for the whole run, and so are none.</remarks>
+/// <remarks>Byzantine nodes and random outages last for the whole run, so they are no disturbances.</remarks>
 internal static class PlannedDisturbances
 {
     public static Disturbance[] FindAll(RunSpec spec) =>
@@ -18,7 +18,7 @@ internal static class PlannedDisturbances
             : (Disturbance[])[],
     ];
 
-    /// <summary>What a disturbed run needs to have a period; null for nothing but time.</summary>
+    /// <summary>What a disturbed run needs in order to have a period; null if it only has to be long enough.</summary>
     public static Requirement? NeedOf(Period? period) => period switch
     {
         Period.Before => new("a run that is undisturbed at its start",
@@ -29,7 +29,7 @@ internal static class PlannedDisturbances
         _ => null,
     };
 
-    /// <summary>Whether the run may have further disturbances, whose times only its course gives.</summary>
+    /// <summary>Whether the run may have further disturbances, whose times are not known in advance.</summary>
     public static bool MayGetMore(RunSpec spec) => spec.Upgrade is not null || spec.AgreedParameters.Count > 0;
 
     /// <summary>Whether operators stop nodes by plan, for a rollout or a single restart.</summary>
@@ -71,17 +71,17 @@ internal static class PlannedDisturbances
 
     private static IEnumerable<Disturbance> Faults(RunSpec spec) => spec.NodeFaults.Select(fault => fault.During)
         .Concat(spec.LinkFaults.Select(fault => fault.During)).Distinct()
-        .Select(during => Over(DisturbanceKind.Fault, during, isOfConsensus: true));
+        .Select(during => ToDisturbance(DisturbanceKind.Fault, during, isOfConsensus: true));
 
     private static IEnumerable<Disturbance> LoadSteps(RunSpec spec) =>
         from step in spec.Pipeline?.Workload.Steps ?? []
         where step.CallsPerThousandSeconds != spec.Pipeline!.Workload.CallsPerThousandSeconds
-        select Over(DisturbanceKind.LoadStep, step.During, isOfConsensus: false);
+        select ToDisturbance(DisturbanceKind.LoadStep, step.During, isOfConsensus: false);
 
     private static IEnumerable<Disturbance> LiveChanges(RunSpec spec) => spec.LiveChanges.Select(change =>
         new Disturbance(DisturbanceKind.LiveChange, change.At, change.Until, change.ChangesCruiseControl));
 
-    /// <summary>What never ends is an instant change.</summary>
-    private static Disturbance Over(DisturbanceKind kind, Window during, bool isOfConsensus) =>
+    /// <summary>A period without an end counts as an instant change.</summary>
+    private static Disturbance ToDisturbance(DisturbanceKind kind, Window during, bool isOfConsensus) =>
         new(kind, during.From, during.Until == SimTime.Never ? during.From : during.Until, isOfConsensus);
 }

@@ -4,10 +4,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Knows when an upgrade pauses the network by plan, and for how long: at an HCU's height, in a spork, and
-/// where a user's procedure declares it.</summary>
-/// <remarks>The plan allows for the 90th percentile of each delay, as operators do, and for no absent operator.
-/// </remarks>
+/// <summary>Records when an upgrade pauses the network as planned, and how long that may take: at an HCU's height, in a
+/// spork, and where a user's procedure declares it.</summary>
+/// <remarks>A pause's budget allows for the 90th percentile of each delay, as operators do, but not for an absent
+/// operator.</remarks>
 internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 {
     private readonly List<Pause> pauses = [];
@@ -67,7 +67,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 
     private PauseBudget BudgetOf(Pause pause)
     {
-        const ulong Usual = OperatorDelays.NineInTen;
+        const ulong Percentile90 = OperatorDelays.NineInTen;
         if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, SimDuration.Zero, pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
         OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At
@@ -76,12 +76,12 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         // Nodes whose image is on disk already only restart.
         bool isStaged = pause.Boundary is not null && stops.Length > 0
             && stops.All(period => OfflineNodes.KindOf(period) is WaitKind.Downtime);
-        SimDuration rest = pause.Lead + spec.Upgrade.StartUpAt(Usual)
-            + (pause.Role is Role.Execution ? offline.Loading(Usual) : SimDuration.Zero)
-            + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Usual) ?? 0);
+        SimDuration otherDelays = pause.Lead + spec.Upgrade.StartUpAt(Percentile90)
+            + (pause.Role is Role.Execution ? offline.Loading(Percentile90) : SimDuration.Zero)
+            + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Percentile90) ?? 0);
         (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(pause.Role))
             : (WaitKind.SwapDelay, operators.SwapDelay);
-        return new PauseBudget(kind, new SimDuration(wait.Value(Usual)), rest);
+        return new PauseBudget(kind, new SimDuration(wait.Value(Percentile90)), otherDelays);
     }
 
     /// <summary>The beginning of a planned pause.</summary>

@@ -28,7 +28,7 @@ internal sealed record RatePerCase(
     public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
         Slug($"{(Role is Role.Execution ? "" : RateMetrics.NameOf(Role))} diverged per {Noun} {Group?.Label}"),
         $"divergence {HeadingOf(Noun, Role, Group)}",
-        $"The share of the {RateMetrics.NameOf(Role)} nodes' {Named(Kinds)} cases{Among(Group)} in which the node "
+        $"The share of the {RateMetrics.NameOf(Role)} nodes' {ListKinds(Kinds)} cases{Among(Group)} in which the node "
         + "diverged.");
 
     public bool Counts(DivergenceCase nodeCase) =>
@@ -42,7 +42,7 @@ internal sealed record RatePerCase(
     private static string Slug(string words) =>
         string.Join('-', words.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
 
-    private static string Named(CaseKind[] kinds) =>
+    private static string ListKinds(CaseKind[] kinds) =>
         string.Join(", ", kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"));
 }
 
@@ -84,14 +84,14 @@ internal static class RateMetrics
     [
         .. from role in Enum.GetValues<Role>().OrderBy(role => role != Role.Execution)
            from rate in PerCase
-           from split in Splits(rate)
+           from split in ListGroups(rate)
            select (role, split) is (Role.Execution, null) ? rate
                : new RatePerCase(rate.Noun, rate.Column, rate.Kinds, role, split),
     ];
 
     /// <summary>The shares of diverged nodes in the roles that have none among the <see cref="WindowMetrics"/>.
     /// </summary>
-    private static readonly (Role Role, MetricDefinition Metric)[] OfNodes =
+    private static readonly (Role Role, MetricDefinition Metric)[] NodeShares =
     [
         .. from role in Enum.GetValues<Role>().Except([Role.Execution, Role.Verification])
            let name = NameOf(role)
@@ -107,7 +107,7 @@ internal static class RateMetrics
 
     /// <summary>The rates that the reference lists. The names of the others follow from them.</summary>
     public static readonly IReadOnlyList<MetricDefinition> Listed =
-        [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. OfNodes.Select(entry => entry.Metric)];
+        [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. NodeShares.Select(entry => entry.Metric)];
 
     public static readonly IReadOnlyList<MetricDefinition> All =
         [.. OfCases.Select(rate => rate.Metric).Union(Listed), ExposedStart.Metric];
@@ -123,14 +123,14 @@ internal static class RateMetrics
     public static RatePerCase? Find(string metric) => ByName.GetValueOrDefault(metric);
 
     /// <summary>The role whose diverged nodes one of these rates counts; null for any other metric.</summary>
-    public static Role? RoleOfShare(string metric) => OfNodes
+    public static Role? RoleOfShare(string metric) => NodeShares
         .Where(entry => entry.Metric.Name == metric).Select(entry => (Role?)entry.Role)
         .FirstOrDefault();
 
     public static string NameOf(Enum value) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    private static IEnumerable<CaseGroup?> Splits(RatePerCase rate) => Groups
+    private static IEnumerable<CaseGroup?> ListGroups(RatePerCase rate) => Groups
         .Where(_ => rate.Kinds is [var only] && only.Traits().IsRejoin)
         .Select(group => (CaseGroup?)group).Prepend(null);
 }

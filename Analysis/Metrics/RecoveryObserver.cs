@@ -14,17 +14,17 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
         { Needs = Requirement.Runbook, Frequent = [typeof(Notice.Finalized)] };
 
     /// <summary>How long sealing stalls before operators are alerted.</summary>
-    private readonly SimDuration alert = spec.Upgrade!.Runbook!.Alert.For;
+    private readonly SimDuration alertDelay = spec.Upgrade!.Runbook!.Alert.For;
 
     /// <summary>When operators found a cause that does not end with a fault, or sporked.</summary>
-    private readonly List<SimTime> lasting = [];
+    private readonly List<SimTime> lastingCausesAt = [];
 
     private readonly StageProgress sealing = new();
 
     /// <summary>The times at which an operators' diagnosis found the network down.</summary>
-    private readonly List<SimTime> diagnoses = [];
+    private readonly List<SimTime> diagnosesAt = [];
 
-    private readonly List<SimTime> steps = [];
+    private readonly List<SimTime> stepsAt = [];
     private readonly HashSet<int> repaired = [];
     private bool isSporked;
     private bool isCalledOff;
@@ -38,15 +38,16 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
                 break;
             case Notice.Diagnosed found:
                 isSporked |= found.Cause == IncidentCause.RepairFailed;
-                if (found.IsOutage) diagnoses.Add(entry.At);
-                if (found.Cause is not (IncidentCause.OfflineNodes or IncidentCause.Unknown)) lasting.Add(entry.At);
+                if (found.IsOutage) diagnosesAt.Add(entry.At);
+                if (found.Cause is not (IncidentCause.OfflineNodes or IncidentCause.Unknown))
+                    lastingCausesAt.Add(entry.At);
                 break;
             case Notice.Mended { What: Remedy.RollBack }:
                 repaired.Add(entry.Node.Index);
                 break;
             case Notice.StepTaken:
             case Notice.Sporked when isSporked:
-                steps.Add(entry.At);
+                stepsAt.Add(entry.At);
                 break;
             case Notice.CalledOff or Notice.Draining { Step: DrainStep.Unannounced or DrainStep.Cancelled }:
                 isCalledOff = true;
@@ -77,15 +78,23 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
     {
         IEnumerable<Window> faults = spec.LinkFaults.Where(fault => fault.MayLose).Select(fault => fault.During)
             .Concat(spec.NodeFaults.Where(fault => fault.Effect.KeepsAway).Select(fault => fault.During));
-        return !lasting.Exists(at => stall.From < at && at < stall.Until) && faults.Any(fault =>
-            fault.From <= stall.From + StageProgress.Tolerance && stall.From < fault.Until && fault.Until <= stall.Until
-            && !steps.Exists(step => fault.Until <= step && step < stall.Until));
+        bool hasLastingCause = lastingCausesAt.Exists(at => stall.From < at && at < stall.Until);
+        return !hasLastingCause && faults.Any(fault => Explains(fault) && !HasStepAfter(fault));
+
+        bool Explains(Window fault) => fault.From <= stall.From + StageProgress.Tolerance
+            && stall.From < fault.Until && fault.Until <= stall.Until;
+        bool HasStepAfter(Window fault) => stepsAt.Exists(step => fault.Until <= step && step < stall.Until);
     }
 
     /// <summary>
     /// Whether operators acted during a stall, after an alert or diagnosis. A stall that ends before any runbook step,
     /// or that a runbook step caused, needed no recovery.
     /// </summary>
-    private bool NeededSteps(Outage stall) => steps.Exists(step => !(stall.Until <= step) && (stall.From + alert < step
-        || diagnoses.Exists(found => stall.From + StageProgress.Tolerance < found && found <= step)));
+    private bool NeededSteps(Outage stall)
+    {
+        return stepsAt.Exists(step => (stall.Until is null || step < stall.Until) && WasNoticedBy(step));
+
+        bool WasNoticedBy(SimTime step) => stall.From + alertDelay < step
+            || diagnosesAt.Exists(found => stall.From + StageProgress.Tolerance < found && found <= step);
+    }
 }

@@ -7,9 +7,9 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class RecoveryTimes(ObservedCommittee committee)
 {
     private readonly Recovery afterLastFault = new(committee);
-    private readonly Dictionary<SimTime, Watched> byStart = [];
-    private readonly PriorityQueue<Watched, double> waiting = new();
-    private readonly List<Watched> running = [];
+    private readonly Dictionary<SimTime, WatchedRecovery> byStart = [];
+    private readonly PriorityQueue<WatchedRecovery, double> waiting = new();
+    private readonly List<WatchedRecovery> running = [];
 
     /// <summary>The run's disturbances, once it has ended.</summary>
     public IReadOnlyList<Disturbance> Disturbances { get; set; } = [];
@@ -26,7 +26,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
     public void Watch(SimTime start)
     {
-        Watched recovery = new(new Recovery(committee, start), new Windup(start));
+        WatchedRecovery recovery = new(new Recovery(committee, start), new Windup(start));
         if (byStart.TryAdd(start, recovery)) waiting.Enqueue(recovery, start.TotalSeconds);
     }
 
@@ -61,7 +61,7 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
         Disturbance[] all = [.. Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
         SimTime last = all.Max(disturbance => disturbance.Until);
         if (!committee.MayCruise || last >= end) return;
-        Disturbance worst = all.MaxBy(disturbance => Seconds(disturbance, all, end))!;
+        Disturbance worst = all.MaxBy(disturbance => RecoverySeconds(disturbance, all, end))!;
         bool isRecovered = RecoveredAt(last) is not null;
         byStart[worst.Until].Schedule.Report(sheet, end);
         // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
@@ -69,11 +69,12 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
             sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
         else sheet.Put(Recovery.Unrecovered, new CensoredValue(0, CensoringKind.AtLeast));
         sheet.Put(Recovery.Time,
-            new CensoredValue(Seconds(worst, all, end), isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
+            new CensoredValue(RecoverySeconds(worst, all, end),
+                isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
     }
 
     /// <summary>The length of one recovery. It ends early if a temporary disturbance takes over.</summary>
-    private double Seconds(Disturbance ended, Disturbance[] all, SimTime end)
+    private double RecoverySeconds(Disturbance ended, Disturbance[] all, SimTime end)
     {
         double until = byStart[ended.Until].Schedule.OffScheduleUntil(end);
         Disturbance[] later =
@@ -83,10 +84,10 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
             .Select(disturbance => disturbance.From.TotalSeconds).Append(until).Min();
         return Math.Max(0, until - ended.Until.TotalSeconds);
 
-        // A setting that stays off schedule until operators replace it is like a temporary disturbance.
+        // A trial is a live change that another replaces before the schedule recovers. It counts as temporary.
         bool IsTrial(Disturbance disturbance) => disturbance.Kind is DisturbanceKind.LiveChange
             && later.Any(next => next.Kind == disturbance.Kind && next.Until > disturbance.Until);
     }
 
-    private sealed record Watched(Recovery Schedule, Windup Windup);
+    private sealed record WatchedRecovery(Recovery Schedule, Windup Windup);
 }

@@ -5,7 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds the rollouts that no longer run would finish, as they wait for a node that does not return.</summary>
+/// <summary>Finds the rollouts that would never finish, however long the run, as they wait for a node that does not
+/// return.</summary>
 /// <remarks>A stuck node alone ends no rollout: one that does not wait for it still has restarts to come.</remarks>
 /// <param name="rollouts">The state of each rollout at the end of the run; none if that is unknown.</param>
 /// <param name="isStopped">Whether a node has not run since operators stopped it.</param>
@@ -49,10 +50,11 @@ internal sealed class RolloutHolds(
     private UInt128 WeightOf(IEnumerable<int> nodes) =>
         nodes.Aggregate(UInt128.Zero, (sum, node) => sum + spec.Nodes[node].Weight);
 
-    /// <remarks>A diverged node does not count among the stuck ones, but is as lost if it keeps exiting.</remarks>
+    /// <remarks>A diverged node is never marked as stuck, but it holds a rollout up as well if it keeps exiting.
+    /// </remarks>
     private HashSet<string> FindStuck(DivergenceObserver observer)
     {
-        int finalExits = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
+        int exitsUntilStuck = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
         ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
         return [.. observer.Log.Cases.Where(nodeCase => IsStuckOnImage(nodeCase) || KeepsExiting(nodeCase))
             .Select(nodeCase => nodeCase.Node)];
@@ -67,6 +69,6 @@ internal sealed class RolloutHolds(
 
         bool KeepsExiting(DivergenceCase nodeCase) => nodeCase.Divergence is { RepairedAt: null, At: var since }
             && failed.Count(start => start.Node == nodeCase.Node && start.EndedAtSeconds >= since.TotalSeconds)
-                >= finalExits;
+                >= exitsUntilStuck;
     }
 }

@@ -33,7 +33,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             .. MetricCatalogue.Meters
                 .Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind, ChangeObserver.Kind])
                 .Append(ScriptObserver.Kind)
-                .Where(kind => kind.Needs?.IsMet(spec) ?? true),
+                .Where(kind => kind.Needs is null || kind.Needs.IsMet(spec)),
             PeriodObserver.Kind,
         ];
         meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
@@ -84,20 +84,21 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         meters.OfType<CriticalChunks>().SingleOrDefault()?.Cancel = Cancel;
         meters.OfType<PeriodObserver>().Single().Conclude(end, result);
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
+        CauseObserver causes = meters.OfType<CauseObserver>().Single();
         GossipWatch gossip = meters.OfType<GossipWatch>().Single();
         ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();
         Halt? halted = gossip.Explain(consensus.Halted(end));
-        IReadOnlyList<MetricValue> figures = sheet.Measured(
+        IReadOnlyList<MetricValue> values = sheet.Measured(
             MetricCatalogue.All, halted is not null, consensus.IsGivenUp);
-        Measurement run = new(key, figures, consensus.Finality, consensus.Views)
+        Measurement run = new(key, values, consensus.Finality, consensus.Views)
         {
             Halted = halted,
             UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
-            Disruptions = meters.OfType<CauseObserver>().Single().Disruptions(end, halted is not null),
+            Disruptions = causes.Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
-            Course = meters.OfType<CauseObserver>().Single().Recorder.Pack(end),
-            ChangeGaps = meters.OfType<CauseObserver>().Single().Recorder.ChangeGaps,
+            Course = causes.Recorder.Pack(end),
+            ChangeGaps = causes.Recorder.ChangeGaps,
             SplitMesh = gossip.Split,
             Oversized = gossip.Oversized,
             ExceededUplink = gossip.Exceeded,

@@ -3,19 +3,24 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Follows the verdicts on each chunk, in a run whose release changes them all.</summary>
+/// <summary>Counts the <see cref="CriticalChunks"/> of an upgrade, in a run whose release changes the result of every
+/// chunk. A chunk is critical if so many verifiers report a fault that it can never get its approvals.</summary>
+/// <remarks>Only the transition is examined: the blocks that are finalized but unsealed at some time while an execution
+/// or verification node switches images. It is a range of indices into the chain.</remarks>
 internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
 {
-    /// <summary>The backlog that the transition allows for, although the run had none. ASSUMPTION.</summary>
-    private const double AllowanceSeconds = 30;
+    /// <summary>ASSUMPTION: the chunks of this many seconds are added to the transition, for a backlog that the run did
+    /// not have.</summary>
+    private const double AssumedBacklogSeconds = 30;
 
     private readonly Dictionary<BlockId, (ResultId Id, Verdicts[] Chunks)> results = [];
 
     /// <summary>The finalized blocks; the first has height 1.</summary>
     private readonly List<BlockId> chain = [];
 
-    /// <summary>For each node that has not yet run the release, the transition if its last stop was for that.</summary>
-    private readonly Dictionary<int, (int From, int Until)> old = spec.Nodes.Index()
+    /// <summary>The nodes that have not yet run the release, each with the blocks that were unsealed at its last stop.
+    /// </summary>
+    private readonly Dictionary<int, (int From, int Until)> outdated = spec.Nodes.Index()
         .Where(node => node.Item.Role is Role.Execution or Role.Verification)
         .ToDictionary(node => node.Index, _ => (0, 0));
 
@@ -23,7 +28,7 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
     private int sealedBlocks;
     private SimTime finalizedAt;
     private bool hasFork;
-    private (int Critical, int Transition)? counted;
+    private (int Critical, int Transition)? counts;
 
     /// <summary>Simulates a run until every chunk of the transition has its verdicts.</summary>
     /// <returns>Null if some chunk never gets one, or if execution nodes disagree.</returns>
@@ -37,17 +42,17 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return run.counted;
+            return run.counts;
         }
 
         // A node that keeps the old image extends the transition to the last block that the study observes.
-        int? until = run.old.Count == 0 ? run.transition.Until : (int?)spec.Stop.Awaited?.Last.Value;
-        return run.counted ?? (until is { } last ? run.Tally(last, isOver: true) : null);
+        int? until = run.outdated.Count == 0 ? run.transition.Until : (int?)spec.Stop.Awaited?.Last.Value;
+        return run.counts ?? (until is { } last ? run.CountChunks(last, hasRunEnded: true) : null);
     }
 
     public void On(in TraceEvent entry)
     {
-        if (counted is not null) return;
+        if (counts is not null) return;
         int node = entry.Node.Index;
         switch (entry.Notice)
         {
@@ -61,10 +66,10 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
             case Notice.ChunkFault fault:
                 results[fault.BlockId].Chunks[fault.Chunk.Index].Refusers.Add(node);
                 break;
-            case Notice.Ending when old.ContainsKey(node):
-                old[node] = (sealedBlocks, chain.Count);
+            case Notice.Ending when outdated.ContainsKey(node):
+                outdated[node] = (sealedBlocks, chain.Count);
                 break;
-            case Notice.Runs { Image: > 0 } when old.Remove(node, out (int From, int Until) pair):
+            case Notice.Runs { Image: > 0 } when outdated.Remove(node, out (int From, int Until) pair):
                 transition = (Math.Min(transition.From, pair.From), Math.Max(transition.Until, pair.Until));
                 break;
             case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
@@ -72,33 +77,35 @@ internal sealed class SaturatedRun(RunSpec spec, Action stop) : IProbe
                 chain.Add(block.Id);
                 finalizedAt = entry.At;
                 sealedBlocks = (int)payload.LastSeal.Height.Value;
-                if (old.Count == 0) counted = Tally(transition.Until, isOver: false);
-                if (counted is not null || hasFork) stop();
+                if (outdated.Count == 0) counts = CountChunks(transition.Until, hasRunEnded: false);
+                if (counts is not null || hasFork) stop();
                 break;
         }
     }
 
-    private (int Critical, int Transition)? Tally(int until, bool isOver)
+    private (int Critical, int Transition)? CountChunks(int until, bool hasRunEnded)
     {
         if (hasFork || until > chain.Count || until < transition.From) return null;
         int needed = spec.SwitchesOf(Role.Consensus).First().Sealing.RequiredApprovals;
         int assigned = spec.Pipeline!.Verification.PerChunk;
-        (int critical, int all) = (0, 0);
+        (int critical, int chunks) = (0, 0);
         for (int i = until - 1; i >= transition.From; i--)
         {
             if (!results.TryGetValue(chain[i], out var result)) return null;
-            all += result.Chunks.Length;
+            chunks += result.Chunks.Length;
             foreach (Verdicts chunk in result.Chunks.Where(chunk => chunk.Approvers.Count < needed))
             {
-                // At the end, a verifier without a verdict is taken to be offline for good.
-                if (isOver ? chunk.Refusers.Count == 0 : assigned - chunk.Refusers.Count >= needed) return null;
+                // Once the run has ended, a verifier without a verdict is taken to be offline for good.
+                bool isUndecided = hasRunEnded ? chunk.Refusers.Count == 0 : assigned - chunk.Refusers.Count >= needed;
+                if (isUndecided) return null;
                 critical++;
             }
         }
 
-        if (all == 0) return (0, 0);
-        double perSecond = (double)all / (until - transition.From) * chain.Count / finalizedAt.TotalSeconds;
-        return (critical, all + (int)(AllowanceSeconds * perSecond));
+        if (chunks == 0) return (0, 0);
+        double perBlock = (double)chunks / (until - transition.From);
+        double perSecond = perBlock * chain.Count / finalizedAt.TotalSeconds;
+        return (critical, chunks + (int)(AssumedBacklogSeconds * perSecond));
     }
 
     private sealed record Verdicts(HashSet<int> Approvers, HashSet<int> Refusers);

@@ -32,7 +32,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         Absolute(PreferredDirection.Zero, 0.01, MarginReasons.OnePercent), CensoringPolicy.UpToTheEnd, 3)
     { IsHiddenIfUnmeasured = true, Label = "schedule drift" };
 
-    /// <summary>Both are kept, as only the run's end shows whether disturbances are its normal state.</summary>
+    /// <summary>The drift over all views, and over the undisturbed ones. Only the run's end shows which applies, by
+    /// whether disturbances were its normal state.</summary>
     private readonly DriftPeriods all = new(), undisturbed = new();
 
     private readonly ParameterChanges parameters = new(spec);
@@ -46,12 +47,13 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         .Concat(spec.LiveValuesOf(LiveSetting.MaxViewDuration))
         .All(longest => new SimDuration(longest).TotalSeconds >= spec.Epochs[0].TargetViewTimeSeconds);
 
-    /// <summary>How many changes of parameters the views have reached. Views arrive long after notices.</summary>
-    private int reached;
+    /// <summary>How many parameter changes have been applied. They wait, as a view arrives long after its notices.
+    /// </summary>
+    private int appliedChanges;
 
     private ViewSlot previous;
-    private Push push = new() { IsDisabled = true };
-    private int settling;
+    private ControlAction action = new() { IsDisabled = true };
+    private int settlingBlocksLeft;
     private double seconds;
     private double disturbedSeconds;
     private bool endsFarOff;
@@ -59,15 +61,16 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// <summary>Whether the controller last saw a large error, and did less against it than its limits allow.</summary>
     private bool endsUncorrected;
 
-    public Saturation Saturation => Counted.Saturation;
+    public Saturation Saturation => JudgedPeriods.Saturation;
 
     /// <summary>When the parameters of consensus nodes changed.</summary>
     public IReadOnlyList<SimTime> ParameterTimes => parameters.Times;
 
-    private DriftPeriods Counted => disturbances.Fill(disturbedSeconds, seconds) && !IsDelay ? all : undisturbed;
+    private DriftPeriods JudgedPeriods =>
+        disturbances.Fill(disturbedSeconds, seconds) && !IsSingleDelay ? all : undisturbed;
 
     /// <summary>Whether a single disturbance explains why all views together are late.</summary>
-    private bool IsDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle
+    private bool IsSingleDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle
         && ScheduleWatch.ShortestView(spec).TotalSeconds <= spec.Epochs[0].TargetViewTimeSeconds;
 
     /// <summary>Whether a metric is one of these two.</summary>
@@ -75,13 +78,14 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
     public static double? Compute(IReadOnlyList<Measurement> runs) =>
-        runs.Average(In) is { } own ? Pooled(runs, own) : null;
+        runs.Average(In) is { } drift ? Pooled(runs, drift) : null;
 
-    /// <summary>The drift of all runs together; null if it opposes the share by which some of them were off.</summary>
-    public static double? Pooled(IReadOnlyList<Measurement> runs, double own)
+    /// <summary>The drift of all runs together; null if its sign opposes <paramref name="drift"/>, which some of them
+    /// showed.</summary>
+    public static double? Pooled(IReadOnlyList<Measurement> runs, double drift)
     {
-        double pooled = Saturation.Pooled(runs.Where(run => !IsUnjudged(run)), isLate: own >= 0) ?? own;
-        return pooled * own >= 0 ? pooled : null;
+        double pooled = Saturation.Pooled(runs.Where(run => !IsUnjudged(run)), isLate: drift >= 0) ?? drift;
+        return pooled * drift >= 0 ? pooled : null;
     }
 
     /// <summary>The drift that a run showed; null if it showed none.</summary>
@@ -110,8 +114,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         SimTime at = new(slot.PublishedAt);
         if (previous.View >= committee.FirstCounted) pending.Enqueue(StepTo(in slot));
         while (pending.TryPeek(out Step step) && disturbances.AreKnownUntil(step.Until, at)) Add(pending.Dequeue());
-        int direction = PushOf(in slot);
-        push = new Push(at, direction, IsDisabled: slot.Observations == 0,
+        int direction = SaturationDirection(in slot);
+        action = new ControlAction(at, direction, IsDisabled: slot.Observations == 0,
             IsLikeWindup: direction < 0 && allowsTarget && Windup.IsIn(in slot), disturbances.HasRestartBefore(at));
         previous = slot;
     }
@@ -121,17 +125,18 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public void End(SimTime at, ScheduleGap? gap)
     {
         while (pending.TryDequeue(out Step step)) Add(step);
-        Reach(at);
+        ApplyParameterChanges(at);
         endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
         int side = Math.Sign(gap?.Share ?? 0);
-        endsUncorrected = side * previous.MeanError >= ScheduleWatch.MinSeconds && DirectionOf(push) != side;
+        endsUncorrected = side * previous.MeanError >= ScheduleWatch.MinSeconds && DirectionOf(action) != side;
     }
 
     public void Report(MetricSheet sheet)
     {
-        if (Counted.Drift is not { } drift) return;
-        // Saturated views cannot vouch for a loss that came after them, or that the controller does not fight.
-        if (drift == 0 && endsFarOff && (Counted.HasBegunToSlip || endsUncorrected)) return;
+        if (JudgedPeriods.Drift is not { } drift) return;
+        // A run that ends far off schedule gets no drift of 0 if the loss began too late to be judged, or if the
+        // controller did not correct it at full strength.
+        if (drift == 0 && endsFarOff && (JudgedPeriods.HasBegunToSlip || endsUncorrected)) return;
         sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
@@ -140,11 +145,17 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// 1 if the controllers cannot shorten the next view any further, -1 if they cannot lengthen it, otherwise 0. An
     /// output that ignores the error, as with zero gains, counts as saturated.
     /// </summary>
-    private int PushOf(in ViewSlot slot) => slot.Observations == 0 ? 0
-        : 2 * Math.Abs(slot.Clamps) >= slot.Observations ? Math.Sign(slot.Clamps)
-        : previous.Observations > 0 && slot.TargetSum / slot.Observations == previous.TargetSum / previous.Observations
-            ? Math.Sign(slot.MeanError)
-        : 0;
+    private int SaturationDirection(in ViewSlot slot)
+    {
+        if (slot.Observations == 0) return 0;
+
+        bool areMostClamped = 2 * Math.Abs(slot.Clamps) >= slot.Observations;
+        if (areMostClamped) return Math.Sign(slot.Clamps);
+
+        bool isOutputUnchanged = previous.Observations > 0
+            && slot.TargetSum / slot.Observations == previous.TargetSum / previous.Observations;
+        return isOutputUnchanged ? Math.Sign(slot.MeanError) : 0;
+    }
 
     /// <summary>The time from the previous finalized block to this one.</summary>
     private Step StepTo(in ViewSlot slot)
@@ -154,13 +165,13 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         ulong views = slot.View - previous.View;
         double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
             .Timing.TargetViewTimeSeconds;
-        return new Step(from, until, views, target, push, disturbances.HasRestartIn(from, until));
+        return new Step(from, until, views, target, action, disturbances.HasRestartIn(from, until));
     }
 
-    /// <summary>The direction of a push; 0 if it comes from nodes that have returned. These lead short views until
-    /// their integrators unwind, whatever the others do.</summary>
-    private int DirectionOf(Push push) =>
-        push.IsLikeWindup && (push.FollowsRestart || disturbances.HasFaultBefore(push.At)) ? 0 : push.Direction;
+    /// <summary>The direction of an action; 0 if it stems from integrator windup. Nodes that return after an absence
+    /// lead short views until their integrators unwind, whatever the others do.</summary>
+    private int DirectionOf(ControlAction action) =>
+        action.IsLikeWindup && (action.FollowsRestart || disturbances.HasFaultBefore(action.At)) ? 0 : action.Direction;
 
     private void Add(Step step)
     {
@@ -169,8 +180,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         double length = until.TotalSeconds - from.TotalSeconds;
         seconds += length;
         disturbedSeconds += step.HasRestart || disturbances.HasSeriesIn(from, until) ? length : 0;
-        settling = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
-        Reach(from);
+        settlingBlocksLeft = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settlingBlocksLeft - 1);
+        ApplyParameterChanges(from);
         if (Array.Exists(disturbances.LastingChanges, at => from <= at && at < until))
         {
             all.ChangeFaults();
@@ -178,32 +189,32 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         }
 
         // A disabled controller observes nothing, and corrects in neither direction.
-        (bool isDisabled, int direction) = (step.Push.IsDisabled, DirectionOf(step.Push));
+        (bool isDisabled, int direction) = (step.Action.IsDisabled, DirectionOf(step.Action));
         PacedViews paced =
             new(step.Views, step.Target, length, isDisabled || direction > 0, isDisabled || direction < 0);
         all.Add(in paced, isCounted: true);
-        undisturbed.Add(in paced, isCounted: settling == 0);
+        undisturbed.Add(in paced, isCounted: settlingBlocksLeft == 0);
     }
 
     /// <summary>Applies the changes of parameters up to a time.</summary>
-    private void Reach(SimTime time)
+    private void ApplyParameterChanges(SimTime time)
     {
-        while (reached < parameters.Times.Count && parameters.Times[reached] <= time)
+        while (appliedChanges < parameters.Times.Count && parameters.Times[appliedChanges] <= time)
         {
             all.ChangeParameters();
             undisturbed.ChangeParameters();
-            reached++;
+            appliedChanges++;
         }
     }
 
     /// <summary>What the controllers did when a finalized block was published.</summary>
-    /// <param name="Direction">See <see cref="PushOf"/>.</param>
-    private readonly record struct Push(
+    /// <param name="Direction">See <see cref="SaturationDirection"/>.</param>
+    private readonly record struct ControlAction(
         SimTime At, int Direction, bool IsDisabled, bool IsLikeWindup, bool FollowsRestart);
 
     /// <summary>The time between two finalized blocks.</summary>
     /// <param name="Target">The target time of its views, in seconds.</param>
-    /// <param name="Push">That of the first block.</param>
+    /// <param name="Action">What the controllers did at the first block.</param>
     private readonly record struct Step(
-        SimTime From, SimTime Until, ulong Views, double Target, Push Push, bool HasRestart);
+        SimTime From, SimTime Until, ulong Views, double Target, ControlAction Action, bool HasRestart);
 }

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>When a quantity has got over a disturbance, in seconds.</summary>
+/// <summary>When a quantity has settled after a disturbance, in seconds.</summary>
 /// <param name="IsSteady">False if it keeps fluctuating or growing, so that no moment marks the end.</param>
 internal readonly record struct SettledAt(double Seconds, bool IsSteady = true)
 {
@@ -10,8 +10,9 @@ internal readonly record struct SettledAt(double Seconds, bool IsSteady = true)
     public bool Drifts { get; init; }
 }
 
-/// <summary>Finds when cruise control has got over the last disturbance of consensus.</summary>
-/// <remarks>The controller first makes up the error, and then its overshoot. Each ends with a change of sign.</remarks>
+/// <summary>Finds when cruise control has settled after the last disturbance of consensus.</summary>
+/// <remarks>The controller first makes up the error, and then its overshoot. Each ends with a change of sign. A leg is
+/// the views from one such change to the next, or to the end of the run.</remarks>
 internal sealed class ScheduleSettling
 {
     /// <summary>A network that is off schedule in a larger share of its views has not settled.</summary>
@@ -31,7 +32,7 @@ internal sealed class ScheduleSettling
     private readonly bool isControlled, losesViews;
 
     /// <summary>The largest error that the controller's integrator remembers when the disturbance is over.</summary>
-    private readonly double initial;
+    private readonly double initialError;
 
     /// <summary>The indices of the views whose error has another sign than the one before.</summary>
     private readonly int[] crossings;
@@ -45,8 +46,8 @@ internal sealed class ScheduleSettling
         isControlled = double.IsFinite(series.Rows.LastOrDefault(row => row.Finalized).ErrorSeconds);
         losesViews = views is [_, ..] && LosesViews(series, views[views.Length / 4].View);
         ulong first = views.FirstOrDefault().View;
-        initial = all.Where(row => row.View + Recovery.HoldViews >= first && row.View <= first + FirstViews)
-            .Select(Size).DefaultIfEmpty().Max();
+        initialError = all.Where(row => row.View + Recovery.HoldViews >= first && row.View <= first + FirstViews)
+            .Select(AbsoluteError).DefaultIfEmpty().Max();
         crossings = [.. Enumerable.Range(0, views.Length).Skip(1)
             .Where(i => views[i].ScheduleErrorSeconds < 0 != views[i - 1].ScheduleErrorSeconds < 0)];
     }
@@ -58,7 +59,7 @@ internal sealed class ScheduleSettling
     {
         if (!isControlled) return new SettledAt(start);
         if (views is [] || unwoundAt is not { } unwound) return null;
-        if (OfMeanError(recoveredAt < unwound ? unwound : recoveredAt) is not { } settled) return null;
+        if (FindByMeanError(recoveredAt < unwound ? unwound : recoveredAt) is not { } settled) return null;
         return settled with
         {
             Seconds = Math.Max(settled.Seconds, unwound),
@@ -66,20 +67,22 @@ internal sealed class ScheduleSettling
         };
     }
 
-    /// <summary>The same for a recovery that no meter timed. It ends with the first view on schedule.</summary>
+    /// <summary>Like <see cref="Find"/>, if no meter timed the recovery. It then ends with the first view on schedule.
+    /// </summary>
     public SettledAt? FindFromViews() => Find(
-        views.Skip(FirstViews).Where(row => Size(row) <= Recovery.BandSeconds)
+        views.Skip(FirstViews).Where(row => AbsoluteError(row) <= Recovery.BandSeconds)
             .Min(row => (double?)row.PublishedSeconds),
         unwoundAt: start);
 
-    private SettledAt? OfMeanError(double? recoveredAt)
+    private SettledAt? FindByMeanError(double? recoveredAt)
     {
         ViewRow[] lastLeg = views[crossings.LastOrDefault()..];
-        // Such a network holds its schedule only by luck, and perhaps late.
-        if (losesViews && CaughtUpAt(lastLeg) is { } early && !(recoveredAt < early)) return new SettledAt(early);
+        // A network that keeps losing views holds its schedule only by chance, perhaps long after it has caught up.
+        if (losesViews && CaughtUpAt(lastLeg) is { } early && (recoveredAt is null || recoveredAt >= early))
+            return new SettledAt(early);
         if (recoveredAt is { } at && StaysOnSchedule(at)) return new SettledAt(StableFrom(at));
-        if (Drifts(lastLeg) && (crossings.Length != 1 || initial <= Recovery.BandSeconds || OutlastsOvershoot(lastLeg)))
-            return DriftFrom(lastLeg);
+        bool mayBeOvershoot = crossings.Length == 1 && initialError > Recovery.BandSeconds;
+        if (Drifts(lastLeg) && (!mayBeOvershoot || OutlastsOvershoot(lastLeg))) return DriftFrom(lastLeg);
         if ((CaughtUpAt(lastLeg) ?? recoveredAt) is not { } caughtUp) return null;
         // Without lost views, the oscillation may just be dying down.
         ulong since = views[^1].View - views.FirstOrDefault(row => row.PublishedSeconds >= caughtUp, views[^1]).View;
@@ -93,25 +96,25 @@ internal sealed class ScheduleSettling
         return later.Count(row => !row.Finalized) > Math.Max(2, LostShare * later.Length);
     }
 
-    private static double Size(ViewRow row) => Math.Abs(row.ScheduleErrorSeconds);
+    private static double AbsoluteError(ViewRow row) => Math.Abs(row.ScheduleErrorSeconds);
 
     private bool StaysOnSchedule(double from)
     {
         ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= from)];
-        return later.Count(row => Size(row) > Recovery.BandSeconds) <= RareShare * later.Length;
+        return later.Count(row => AbsoluteError(row) > Recovery.BandSeconds) <= RareShare * later.Length;
     }
 
-    /// <summary>A weakly damped controller rings on within the band. That is over once a cycle's error is at most
-    /// twice that of the run's last views.</summary>
+    /// <summary>When the oscillation of a weakly damped controller within the band has died down: once a cycle's error
+    /// is at most twice that of the run's last views.</summary>
     private double StableFrom(double recoveredAt)
     {
         const int Cycle = Recovery.HoldViews / 2;
         ViewRow[] later = [.. views.Where(row => row.PublishedSeconds >= recoveredAt)];
-        double calm = later.TakeLast(Recovery.HoldViews).Select(row => 2 * Size(row)).Append(Trend).Max();
+        double tolerance = later.TakeLast(Recovery.HoldViews).Select(row => 2 * AbsoluteError(row)).Append(Trend).Max();
         int first = 0;
         for (int i = 0; i < Math.Min(later.Length, first + Cycle); i++)
         {
-            if (Size(later[i]) > calm) first = i + 1;
+            if (AbsoluteError(later[i]) > tolerance) first = i + 1;
         }
 
         return first == 0 ? recoveredAt : later[first].PublishedSeconds;
@@ -124,15 +127,15 @@ internal sealed class ScheduleSettling
     private static double Growth(ViewRow[] leg)
     {
         int quarter = leg.Length / 4;
-        return leg[^quarter..].Average(Size) - leg[^(2 * quarter)..^quarter].Average(Size);
+        return leg[^quarter..].Average(AbsoluteError) - leg[^(2 * quarter)..^quarter].Average(AbsoluteError);
     }
 
     private static bool Drifts(ViewRow[] leg) =>
-        IsLong(leg) && Size(leg[^1]) > Recovery.BandSeconds && Growth(leg) > Trend;
+        IsLong(leg) && AbsoluteError(leg[^1]) > Recovery.BandSeconds && Growth(leg) > Trend;
 
     /// <summary>An overshoot grows too, but it turns, and it stays below the error that caused it.</summary>
     private bool OutlastsOvershoot(ViewRow[] leg) =>
-        Size(leg[^1]) > initial || leg[^1].View - leg[0].View >= 2 * DriftPeriods.JudgedViews;
+        AbsoluteError(leg[^1]) > initialError || leg[^1].View - leg[0].View >= 2 * DriftPeriods.JudgedViews;
 
     /// <summary>A drift is steady once the integrator has forgotten the views before it.</summary>
     private SettledAt DriftFrom(ViewRow[] leg)
@@ -145,11 +148,11 @@ internal sealed class ScheduleSettling
 
     private double? CaughtUpAt(ViewRow[] lastLeg)
     {
-        if (initial <= Recovery.BandSeconds) return start;
+        if (initialError <= Recovery.BandSeconds) return start;
         if (crossings.Length >= 2) return views[crossings[1]].PublishedSeconds;
         if (!IsLong(lastLeg)) return null;
         // An error that stays as it is, or ends larger than it began, is not being made up.
-        if (Size(lastLeg[^1]) > initial) return lastLeg[0].PublishedSeconds;
+        if (AbsoluteError(lastLeg[^1]) > initialError) return lastLeg[0].PublishedSeconds;
         bool isConstant = Math.Abs(Growth(lastLeg)) <= Trend && (crossings is [] || OutlastsOvershoot(lastLeg));
         return isConstant ? lastLeg[lastLeg.Length / 2].PublishedSeconds : null;
     }

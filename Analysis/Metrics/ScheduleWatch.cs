@@ -22,7 +22,7 @@ internal sealed class ScheduleWatch
     private readonly ConsensusObserver consensus;
     private readonly TemporaryDisturbances disturbances;
 
-    /// <summary>The share of any time that is lost as the parameters allow no view as short as the target.</summary>
+    /// <summary>The share of time that is always lost because the shortest allowed view exceeds the target.</summary>
     private readonly double forcedShare;
 
     /// <summary>The errors of the last period, and one before it.</summary>
@@ -31,13 +31,13 @@ internal sealed class ScheduleWatch
     /// <summary>The readings that wait until it is known whether their faults are temporary.</summary>
     private readonly Queue<Reading> pending = new();
 
-    /// <summary>The time since the last change of parameters, and since the last that enough views followed to judge
-    /// it. Without such a change, each is the whole run.</summary>
+    /// <summary>The stretch since the latest parameter change, and the stretch since the latest change that has had
+    /// enough views to be judged. Without such a change, each is the whole run.</summary>
     private Stretch latest, judged;
 
     private (SimTime At, double Error) last;
-    private int settling;
-    private SimTime due, readAt;
+    private int settlingBlocksLeft;
+    private SimTime nextSampleAt, readAt;
 
     public ScheduleWatch(RunSpec spec, ConsensusObserver consensus, TemporaryDisturbances disturbances)
     {
@@ -59,7 +59,8 @@ internal sealed class ScheduleWatch
         var disabled => disabled.FallbackProposalDelay,
     };
 
-    /// <summary>Whether the committee's clocks were wrong enough to steer the schedule to an error's side.</summary>
+    /// <summary>Whether the committee's clocks were skewed enough, in the right direction, to explain an error.
+    /// </summary>
     public static bool IsCausedByClocks(RunSpec spec, double error, SimTime end)
     {
         NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(skew => skew.During.From < end)];
@@ -69,10 +70,10 @@ internal sealed class ScheduleWatch
             .Any(at => MeanOffset(skews.Where(skew => skew.During.Contains(at))) >= MinSeconds / 2);
 
         double MeanOffset(IEnumerable<NodeFault.Skew> active) =>
-            active.Sum(skew => skew.Offset.TotalSeconds * skew.Nodes.Members.ToArray().Count(Votes))
+            active.Sum(skew => skew.Offset.TotalSeconds * skew.Nodes.Members.ToArray().Count(IsParticipant))
             / spec.Nodes.Count(node => node.IsParticipant);
 
-        bool Votes(int node) => spec.Nodes[node].IsParticipant;
+        bool IsParticipant(int node) => spec.Nodes[node].IsParticipant;
     }
 
     /// <summary>Handles a block that the first node has finalized.</summary>
@@ -85,7 +86,7 @@ internal sealed class ScheduleWatch
     public void End(SimTime at)
     {
         while (pending.TryDequeue(out Reading next)) Take(next);
-        Advance(Read(at));
+        Accumulate(Read(at));
         if (spec.Upgrade is { Strategy.Spork: not null } || !Persists(at)) return;
         Gap = GapOver(latest, at) ?? GapOver(judged, at);
     }
@@ -100,22 +101,22 @@ internal sealed class ScheduleWatch
 
     private void Take(Reading block)
     {
-        Advance(block);
+        Accumulate(block);
         if (block.ChangedAt > latest.From) latest = new Stretch(block.ChangedAt, block.View, last.Error);
         if (block.View >= latest.View + DriftPeriods.JudgedViews) judged = latest;
-        if (block.At < due) return;
-        due = block.At + LagWatch.Interval;
+        if (block.At < nextSampleAt) return;
+        nextSampleAt = block.At + LagWatch.Interval;
         if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
         samples.Enqueue(last);
     }
 
-    private void Advance(Reading now)
+    private void Accumulate(Reading now)
     {
         double seconds = (now.At - last.At).TotalSeconds, loss = now.Error - last.Error - forcedShare * seconds;
         bool isTemporary = now.HasRestart || disturbances.HasFaultIn(last.At, now.At);
-        settling = isTemporary ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settling - 1);
+        settlingBlocksLeft = isTemporary ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settlingBlocksLeft - 1);
         bool isDisturbed = now.HasRestart || disturbances.HasSeriesIn(last.At, now.At);
-        Step step = new(seconds, isDisturbed, IsExcused: settling > 0, loss);
+        Step step = new(seconds, isDisturbed, IsExcused: settlingBlocksLeft > 0, loss);
         latest.Add(step, now.Error);
         if (judged != latest) judged.Add(step, now.Error);
         last = (now.At, now.Error);
@@ -127,16 +128,16 @@ internal sealed class ScheduleWatch
 
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)
     {
-        double own = stretch.Own(last.Error), seconds = (end - stretch.From).TotalSeconds;
+        double error = stretch.WithoutInherited(last.Error), seconds = (end - stretch.From).TotalSeconds;
         bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle;
-        if (own > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, own, end))
+        if (error > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, error, end))
         {
-            own -= stretch.Delay;
+            error -= stretch.Delay;
             // A loss that the parameters force arises during a disturbance too.
             if (forcedShare == 0) seconds -= stretch.ExcusedSeconds;
         }
 
-        return Math.Abs(own) >= MinSeconds && seconds > 0 ? new ScheduleGap(own, own / seconds) : null;
+        return Math.Abs(error) >= MinSeconds && seconds > 0 ? new ScheduleGap(error, error / seconds) : null;
     }
 
     /// <summary>The state of the schedule when a block is finalized, or the run ends.</summary>
@@ -149,7 +150,8 @@ internal sealed class ScheduleWatch
     /// <param name="Loss">The growth of the error in seconds, beyond what the parameters force.</param>
     private readonly record struct Step(double Seconds, bool IsDisturbed, bool IsExcused, double Loss);
 
-    /// <summary>The time since one moment, which had a view and an error in seconds.</summary>
+    /// <summary>The time since a start, split into excused and quiet seconds. <paramref name="inherited"/> is the error
+    /// at that start, in seconds.</summary>
     private sealed class Stretch(SimTime from, ulong view, double inherited)
     {
         /// <summary>In less time, the error of one view would pass for a symptom's share.</summary>
@@ -158,7 +160,7 @@ internal sealed class ScheduleWatch
         /// <summary>A disturbance explains a loss if it raises the rate of loss by more than this factor.</summary>
         private const double HarmlessRise = 1.5;
 
-        private double calmSeconds, calmLoss, excusedLoss;
+        private double quietSeconds, quietLoss, excusedLoss;
 
         public SimTime From => from;
 
@@ -172,11 +174,13 @@ internal sealed class ScheduleWatch
         public double Delay { get; private set; }
 
         /// <summary>Whether the network loses time about as fast without its disturbances as with them.</summary>
-        public bool LosesTimeAnyway => calmSeconds >= MinQuietSeconds && calmLoss > LargestShare * calmSeconds
-            && excusedLoss <= HarmlessRise * calmLoss / calmSeconds * ExcusedSeconds;
+        public bool LosesTimeAnyway => quietSeconds >= MinQuietSeconds && quietLoss > LargestShare * quietSeconds
+            && excusedLoss <= HarmlessRise * quietLoss / quietSeconds * ExcusedSeconds;
 
-        /// <summary>An error from the set-up, or from earlier parameters, says nothing about these.</summary>
-        public double Own(double error) => error - Math.Clamp(inherited, Math.Min(0, error), Math.Max(0, error));
+        /// <summary>Removes the error inherited from the set-up or earlier parameters, which says nothing about the
+        /// current ones.</summary>
+        public double WithoutInherited(double error) =>
+            error - Math.Clamp(inherited, Math.Min(0, error), Math.Max(0, error));
 
         public void Add(Step step, double error)
         {
@@ -184,8 +188,8 @@ internal sealed class ScheduleWatch
             if (step.IsExcused)
                 (ExcusedSeconds, excusedLoss) = (ExcusedSeconds + step.Seconds, excusedLoss + step.Loss);
             else
-                (calmSeconds, calmLoss) = (calmSeconds + step.Seconds, calmLoss + step.Loss);
-            Delay = Math.Clamp(Delay + (step.IsExcused ? step.Loss : 0), 0, Math.Max(0, Own(error)));
+                (quietSeconds, quietLoss) = (quietSeconds + step.Seconds, quietLoss + step.Loss);
+            Delay = Math.Clamp(Delay + (step.IsExcused ? step.Loss : 0), 0, Math.Max(0, WithoutInherited(error)));
         }
     }
 }

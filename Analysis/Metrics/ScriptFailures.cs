@@ -36,7 +36,8 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
     /// <summary>Counts the scripts that still wait, and finds the worst two minutes; null without scripts.</summary>
     public LossWindow? FindWorst(SimTime end)
     {
-        // The end of a run must not hide an outage, so these have less time than an answered script.
+        // An unanswered script counts as failed sooner than an answered one, so that the end of a run cannot hide an
+        // outage.
         foreach ((_, SimTime sent) in waitingByNode.Values.SelectMany(waiting => waiting))
             Count(sent, isHarmed: WaitsLonger(sent, end, TransactionTimes.Horizon));
         waitingByNode.Clear();

@@ -5,8 +5,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Tells from a run's inputs which events single a node out. Rollouts and the background of random outages and
-/// crashes do not.</summary>
+/// <summary>Finds the events that single out a node for <see cref="FateObserver"/> to follow, such as its going
+/// offline, being restored or joining. Rollouts, and random outages and crashes of all nodes, do not count.</summary>
 internal sealed class SingledOutNodes(RunSpec spec)
 {
     public static readonly Requirement Any = new(
@@ -15,7 +15,7 @@ internal sealed class SingledOutNodes(RunSpec spec)
             || spec.Nodes.Any(node => node is { FirstEpoch: > 0 } or { LastEpoch: < int.MaxValue })
             || spec.Protocol?.Governance.Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.EjectNode })
                 is true
-            || (spec.Upgrade is { } upgrade && HasMishap(upgrade)));
+            || (spec.Upgrade is { } upgrade && SinglesOutNodes(upgrade)));
 
     private readonly NodeFault[] faults = [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway)];
 
@@ -26,7 +26,7 @@ internal sealed class SingledOutNodes(RunSpec spec)
         Enumerable.Range(0, spec.Nodes.Count).SelectMany(Planned, (node, due) => (due.At, node, due.Kind))
             .OrderBy(due => due.At);
 
-    /// <summary>When pauses end, in order. No notice tells that.</summary>
+    /// <summary>When paused nodes resume, in order. They emit no notice for that.</summary>
     public IEnumerable<(SimTime At, int Node)> Resumptions() =>
         from fault in faults
         where fault.Effect.IsFrozen
@@ -65,17 +65,18 @@ internal sealed class SingledOutNodes(RunSpec spec)
             _ => null,
         };
 
-        bool HasAct(Func<OperatorAct, bool> isMeant) => Acts.Any(act => act.Nodes.Contains(node) && isMeant(act));
+        bool HasAct(Func<OperatorAct, bool> matches) => Acts.Any(act => act.Nodes.Contains(node) && matches(act));
     }
 
-    private static bool HasMishap(UpgradeSpec upgrade) => upgrade.Acts.Any(act => act.Restarts)
+    private static bool SinglesOutNodes(UpgradeSpec upgrade) => upgrade.Acts.Any(act => act.Restarts)
         || upgrade is { Late: not null } or { Operators: { Restores: not null } or { Restarts: not null } }
         || upgrade.Rollouts.Any(rollout => rollout.NeverPerMillion > 0);
 
     private static bool MayMissWave(UpgradeSpec upgrade, int node) => upgrade.Rollouts.Any(rollout =>
         rollout is { NeverPerMillion: > 0, Restarts: true } && rollout.Nodes.Contains(node));
 
-    /// <summary>A cut has its end here, as only then is it known which side fell behind.</summary>
+    /// <summary>A node's planned events. A network cut is dated by its end, as only then is it known which side fell
+    /// behind.</summary>
     private IEnumerable<(SimTime At, FateKind Kind)> Planned(int node)
     {
         if (spec.Nodes[node].TwinOf is not null) yield break;

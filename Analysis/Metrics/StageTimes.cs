@@ -16,11 +16,11 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     private readonly Int128[] elapsed = new Int128[LatencyBudget.StageCount];
     private IdMap<BlockPath> blocks = new();
     private View newestFinal;
-    private SimTime sealable;
+    private SimTime sealableAt;
     private long counted;
     private long covered;
 
-    /// <summary>How long a transaction may take to be covered. This bounds the memory in a stall.</summary>
+    /// <summary>The longest time to seal that is still split into stages. This bounds the memory in a stall.</summary>
     public SimDuration Kept { get; init; } = TransactionAccount.LongestReport;
 
     public void On(in TraceEvent entry)
@@ -124,21 +124,21 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
             PathOf(receipt.Result)?.CarriedBy(path, receipt.Result.Id);
         foreach (Seal seal in payload.Seals.Items())
         {
-            if (block.IsSporkRoot() || blocks.Find(seal.BlockId.Value) is not { } done) continue;
-            sealable = done.Sealed(seal, path, RulesFor(seal, done, block.Proposer.Index), sealable);
-            account.UnsealedAt(seal.Height)?.StageEnds = done.Ends;
+            if (block.IsSporkRoot() || blocks.Find(seal.BlockId.Value) is not { } sealedPath) continue;
+            sealableAt = sealedPath.Sealed(seal, path, RulesFor(seal, sealedPath, block.Proposer.Index), sealableAt);
+            account.UnsealedAt(seal.Height)?.StageEnds = sealedPath.Ends;
         }
 
         while (unsealed.TryPeek(out BlockPath? oldest) && oldest.Height <= payload.LastSeal.Height) ForgetOldestBlock();
     }
 
-    /// <summary>The rules by which a leader made a seal. A result keeps the approvals required when it was new.
-    /// </summary>
-    private Sealing.SealingSpec RulesFor(Seal seal, BlockPath done, int leader)
+    /// <summary>The rules by which a leader made a seal. The number of required approvals is the one that applied when
+    /// the result first entered a block.</summary>
+    private Sealing.SealingSpec RulesFor(Seal seal, BlockPath sealedPath, int leader)
     {
         Sealing.SealingSpec rules = settings.SwitchesOf(leader).Sealing;
         if (spec.LiveChanges.Count == 0) return rules;
-        int required = Math.Max(1, settings.ApprovalsAt(leader, done.CarriedAt(seal.Result.Id)));
+        int required = Math.Max(1, settings.ApprovalsAt(leader, sealedPath.CarriedAt(seal.Result.Id)));
         return rules with { RequiredApprovals = seal.NeedsNoApprovals ? 0 : required };
     }
 
@@ -154,8 +154,8 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     {
         if (!record.IsMeasured || !record.IsCounted) return;
         counted++;
-        if (record is not { Block.StageEnds: { } shared, Seal: { } took } || took > Kept) return;
-        SimTime told = record.At + took;
+        if (record is not { Block.StageEnds: { } blockEnds, Seal: { } took } || took > Kept) return;
+        SimTime sealSeenAt = record.At + took;
         covered++;
         SimTime reached = record.At;
         for (int stage = 0; stage < elapsed.Length; stage++)
@@ -165,10 +165,10 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
                 LatencyStage.ToCollectionNode => record.Ingested ?? reached,
                 LatencyStage.WaitForClusterBlock => record.Collected,
                 LatencyStage.ClusterConsensus => record.Guaranteed ?? reached,
-                LatencyStage.SealFinalized => told,
-                _ => shared[stage],
+                LatencyStage.SealFinalized => sealSeenAt,
+                _ => blockEnds[stage],
             };
-            reached = SimTime.Min(told, SimTime.Max(reached, end));
+            reached = SimTime.Min(sealSeenAt, SimTime.Max(reached, end));
             elapsed[stage] += (reached - record.At).Nanoseconds;
         }
     }

@@ -48,7 +48,7 @@ internal sealed class TemporaryDisturbances
                 .Select(fault => fault.During),
             .. spec.LinkFaults.Joined().Select(fault => fault.During),
         ];
-        SortFaults(SimTime.Never);
+        ClassifyFaults(SimTime.Never);
     }
 
     /// <summary>When lasting faults begin or end. Earlier views say nothing about the network afterwards.</summary>
@@ -75,9 +75,9 @@ internal sealed class TemporaryDisturbances
 
     public void End(SimTime at)
     {
-        SortFaults(at);
+        ClassifyFaults(at);
         IsSingle = !hasRandomOutages && Array.TrueForAll(stoppedAt, since => since is null)
-            && Episodes() is [var only] && only.Until < at;
+            && MergeEpisodes() is [var only] && only.Until < at;
     }
 
     /// <summary>Whether each fault that began before a time has by now ended, or lasted too long to be temporary.
@@ -113,7 +113,7 @@ internal sealed class TemporaryDisturbances
     /// <summary>Whether a temporary fault excuses some of a period.</summary>
     public bool HasFaultIn(SimTime from, SimTime until) => AnyOverlaps(temporary, from, until);
 
-    /// <summary>Whether a fault makes a period count for <see cref="Fill"/>.</summary>
+    /// <summary>Whether a fault overlaps a period, so that it counts as disturbed in <see cref="Fill"/>.</summary>
     public bool HasSeriesIn(SimTime from, SimTime until) => AnyOverlaps(series, from, until);
 
     /// <summary>Whether a node is back from a stop before a time, in a network without random outages.</summary>
@@ -140,17 +140,18 @@ internal sealed class TemporaryDisturbances
     }
 
     /// <summary>Tells temporary faults from lasting ones, in a run that ends at a time.</summary>
-    private void SortFaults(SimTime end)
+    private void ClassifyFaults(SimTime end)
     {
         ILookup<bool, Window> isLasting = faults.Where(window => window.From < end)
             .ToLookup(window => window.LastsUntil(end) || window.Until - window.From >= Lasting);
         LastingChanges = [.. isLasting[true].SelectMany(window => (SimTime[])[window.From, window.Until])];
         temporary = [.. isLasting[false]];
-        // Otherwise a run that ends within one of many faults would excuse all the others.
+        // A fault that the run's end cuts short still belongs to its series. Otherwise the series might seem too sparse
+        // to be the normal state, and its other faults would be excused.
         series = [.. temporary, .. isLasting[true].Where(window => ContinuesSeries(window, end))];
-        int inTurn = series.DistinctBy(window => window.From)
+        int consecutiveFaults = series.DistinctBy(window => window.From)
             .Count(window => !Array.Exists(series, other => other.From < window.From && window.From < other.Until));
-        normalShare = inTurn >= 3 ? 0.5 : 0.9;
+        normalShare = consecutiveFaults >= 3 ? 0.5 : 0.9;
     }
 
     /// <summary>Whether a fault follows a temporary one, and began in the run's last hour and second half.</summary>
@@ -159,7 +160,7 @@ internal sealed class TemporaryDisturbances
         && Array.Exists(temporary, earlier => earlier.From < fault.From);
 
     /// <summary>The disturbances, merged where they overlap. Restarts after the second episode are left out.</summary>
-    private IReadOnlyList<Outage> Episodes()
+    private IReadOnlyList<Outage> MergeEpisodes()
     {
         IReadOnlyList<Outage> episodes = Outage.Union(series.Select(window => new Outage(window.From, window.Until)));
         foreach (Window restart in restarts)

@@ -2,7 +2,7 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Some whole seconds of a run, without the last.</summary>
+/// <summary>A range of whole seconds of a run, excluding <c>Until</c>.</summary>
 internal readonly record struct SecondRange(int From, int Until)
 {
     /// <summary>The length of the windows in which a run is judged at its worst.</summary>
@@ -20,7 +20,8 @@ internal readonly record struct SecondRange(int From, int Until)
     public static int SecondOf(SimTime time) => (int)(time.Nanoseconds / SimDuration.NanosecondsPerSecond);
 }
 
-/// <summary>Sums weights, and a part of each, by the second in which they arose.</summary>
+/// <summary>Keeps a share's numerator (part) and denominator (whole) for each second of a run, such as the lost and all
+/// transactions, to give the share in any range of seconds.</summary>
 internal sealed class TimedShares
 {
     private readonly List<(double Whole, double Part)> bySecond = [];
@@ -54,7 +55,8 @@ internal sealed class TimedShares
         (SecondRange Range, double Share)? highest = null;
         foreach (SecondRange range in ranges)
         {
-            if (ShareIn(range) is { } share && !(share <= highest?.Share)) highest = (range, share);
+            if (ShareIn(range) is not { } share || share <= highest?.Share) continue;
+            highest = (range, share);
         }
 
         return highest;

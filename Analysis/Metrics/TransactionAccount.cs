@@ -3,18 +3,18 @@ using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps one record per client transaction, and gives its fate. The chain decides, whatever the client was
-/// told.</summary>
-/// <remarks>A lagging cluster member can publish a lost guarantee again, and a paused node can take a refused
-/// transaction. So such a record stays open until it expires.</remarks>
+/// <summary>Keeps one record per client transaction, and decides its fate: sealed, refused, lost or under way. That
+/// depends on the chain, not on what the client was told.</summary>
+/// <remarks>The record of a lost or refused transaction stays open until it expires, as a lagging cluster member can
+/// publish a lost guarantee again, and a paused node can still take a refused transaction.</remarks>
 /// <param name="expiry">The age of a reference block, in blocks, beyond which no block can include a transaction.
 /// </param>
 internal sealed class TransactionAccount(ulong expiry)
 {
-    /// <summary>For so long, a copy or a status may still be on its way to a node.</summary>
+    /// <summary>How long a copy or a status may take to reach a node.</summary>
     public static readonly SimDuration InFlight = SimDuration.FromSeconds(10);
 
-    /// <summary>For so long, a sealed transaction's record waits for its access node.</summary>
+    /// <summary>How long a sealed transaction's record waits for its access node to report the seal.</summary>
     public static readonly SimDuration LongestReport = SimDuration.FromSeconds(3_600);
 
     private const int MinToSweep = 16;
@@ -22,7 +22,7 @@ internal sealed class TransactionAccount(ulong expiry)
     private readonly List<TransactionRecord> open = [];
     private IdMap<TransactionRecord> byId = new();
     private IdMap<BlockMilestones> unsealedByHeight = new();
-    private int sweepAt = MinToSweep;
+    private int sweepThreshold = MinToSweep;
     private ulong sealedHeight;
     private SimTime finalizedAt;
 
@@ -40,7 +40,7 @@ internal sealed class TransactionAccount(ulong expiry)
 
     public TransactionRecord Open(TransactionId id, SimTime at)
     {
-        if (open.Count >= sweepAt) CloseSettled(at);
+        if (open.Count >= sweepThreshold) CloseSettled(at);
         TransactionRecord record = new(id, at) { LastCall = at };
         open.Add(record);
         return byId.At(id.Value) = record;
@@ -49,7 +49,7 @@ internal sealed class TransactionAccount(ulong expiry)
     public void Executed(ExecutionResult result, SimTime at)
     {
         bool hasCollections = result.Chunks.Count > 1;
-        if (hasCollections && result.Height.Value > sealedHeight) TimesAt(result.Height).Executed ??= at;
+        if (hasCollections && result.Height.Value > sealedHeight) MilestonesAt(result.Height).Executed ??= at;
     }
 
     public void Finalized(Block block, SimTime at)
@@ -58,10 +58,10 @@ internal sealed class TransactionAccount(ulong expiry)
         (FinalizedHeight, finalizedAt) = (block.Height.Value, at);
         foreach (Guarantee guarantee in payload.Guarantees.Items())
         {
-            BlockMilestones times = TimesAt(block.Height);
-            times.Finalized = at;
+            BlockMilestones milestones = MilestonesAt(block.Height);
+            milestones.Finalized = at;
             foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
-                Find(transaction.Id)?.Block ??= times;
+                Find(transaction.Id)?.Block ??= milestones;
         }
 
         while (sealedHeight < payload.LastSeal.Height.Value) unsealedByHeight.Remove(++sealedHeight)?.Sealed = at;
@@ -79,18 +79,20 @@ internal sealed class TransactionAccount(ulong expiry)
         return WhyFailed(record, now) is { } reason ? Loss.FateFor(reason) : Fate.UnderWay;
     }
 
-    /// <summary>Null if the transaction is sealed or under way.</summary>
+    /// <summary>Why a transaction was refused or lost; null if it is sealed or under way.</summary>
     public LossReason? WhyFailed(TransactionRecord record, SimTime now)
     {
         if (record.Block is not null || record.IsSealed) return null;
         bool hasExpired = HasExpired(record);
-        if (record.Copies is { End: null } && !hasExpired) return null;
+        bool isStillHeld = record.Copies is { End: null };
+        if (isStillHeld && !hasExpired) return null;
         if (record.Refusal is { } refusal) return refusal;
         if (!record.IsCallOver) return record.IsGivenUp(now) ? LossReason.ClientGaveUp : null;
         if (record.Copies?.End is not { } end) return hasExpired ? WhyExpired(record) : null;
         if (hasExpired) return HasExpired(record, end.Height) ? WhyExpired(record) : end.Reason;
 
-        // Paused or overloaded consensus nodes still have their messages, so only a live chain shows that none came.
+        // A guarantee may still be queued at paused or overloaded consensus nodes. So it counts as not received only if
+        // the chain has since finalized blocks without it.
         SimTime observedUntil = end.Reason is LossReason.GuaranteeNotReceived ? finalizedAt : now;
         return end.At + InFlight <= observedUntil ? end.Reason : null;
     }
@@ -104,7 +106,7 @@ internal sealed class TransactionAccount(ulong expiry)
     private bool HasExpired(TransactionRecord record, ulong height) =>
         record.Transaction?.ReferenceHeight.Value + expiry < height;
 
-    private BlockMilestones TimesAt(Height height) => unsealedByHeight.At(height.Value) ??= new BlockMilestones();
+    private BlockMilestones MilestonesAt(Height height) => unsealedByHeight.At(height.Value) ??= new BlockMilestones();
 
     /// <remarks>The records grow by half between two sweeps, so a stall takes constant time per transaction.</remarks>
     private void CloseSettled(SimTime now)
@@ -117,7 +119,7 @@ internal sealed class TransactionAccount(ulong expiry)
         }
 
         open.RemoveRange(kept, open.Count - kept);
-        sweepAt = kept + kept / 2 + MinToSweep;
+        sweepThreshold = kept + kept / 2 + MinToSweep;
     }
 
     private bool IsSettled(TransactionRecord record, SimTime now)

@@ -12,27 +12,27 @@ internal sealed class TransactionHarm(TransactionAccount account)
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.Chosen), CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
-    private readonly TimedShares harmed = new(), refused = new(), failed = new(), unfinished = new();
-    private long decided, unsealed, sealedLate, slow, overdue;
-    private SimDuration longest;
+    private readonly TimedShares harmedShares = new(), refused = new(), failed = new(), unfinished = new();
+    private long withOutcome, harmed, sealedLate, slow, overdue;
+    private SimDuration longestWait;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
     private (SimTime At, SimDuration Took)? slowestRecent;
 
-    /// <summary>How much of a period was a planned pause; null for none.</summary>
+    /// <summary>Returns how much of a period was a planned pause; null if no time is excused.</summary>
     public Func<SimTime, SimTime, SimDuration>? Excused { get; set; }
 
     /// <summary>The share that was refused, lost or late; null if all are still in flight.</summary>
-    public double? UnsealedShare => decided == 0 ? null : unsealed / (double)decided;
+    public double? UnsealedShare => withOutcome == 0 ? null : harmed / (double)withOutcome;
 
     /// <summary>The part of <see cref="UnsealedShare"/> that was sealed by the end of the run.</summary>
-    public double? LateShare => decided == 0 ? null : sealedLate / (double)decided;
+    public double? LateShare => withOutcome == 0 ? null : sealedLate / (double)withOutcome;
 
     /// <summary>The transactions behind each metric that is a share of them.</summary>
     public IEnumerable<(MetricDefinition Metric, TimedShares Counts)> Shares =>
         [(PipelineMetrics.Unsealed, unfinished), (PipelineMetrics.Refused, refused), (LossMetrics.Lost, failed)];
 
-    public LossWindow FindWorst(SimTime end) => LossWindows.FindWorst(harmed, end);
+    public LossWindow FindWorst(SimTime end) => LossWindows.FindWorst(harmedShares, end);
 
     public void Sealed(TransactionId transaction, SimTime now)
     {
@@ -51,17 +51,17 @@ internal sealed class TransactionHarm(TransactionAccount account)
         bool isHarmed = hasFailed || IsLate(record.At, took, isSealed: sealedAfter is not null);
         bool isSlow = !hasFailed && took > TransactionTimes.Horizon;
 
-        harmed.Count(record.At, isHarmed);
+        harmedShares.Count(record.At, isHarmed);
         failed.Count(record.At, hasFailed);
         refused.Count(record.At, record.Refusal is not null || fate is Fate.Refused);
         unfinished.Count(record.At,
             hasFailed || took > (sealedAfter is null ? TransactionTimes.Horizon : TransactionTimes.Limit));
-        if (isHarmed || sealedAfter is not null) decided++;
-        if (isHarmed) unsealed++;
+        if (isHarmed || sealedAfter is not null) withOutcome++;
+        if (isHarmed) harmed++;
         if (isHarmed && sealedAfter is not null) sealedLate++;
         if (isSlow) slow++;
         if (isSlow && sealedAfter is null) overdue++;
-        if (!hasFailed && took > longest) longest = took;
+        if (!hasFailed && took > longestWait) longestWait = took;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>
@@ -69,7 +69,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
 
     public CensoredValue CountSlow() => new(slow, overdue > 0 ? CensoringKind.AtLeast : CensoringKind.None);
 
-    public LongestWaits? FindLongest() => longest == SimDuration.Zero ? null : new(longest.TotalSeconds, overdue);
+    public LongestWaits? FindLongest() =>
+        longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue);
 
     /// <remarks>The end of a run must not hide a stall. So a transaction that still waits is also late if it is 30 s
     /// behind those that were sealed last.</remarks>

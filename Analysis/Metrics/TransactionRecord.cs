@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>All that the observers know of one client transaction. A latency is null until its stage is reached.
 /// </summary>
 /// <remarks>An access node stops reporting on a transaction that it refused. If that reaches the chain anyway, the
-/// chain's times stand in, as flow-go would answer from its database.</remarks>
+/// latencies come from the chain, as flow-go would answer from its database.</remarks>
 /// <param name="at">The client's first call.</param>
 internal sealed class TransactionRecord(TransactionId id, SimTime at)
 {
@@ -48,15 +48,15 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
 
     public SimTime? Guaranteed { get; set; }
 
-    public SimDuration? Submission { get => field ?? Unreported(Block is null ? null : Ingested); private set; }
+    public SimDuration? Submission { get => field ?? LatencyIfRefused(Block is null ? null : Ingested); private set; }
 
-    public SimDuration? Finality { get => field ?? Unreported(Block?.Finalized); private set; }
+    public SimDuration? Finality { get => field ?? LatencyIfRefused(Block?.Finalized); private set; }
 
-    public SimDuration? Execution { get => field ?? Unreported(Block?.Executed); private set; }
+    public SimDuration? Execution { get => field ?? LatencyIfRefused(Block?.Executed); private set; }
 
-    public SimDuration? SoftFinality { get => field ?? Unreported(Block?.FinalizedAndExecuted); private set; }
+    public SimDuration? SoftFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAndExecuted); private set; }
 
-    public SimDuration? Seal { get => field ?? Unreported(Block?.Sealed); private set; }
+    public SimDuration? Seal { get => field ?? LatencyIfRefused(Block?.Sealed); private set; }
 
     public bool IsSealed => Block?.Sealed is not null || Seal is not null;
 
@@ -64,7 +64,8 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     public SimDuration? SealedAfter(SimTime now)
     {
         SimDuration? onChain = Block?.Sealed - at;
-        return onChain + TransactionAccount.InFlight < (Seal ?? now - at) ? onChain : Seal;
+        bool isReportOverdue = onChain + TransactionAccount.InFlight < (Seal ?? now - at);
+        return isReportOverdue ? onChain : Seal;
     }
 
     /// <summary>Notes what the access node tells the client.</summary>
@@ -94,7 +95,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
 
     public bool IsGivenUp(SimTime now) => !IsCallOver && !IsGovernance && LastCall + ClientCall.GivenUpAfter <= now;
 
-    private SimDuration? Unreported(SimTime? onChain) => Refusal is null ? null : onChain - at;
+    private SimDuration? LatencyIfRefused(SimTime? onChain) => Refusal is null ? null : onChain - at;
 }
 
 /// <summary>When the first node took each step with a block. Its transactions share this.</summary>

@@ -7,8 +7,9 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Finds the rollouts and single restarts of a run, as its operators carry them out.</summary>
 /// <remarks>A rollout lasts from the first stop of a node that gets its image until the last one is back. Random
 /// crashes and restores hold for the whole run, and count only if they change a node's image.</remarks>
-/// <param name="cut">Hears when a disturbance may begin or end, and whether at a consensus node.</param>
-internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Action<SimTime, bool> cut)
+/// <param name="onCut">Called when a disturbance may begin or end, with the time and whether it affects consensus.
+/// </param>
+internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Action<SimTime, bool> onCut)
 {
     private readonly int?[] images = new int?[spec.Nodes.Count];
     private readonly (SimTime At, StopCause Cause)?[] stops = new (SimTime, StopCause)?[spec.Nodes.Count];
@@ -33,7 +34,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         foreach ((int rollout, int node) in openSteps.Where(step => !holds.HasEnded(step.Rollout)))
         {
             Rollout plan = upgrade.Rollouts[rollout];
-            Extend(plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
+            ExtendRollout(
+                plan.Image, node, rollouts.GetValueOrDefault((plan.Image, false))?.From ?? plan.From, SimTime.Never);
         }
 
         return [.. rollouts.Values, .. restarts, .. StillStopped(holds)];
@@ -45,7 +47,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         {
             case Notice.Ending { Cause: var cause } when stops[node] is null && IsPlanned(node, cause, at):
                 stops[node] = (at, cause);
-                cut(at, AffectsConsensus(node));
+                onCut(at, AffectsConsensus(node));
                 break;
             case Notice.Installed when stops[node] is { } stop:
                 stops[node] = stop with { Cause = StopCause.Plan };
@@ -54,7 +56,7 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
                 Started(node, runs.Image, at);
                 break;
             case Notice.Skipped { Reason: SkipReason.RunEnded or SkipReason.OfflineLimit, Action: var action }:
-                LeftOpen(node, action);
+                RecordUnfinished(node, action);
                 break;
         }
     }
@@ -76,24 +78,24 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
 
     private void Started(int node, int image, SimTime at)
     {
-        bool isNew = (images[node] ?? image) != image;
+        bool hasNewImage = images[node] is { } previous && previous != image;
         images[node] = image;
         // An outdated node that starts unchanged only exits again.
-        if (!isNew && stops[node] is null or { Cause: StopCause.Outdated }) return;
+        if (!hasNewImage && stops[node] is null or { Cause: StopCause.Outdated }) return;
         SimTime since = stops[node]?.At ?? at;
         stops[node] = null;
-        cut(at, AffectsConsensus(node));
-        if (isNew) Extend(image, node, since, at);
+        onCut(at, AffectsConsensus(node));
+        if (hasNewImage) ExtendRollout(image, node, since, at);
         else restarts.Add(new Disturbance(DisturbanceKind.Restart, since, at, AffectsConsensus(node)));
     }
 
-    private void LeftOpen(int node, OperatorAction action)
+    private void RecordUnfinished(int node, OperatorAction action)
     {
         if (action.Kind is ActionKind.Release) awaited.Add(node);
         if (action.Kind is ActionKind.RolloutStep) openSteps.Add((action.Entry, node));
     }
 
-    private void Extend(int image, int node, SimTime from, SimTime until)
+    private void ExtendRollout(int image, int node, SimTime from, SimTime until)
     {
         foreach (bool isOfConsensus in (bool[])[false, AffectsConsensus(node)])
         {
@@ -102,8 +104,8 @@ internal sealed class UpgradeDisturbances(RunSpec spec, UpgradeSpec upgrade, Act
         }
     }
 
-    /// <summary>The loss of a node is an instant change, if it is outdated and nobody upgrades it, or if its new image
-    /// refuses to start.</summary>
+    /// <summary>The disturbances of the nodes that are still stopped at the end. A node that never returns counts as an
+    /// instant change: it is outdated and nobody upgrades it, or its new image refuses to start.</summary>
     private IEnumerable<Disturbance> StillStopped(RolloutHolds holds)
     {
         for (int node = 0; node < stops.Length; node++)

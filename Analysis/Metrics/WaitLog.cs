@@ -3,9 +3,11 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Keeps a run's waits by when they began, until its end shows where its periods lie.</summary>
-/// <remarks>The time between two cuts lies in one period, and so is one slice. Only the time since the last cut has
-/// finer slices. They widen with their distance from it, so that a year has fewer than 300.</remarks>
+/// <summary>Files a run's latencies by when their waits began, so that they can be assigned to the periods before,
+/// during and after a disturbance once the run has ended.</summary>
+/// <remarks>A cut is a moment at which a disturbance begins or ends. The time between two cuts lies in one period, so
+/// one slice holds it. The time since the last cut has finer slices, as the recovery may end anywhere in it. They widen
+/// with their distance from the cut, so that a year has fewer than 300.</remarks>
 internal sealed class WaitLog
 {
     public static readonly int Kinds = Enum.GetValues<LatencyKind>().Length;
@@ -19,20 +21,20 @@ internal sealed class WaitLog
     private readonly CurveRecorder?[] curves = new CurveRecorder?[Kinds];
     private readonly WaitWindows?[] windows = new WaitWindows?[Kinds];
     private readonly List<WaitSlice> slices = [];
-    private readonly Queue<SimTime> planned;
+    private readonly Queue<SimTime> plannedCuts;
     private readonly bool mayBeDisturbed;
     private SimTime firstCut;
 
     /// <summary>The index of the slice that begins at the last cut.</summary>
-    private int lastCut;
+    private int lastCutIndex;
 
     /// <param name="cuts">When the planned disturbances begin and end.</param>
     /// <param name="mayGetMore">Whether the run may add cuts. Without any, only the curves are recorded.</param>
     public WaitLog(IEnumerable<SimTime> cuts, bool mayGetMore)
     {
-        planned = new Queue<SimTime>(cuts.Distinct().Order());
-        firstCut = planned.FirstOrDefault(SimTime.Never);
-        mayBeDisturbed = mayGetMore || planned.Count > 0;
+        plannedCuts = new Queue<SimTime>(cuts.Distinct().Order());
+        firstCut = plannedCuts.FirstOrDefault(SimTime.Never);
+        mayBeDisturbed = mayGetMore || plannedCuts.Count > 0;
     }
 
     /// <summary>When the warm-up ends. It shortens only the time before the first cut.</summary>
@@ -51,9 +53,9 @@ internal sealed class WaitLog
     /// <summary>Ends the current slice, as a disturbance begins or ends now.</summary>
     public void Cut(SimTime now)
     {
-        ReachCuts(now);
+        ApplyPlannedCuts(now);
         firstCut = SimTime.Min(firstCut, now);
-        Begin(now);
+        BeginSlice(now);
     }
 
     /// <param name="isOpen">Whether the wait goes on, so that its time is a lower bound.</param>
@@ -85,47 +87,49 @@ internal sealed class WaitLog
 
     private CurveRecorder CurveOf(LatencyKind kind) => curves[(int)kind] ??= new CurveRecorder(kind);
 
-    /// <summary>The slice of a wait, which is null in the warm-up, and until when later waits go there too.</summary>
-    /// <remarks>A wait that the first disturbance catches in flight counts with that. Otherwise, the last seconds
-    /// before an outage would give their period the p99 of the outage.</remarks>
+    /// <summary>The slice that a wait belongs to (null in the warm-up), and the start time up to which later waits
+    /// belong there too.</summary>
+    /// <remarks>A wait that is in progress when the first disturbance begins counts as disturbed. Otherwise, the last
+    /// seconds before an outage would give their period the p99 of the outage.</remarks>
     private (WaitSlice? Slice, SimTime Until) SliceOf(SimTime began, SimTime ended)
     {
-        SimTime caughtFrom = ended > firstCut ? firstCut - TransactionTimes.Horizon : firstCut;
-        if (began < caughtFrom)
-            return began < WarmedUp ? (null, SimTime.Min(WarmedUp, caughtFrom)) : (Before, caughtFrom);
+        SimTime affectedFrom = ended > firstCut ? firstCut - TransactionTimes.Horizon : firstCut;
+        if (began < affectedFrom)
+            return began < WarmedUp ? (null, SimTime.Min(WarmedUp, affectedFrom)) : (Before, affectedFrom);
         began = SimTime.Max(began, firstCut);
-        ReachCuts(began);
-        while (NextSlice <= began) slices.Add(new WaitSlice(NextSlice));
+        ApplyPlannedCuts(began);
+        while (NextSliceStart <= began) slices.Add(new WaitSlice(NextSliceStart));
         int index = slices.Count - 1;
         while (slices[index].From > began) index--;
         if (index < slices.Count - 1) return (slices[index], slices[index + 1].From);
-        return (slices[index], planned.TryPeek(out SimTime cut) ? SimTime.Min(cut, NextSlice) : NextSlice);
+        SimTime nextCut = plannedCuts.TryPeek(out SimTime cut) ? cut : SimTime.Never;
+        return (slices[index], SimTime.Min(nextCut, NextSliceStart));
     }
 
-    private SimTime NextSlice
+    private SimTime NextSliceStart
     {
         get
         {
-            SimDuration elapsed = slices[^1].From - slices[lastCut].From;
+            SimDuration elapsed = slices[^1].From - slices[lastCutIndex].From;
             return slices[^1].From + SimDuration.Max(Narrowest, new SimDuration(elapsed.Nanoseconds / SlicesPerSpan));
         }
     }
 
-    private void ReachCuts(SimTime time)
+    private void ApplyPlannedCuts(SimTime time)
     {
-        while (planned.TryPeek(out SimTime cut) && cut <= time) Begin(planned.Dequeue());
+        while (plannedCuts.TryPeek(out SimTime cut) && cut <= time) BeginSlice(plannedCuts.Dequeue());
     }
 
-    private void Begin(SimTime cut)
+    private void BeginSlice(SimTime cut)
     {
-        if (slices.Count > 0 && slices[lastCut].From == cut) return;
-        while (slices.Count > lastCut + 1)
+        if (slices.Count > 0 && slices[lastCutIndex].From == cut) return;
+        while (slices.Count > lastCutIndex + 1)
         {
-            slices[lastCut].Add(slices[^1]);
+            slices[lastCutIndex].Add(slices[^1]);
             slices.RemoveAt(slices.Count - 1);
         }
 
-        lastCut = slices.Count;
+        lastCutIndex = slices.Count;
         slices.Add(new WaitSlice(cut));
     }
 }

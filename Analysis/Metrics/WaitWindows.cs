@@ -8,9 +8,9 @@ namespace FlowSim.Analysis.Metrics;
 /// </summary>
 internal sealed class WaitWindows
 {
-    private const double PerSecond = 1000;
+    private const double MillisecondsPerSecond = 1000;
 
-    private readonly List<Waits> waits = [];
+    private readonly List<WaitRange> waits = [];
     private bool hasOpen, hasEndless;
 
     /// <summary>The second up to which waits were measured. Those of a run's last seconds are not.</summary>
@@ -21,7 +21,7 @@ internal sealed class WaitWindows
     public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits count = default)
     {
         int second = SecondRange.SecondOf(began);
-        waits.Add(new Waits(second, Milliseconds(shortest), Milliseconds(longest), isOpen,
+        waits.Add(new WaitRange(second, Milliseconds(shortest), Milliseconds(longest), isOpen,
             IsRefused: count.Refused > 0, IsLost: count.Lost > 0));
         Until = Math.Max(Until, second + 1);
         hasOpen |= isOpen;
@@ -60,12 +60,12 @@ internal sealed class WaitWindows
     public TimedShares ShareBeyond(double seconds, bool includesOpen = false)
     {
         TimedShares shares = new();
-        double limit = seconds * PerSecond;
-        foreach (ref readonly Waits knownWaits in CollectionsMarshal.AsSpan(waits))
+        double limit = seconds * MillisecondsPerSecond;
+        foreach (ref readonly WaitRange range in CollectionsMarshal.AsSpan(waits))
         {
-            double weight = knownWaits.Longest - knownWaits.Shortest;
-            shares.Add(knownWaits.Second, weight,
-                includesOpen && knownWaits.IsOpen ? weight : Math.Clamp(knownWaits.Longest - limit, 0, weight));
+            double weight = range.Longest - range.Shortest;
+            shares.Add(range.Second, weight,
+                includesOpen && range.IsOpen ? weight : Math.Clamp(range.Longest - limit, 0, weight));
         }
 
         return shares;
@@ -76,9 +76,9 @@ internal sealed class WaitWindows
     {
         if (!hasEndless) return default;
         TimedShares shares = new();
-        foreach (Waits wait in waits) shares.Add(wait.Second, 1, wait.IsRefused || wait.IsLost ? 1 : 0);
+        foreach (WaitRange wait in waits) shares.Add(wait.Second, 1, wait.IsRefused || wait.IsLost ? 1 : 0);
         if (shares.FindHighest(windows) is not var (window, _)) return default;
-        List<Waits> inside = waits.FindAll(wait => wait.IsIn(window));
+        List<WaitRange> inside = waits.FindAll(wait => wait.IsIn(window));
         return new EndlessWaits(inside.Count, inside.Count(wait => wait.IsRefused), inside.Count(wait => wait.IsLost));
     }
 
@@ -88,20 +88,21 @@ internal sealed class WaitWindows
     private WaitingTimes Distribution(SecondRange window)
     {
         WaitingTimes times = new();
-        foreach (ref readonly Waits knownWaits in CollectionsMarshal.AsSpan(waits))
+        foreach (ref readonly WaitRange range in CollectionsMarshal.AsSpan(waits))
         {
-            if (!knownWaits.IsIn(window)) continue;
+            if (!range.IsIn(window)) continue;
             var (shortest, longest) =
-                (SimDuration.FromMilliseconds(knownWaits.Shortest), SimDuration.FromMilliseconds(knownWaits.Longest));
-            if (knownWaits.IsOpen) times.AddOpen(shortest, longest);
+                (SimDuration.FromMilliseconds(range.Shortest), SimDuration.FromMilliseconds(range.Longest));
+            if (range.IsOpen) times.AddOpen(shortest, longest);
             else times.Add(shortest, longest);
         }
 
         return times;
     }
 
-    /// <summary>A range of lengths in milliseconds, whose width is its weight.</summary>
-    private readonly record struct Waits(
+    /// <summary>Waits that began in one second, spread evenly from the shortest to the longest, in milliseconds. The
+    /// width of that range is their weight.</summary>
+    private readonly record struct WaitRange(
         int Second, int Shortest, int Longest, bool IsOpen, bool IsRefused, bool IsLost)
     {
         public bool IsIn(SecondRange window) => window.From <= Second && Second < window.Until;

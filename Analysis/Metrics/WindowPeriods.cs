@@ -9,9 +9,9 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
 {
     private readonly Dictionary<int, SecondRange[]> disturbedByEnd = [];
 
-    /// <summary>A change of parameters or rules may be an improvement, which the time before it must not fail. Before
-    /// any other first disturbance, every window counts, or a harmless fault would hide an earlier random outage.
-    /// </summary>
+    /// <summary>The second at which the windows begin. If the first disturbance changes parameters or rules, that may
+    /// be an improvement, so the time before it does not count. Otherwise all of the run counts, so that a harmless
+    /// fault cannot hide an earlier random outage.</summary>
     private readonly int firstSecond = periods.Disturbances[0] is
     { IsTemporary: false, Kind: DisturbanceKind.LiveChange or DisturbanceKind.Activation, From: var from }
         ? SecondRange.SecondOf(from)
@@ -47,8 +47,8 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     private SecondRange[] ListDisturbed(int until)
     {
         if (disturbedByEnd.TryGetValue(until, out SecondRange[]? known)) return known;
-        return disturbedByEnd[until] =
-            [.. SecondRange.ListWindows(until, firstSecond).TakeWhile(window => !(window.During.From >= settledAt))];
+        return disturbedByEnd[until] = [.. SecondRange.ListWindows(until, firstSecond)
+            .TakeWhile(window => settledAt is null || window.During.From < settledAt)];
     }
 
     /// <param name="listWindows">The windows among which the highest counts, given the last measured second.</param>
@@ -78,8 +78,9 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
         return Describe(ArrivalObserver.LongWaits, period, beyond.FindHighest(listWindows(waits.Until))?.Share);
     }
 
-    /// <summary>No loss is normal, so every window counts, as for the symptom. The whole run counts too, because its
-    /// share leaves out the youngest transactions, which dilute the only window of a short run.</summary>
+    /// <summary>The worst shares of refused, lost and unfinished transactions. Any loss is abnormal, so all windows
+    /// count, as they do for the symptom. So does the whole run's share, as it leaves out the youngest transactions,
+    /// which dilute the only window of a short run.</summary>
     private IEnumerable<MetricValue> MeasureWorstLosses()
     {
         SecondRange[] windows = [.. SecondRange.ListWindows(EndSecond)];

@@ -17,15 +17,15 @@ internal sealed class Windup(SimTime start)
     /// <summary>The weight of the newest block in the usual range of the errors.</summary>
     private const double Smoothing = 0.1;
 
-    private double gap;
+    private double windupGap;
     private double? errorRange;
     private double lastWoundUp = start.TotalSeconds;
     private int blocks;
 
-    public bool IsOver => blocks >= ReturnBlocks && gap == 0;
+    public bool IsOver => blocks >= ReturnBlocks && windupGap == 0;
 
     /// <summary>The time in seconds from which the controllers agree; null if they do not yet.</summary>
-    public double? OverAt => gap == 0 ? lastWoundUp : null;
+    public double? OverAt => windupGap == 0 ? lastWoundUp : null;
 
     /// <summary>Adds an observation that the slot has already counted.</summary>
     public static void Observed(ref ViewSlot slot, double integral, CruiseControlConfig config)
@@ -39,21 +39,22 @@ internal sealed class Windup(SimTime start)
     /// <summary>Whether the integrators are further apart in a view than network delays and clocks explain.</summary>
     public static bool IsIn(in ViewSlot slot)
     {
-        double found = slot.IntegralMax - slot.IntegralMin;
-        return found > 2 * slot.IntegratorSamples * (slot.ErrorMax - slot.ErrorMin) && slot.Ki * found > Negligible;
+        double integralRange = slot.IntegralMax - slot.IntegralMin;
+        return integralRange > 2 * slot.IntegratorSamples * (slot.ErrorMax - slot.ErrorMin)
+            && slot.Ki * integralRange > Negligible;
     }
 
     /// <inheritdoc cref="Recovery.Take"/>
     public void Take(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
-        double range = slot.ErrorMax - slot.ErrorMin, found = slot.IntegralMax - slot.IntegralMin;
+        double range = slot.ErrorMax - slot.ErrorMin, integralRange = slot.IntegralMax - slot.IntegralMin;
         errorRange = (1 - Smoothing) * (errorRange ?? range) + Smoothing * range;
         // Network delays alone keep the integrators up to this far apart.
         double usual = slot.IntegratorSamples * errorRange.Value;
-        gap -= gap / slot.IntegratorSamples;
-        if (blocks++ < ReturnBlocks && found > 2 * usual) gap = Math.Max(gap, found);
-        if (gap <= usual / 2 || slot.Ki * gap <= Negligible) gap = 0;
+        windupGap -= windupGap / slot.IntegratorSamples;
+        if (blocks++ < ReturnBlocks && integralRange > 2 * usual) windupGap = Math.Max(windupGap, integralRange);
+        if (windupGap <= usual / 2 || slot.Ki * windupGap <= Negligible) windupGap = 0;
         else lastWoundUp = slot.TrueObservedAt;
     }
 }

@@ -10,6 +10,9 @@ internal static class CensoredMean
 {
     private const double Tail = (1 - Estimate.Confidence) / 2;
 
+    /// <summary>The normal quantiles for 95% confidence and for 80% power, and their sum.</summary>
+    private const double ZConfidence = 1.96, ZPower = 0.84, ZBoth = 2.8;
+
     /// <summary>The mean with its confidence interval; null without values.</summary>
     /// <param name="values">One value for each independent run, or pair of runs.</param>
     /// <param name="min">The smallest possible value.</param>
@@ -21,10 +24,10 @@ internal static class CensoredMean
 
     /// <summary>The lower end of the mean's confidence interval.</summary>
     public static double Low(IEnumerable<double> values, double min) =>
-        0 - Upper([.. values.Select(value => -value), -min]);
+        0 - UpperQuantile([.. values.Select(value => -value), -min]);
 
     /// <summary>The upper end of the mean's confidence interval.</summary>
-    public static double High(IEnumerable<double> values, double max) => Upper([.. values, max]);
+    public static double High(IEnumerable<double> values, double max) => UpperQuantile([.. values, max]);
 
     /// <summary>
     /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
@@ -54,9 +57,11 @@ internal static class CensoredMean
         for (int n = sample.N + 1; effect > 0 && sample.HasError && n <= SeedsNeeded.Max; n += 1 + n / 50)
         {
             // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
-            double ratio = (double)sample.N / n, then = error * Math.Sqrt(ratio);
-            double t = Math.Max(0, effect / then - 0.84);
-            if (2.8 * then + Math.Max(0, width - 1.96 * error) * ratio < effect
+            double ratio = (double)sample.N / n, errorAtN = error * Math.Sqrt(ratio);
+            double allowance = Math.Max(0, width - ZConfidence * error) * ratio;
+            bool clearsMargin = ZBoth * errorAtN + allowance < effect;
+            double t = Math.Max(0, effect / errorAtN - ZPower);
+            if (clearsMargin
                 && (sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n)) >= evidence)
                 return n;
         }
@@ -64,15 +69,15 @@ internal static class CensoredMean
         return null;
     }
 
-    private static double Upper(double[] values)
+    private static double UpperQuantile(double[] values)
     {
         (double min, double max) = (values.Min(), values.Max());
         return min == max || double.IsPositiveInfinity(max) ? max
-            : Brent.FindRoot(at => Below(values, at) - (1 - Tail), min, max, 1e-12 * (max - min), 200);
+            : Brent.FindRoot(at => ProbabilityBelow(values, at) - (1 - Tail), min, max, 1e-12 * (max - min), 200);
     }
 
     /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>
-    private static double Below(double[] values, double at)
+    private static double ProbabilityBelow(double[] values, double at)
     {
         double[] above = [.. values.Where(value => value >= at).Select(value => value - at)];
         double[] volumes = new double[above.Length + 1];

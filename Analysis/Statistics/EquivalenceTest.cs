@@ -35,19 +35,20 @@ internal static class EquivalenceTest
         if (sample is { Mean: 0, HasSpread: false, Censoring: CensoringKind.None }) return VerdictKind.Identical;
         if (isEquivalent)
             return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
-        if (!(adjustedP <= Alpha)) return VerdictKind.Undecided;
-        return isHigherGood is not { } higher || typical * sample.Mean < 0 ? VerdictKind.Differs
-            : sample.Mean > 0 == higher ? VerdictKind.Better
-            : VerdictKind.Worse;
+        bool isSignificant = adjustedP <= Alpha;
+        if (!isSignificant) return VerdictKind.Undecided;
+        if (isHigherGood is not { } higher || typical * sample.Mean < 0) return VerdictKind.Differs;
+        return (sample.Mean > 0) == higher ? VerdictKind.Better : VerdictKind.Worse;
     }
 
     /// <summary>The verdict on the mean difference of a count or proportion where lower is better.</summary>
-    internal static VerdictKind OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin) =>
-        !sample.HasError ? VerdictKind.Undecided
-        : sample is { Mean: 0, HasSpread: false } && difference.Span is null ? VerdictKind.Identical
-        : adjustedP <= Alpha ? sample.Mean < 0 ? VerdictKind.Better : VerdictKind.Worse
-        : difference.Low > -margin && difference.High < margin ? VerdictKind.Equivalent
-        : VerdictKind.Undecided;
+    internal static VerdictKind OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin)
+    {
+        if (!sample.HasError) return VerdictKind.Undecided;
+        if (sample is { Mean: 0, HasSpread: false } && difference.Span is null) return VerdictKind.Identical;
+        if (adjustedP <= Alpha) return sample.Mean < 0 ? VerdictKind.Better : VerdictKind.Worse;
+        return difference.Low > -margin && difference.High < margin ? VerdictKind.Equivalent : VerdictKind.Undecided;
+    }
 
     /// <summary>A verdict's name in data files and baselines, so it must stay.</summary>
     internal static string NameOf(VerdictKind verdict, bool isOfMost = false) => (isOfMost ? "mostly " : "")

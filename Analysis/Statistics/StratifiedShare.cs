@@ -22,7 +22,7 @@ internal static class StratifiedShare
     /// The fraction of the error rate spent on estimating the stratum weights. It is small, as the weights come from a
     /// far larger sample (operator schedules, computed without simulating) than the outcomes.
     /// </summary>
-    private const double OfWeights = 0.05;
+    private const double WeightsErrorShare = 0.05;
 
     /// <summary>The probability of being in one stratum and having the outcome.</summary>
     /// <param name="schedules">The schedules of all strata.</param>
@@ -75,11 +75,13 @@ internal static class StratifiedShare
     private static Estimate Part(StratumCount stratum, int schedules, int strata, double lowTail, double highTail)
     {
         (int events, int runs) = (stratum.Events, stratum.Runs);
-        double ofRuns = strata == 1 ? 1 : 1 - OfWeights;
+        double runsErrorShare = strata == 1 ? 1 : 1 - WeightsErrorShare;
         Estimate weight = strata == 1 ? new Estimate(1, 1, 1, "share", schedules)
-            : Proportion.Exact(stratum.Schedules, schedules, Tail * OfWeights / strata);
-        return runs == 0 ? new Estimate(0, 0, weight.High, "share", 0) : new Estimate(weight.Value * events / runs,
-            weight.Low * Proportion.Exact(events, runs, lowTail * ofRuns).Low,
-            weight.High * Proportion.Exact(events + stratum.Unknown, runs, highTail * ofRuns).High, "share", runs);
+            : Proportion.Exact(stratum.Schedules, schedules, Tail * WeightsErrorShare / strata);
+        if (runs == 0) return new Estimate(0, 0, weight.High, "share", 0);
+
+        double low = Proportion.Exact(events, runs, lowTail * runsErrorShare).Low;
+        double high = Proportion.Exact(events + stratum.Unknown, runs, highTail * runsErrorShare).High;
+        return new Estimate(weight.Value * events / runs, weight.Low * low, weight.High * high, "share", runs);
     }
 }
