@@ -25,10 +25,10 @@ internal sealed class Answers(BenchPlan plan, CancellationToken cancel)
             {
                 foreach ((string file, List<double> seconds) in files)
                 {
-                    string place = Path.Combine(folder, FormattableString.Invariant($"{repeat}"), file);
-                    Directory.CreateDirectory(Path.GetDirectoryName(place)!);
-                    File.WriteAllBytes(place, InputFile.BuiltIn("Templates", file).Bytes);
-                    seconds.Add(Cost(place).TotalSeconds);
+                    string path = Path.Combine(folder, FormattableString.Invariant($"{repeat}"), file);
+                    Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+                    File.WriteAllBytes(path, InputFile.BuiltIn("Templates", file).Bytes);
+                    seconds.Add(MeasureCpu(path).TotalSeconds);
                 }
             }
         }
@@ -43,7 +43,7 @@ internal sealed class Answers(BenchPlan plan, CancellationToken cancel)
             plan.AnswerSeeds is { } seeds ? [FormattableString.Invariant($"seeds of each set: {seeds}")] : []);
     }
 
-    private TimeSpan Cost(string file)
+    private TimeSpan MeasureCpu(string file)
     {
         using Worker process = new(WorkOrder.Of(AnswerWork.Kind, $"{plan.AnswerSeeds}"));
         if (process.Ask(file, cancel).Failure is { } failure) throw new WorkFailedException(failure);
@@ -60,15 +60,15 @@ internal sealed class AnswerWork(WorkOrder order) : IWork
 
     public string Do(string piece, CancellationToken cancel)
     {
-        Selection which = new(null, null, null)
+        Selection selection = new(null, null, null)
         {
             FirstSeeds = order.Text.Length == 0 ? null : int.Parse(order.Text, CultureInfo.InvariantCulture),
         };
-        using StringWriter said = new();
+        using StringWriter output = new();
         RunOptions options = new(
-            piece, which, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1,
+            piece, selection, Path.Combine(Path.GetDirectoryName(piece)!, "results"), 1,
             IsFresh: false, ChecksInvariants: true);
-        int code = new RunCommand(options, said, said, null).Run(cancel);
-        return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {said}");
+        int code = new RunCommand(options, output, output, null).Run(cancel);
+        return code == ExitCode.Ok ? "{}" : throw new ScenarioException($"run failed ({code}): {output}");
     }
 }

@@ -15,9 +15,13 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
 
     private static readonly int[] HoldSizes = [100, 1_000, 10_000];
 
-    private readonly Dictionary<Point, List<RunCost>> readings = [];
-    private readonly Dictionary<int, List<double>> holds = [];
+    private readonly Dictionary<Point, List<RunCost>> costs = [];
+    private readonly Dictionary<int, List<double>> queueRates = [];
 
+    /// <summary>
+    /// What is simulated. <c>Shipped</c> has flow-go's default flags, and <c>Short</c> and <c>Long</c> are the two run
+    /// lengths whose memory use is compared.
+    /// </summary>
     private enum Setup
     {
         Healthy,
@@ -47,7 +51,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             report(string.Create(CultureInfo.InvariantCulture, $"repeat {repeat} of {plan.Repeats}"));
             foreach (Point point in points) Measure(point, (ulong)repeat);
             foreach (int pending in HoldSizes)
-                ListOf(holds, pending).Add(HoldLoop.EventsPerSecond(pending, plan.HoldEvents, (ulong)repeat));
+                ListOf(queueRates, pending).Add(HoldLoop.EventsPerSecond(pending, plan.HoldEvents, (ulong)repeat));
         }
 
         report("memory");
@@ -58,7 +62,8 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         BenchTable answers = new Answers(plan, cancel).Table();
         return
         [
-            Speed(Setup.Healthy), Speed(Setup.Offline), Speed(Setup.Shipped), Memory(), Hold(), Week(), roles, answers,
+            SpeedTable(Setup.Healthy), SpeedTable(Setup.Offline), SpeedTable(Setup.Shipped),
+            MemoryTable(), QueueTable(), WeekTable(), roles, answers,
         ];
     }
 
@@ -84,10 +89,10 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         double offline = point.Setup == Setup.Offline ? BenchPlan.OfflineShare : 0;
         bool isPatient = point.Setup is not (Setup.Offline or Setup.Shipped or Setup.Mainnet);
         RunSpec spec = BenchNetwork.Build(point.Nodes, views, seed, offline, isPatient);
-        ListOf(readings, point).Add(MeasuredRun.Measure(spec, point.ChecksInvariants, cancel));
+        ListOf(costs, point).Add(MeasuredRun.Measure(spec, point.ChecksInvariants, cancel));
     }
 
-    private BenchTable Speed(Setup kind)
+    private BenchTable SpeedTable(Setup kind)
     {
         (string name, string title) = kind switch
         {
@@ -95,9 +100,9 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             Setup.Offline => ("offline", "Consensus nodes only, 15 % offline"),
             _ => ("shipped", "No faults, flow-go's default flags: some distant nodes time out in the longest views"),
         };
-        List<IReadOnlyList<object>> rows = [.. MeasureAll(kind).Select(Row)];
+        List<IReadOnlyList<object>> rows = [.. PointsOf(kind).Select(Row)];
         (string Checks, string? Exponent)[] growth =
-            kind == Setup.Shipped ? [] : [("on", Growth(kind, true)), ("off", Growth(kind, false))];
+            kind == Setup.Shipped ? [] : [("on", GrowthExponent(kind, true)), ("off", GrowthExponent(kind, false))];
         return new BenchTable(name, title,
             [
                 "nodes", "checks", "views", "1000 messages/CPU-s", "1000 events/CPU-s", "CPU us/block",
@@ -114,7 +119,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
 
     private object[] Row(Point point)
     {
-        List<RunCost> runs = readings[point];
+        List<RunCost> runs = costs[point];
         long views = plan.ViewsOf(point.Nodes, point.Setup == Setup.Offline);
         return
         [
@@ -126,16 +131,16 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         ];
     }
 
-    private string? Growth(Setup kind, bool checksInvariants) =>
-        PowerLaw.Exponent([.. MeasureAll(kind).Where(point => point.ChecksInvariants == checksInvariants).SelectMany(
-            point => readings[point], (point, run) => ((double)point.Nodes, run.MicrosecondsPerDecision))])?.ToText(3);
+    private string? GrowthExponent(Setup kind, bool checksInvariants) =>
+        PowerLaw.Exponent([.. PointsOf(kind).Where(point => point.ChecksInvariants == checksInvariants).SelectMany(
+            point => costs[point], (point, run) => ((double)point.Nodes, run.MicrosecondsPerDecision))])?.ToText(3);
 
-    private BenchTable Memory()
+    private BenchTable MemoryTable()
     {
         List<IReadOnlyList<object>> rows = [];
         foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long])
         {
-            RunCost run = readings[new Point(kind, MemoryNodes, true)][0];
+            RunCost run = costs[new Point(kind, MemoryNodes, true)][0];
             rows.Add(
             [
                 MemoryNodes, run.Decisions, Over([run], r => r.Memory.ManagedPeak / 1e6),
@@ -143,9 +148,9 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             ]);
         }
 
-        long grown = readings[new Point(Setup.Long, MemoryNodes, true)][0].Memory.Live
-            - readings[new Point(Setup.Short, MemoryNodes, true)][0].Memory.Live;
-        string megabytes = FormattableString.Invariant($"{grown / 1e6:+0.00;-0.00} MB");
+        long heapGrowth = costs[new Point(Setup.Long, MemoryNodes, true)][0].Memory.Live
+            - costs[new Point(Setup.Short, MemoryNodes, true)][0].Memory.Live;
+        string megabytes = FormattableString.Invariant($"{heapGrowth / 1e6:+0.00;-0.00} MB");
         return new BenchTable("memory", "Memory use by run length, checks on",
             ["nodes", "blocks", "peak heap MB", "live heap MB", "peak RSS MB"], rows,
             [
@@ -158,15 +163,15 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         };
     }
 
-    private BenchTable Hold()
+    private BenchTable QueueTable()
     {
         List<IReadOnlyList<object>> rows = [.. HoldSizes.Select(object[] (pending) =>
-            [pending, Spread.Of(holds[pending].Select(rate => rate / 1e3))])];
-        double bare = Spread.Of(holds[1_000]).Median;
+            [pending, Spread.Of(queueRates[pending].Select(rate => rate / 1e3))])];
+        double queueOnlyRate = Spread.Of(queueRates[1_000]).Median;
         List<string> notes = [], terminal = [];
-        foreach (Point point in MeasureAll(Setup.Healthy))
+        foreach (Point point in PointsOf(Setup.Healthy))
         {
-            double ratio = bare / Over(readings[point], run => run.EventsPerSecond).Median;
+            double ratio = queueOnlyRate / Over(costs[point], run => run.EventsPerSecond).Median;
             notes.Add(FormattableString.Invariant(
                 $"{point.Nodes} nodes, oracles {OnOff(point)}: an event costs {ratio:F1} bare ones"));
             terminal.Add(FormattableString.Invariant(
@@ -181,12 +186,12 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         };
     }
 
-    private BenchTable Week()
+    private BenchTable WeekTable()
     {
         List<IReadOnlyList<object>> rows = [];
-        foreach (Point point in MeasureAll(Setup.Mainnet))
+        foreach (Point point in PointsOf(Setup.Mainnet))
         {
-            List<RunCost> runs = readings[point];
+            List<RunCost> runs = costs[point];
             double factor = (double)BenchPlan.WeekOfViews / plan.WeekViews;
             rows.Add(
             [
@@ -199,7 +204,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             ["nodes", "checks", "views simulated", "1000 messages/CPU-s", "CPU minutes/week"], rows, []);
     }
 
-    private IEnumerable<Point> MeasureAll(Setup kind) => Points().Where(point => point.Setup == kind);
+    private IEnumerable<Point> PointsOf(Setup kind) => Points().Where(point => point.Setup == kind);
 
     private static string OnOff(Point point) => point.ChecksInvariants ? "on" : "off";
 
@@ -258,7 +263,7 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
             runs.Add(MeasuredRun.Measure(spec, true, cancel));
         }
 
-        if (views == plan.RolesViews) notes.Add($"{profile}: {Mix(runs[^1])}");
+        if (views == plan.RolesViews) notes.Add($"{profile}: {DescribeMessageMix(runs[^1])}");
         return
         [
             profile, spec.Nodes.Count, views, Over(runs, run => (double)run.Messages / run.Decisions),
@@ -269,7 +274,7 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
     }
 
     /// <summary>The most frequent message kinds.</summary>
-    private static string Mix(RunCost run) => string.Join(", ",
+    private static string DescribeMessageMix(RunCost run) => string.Join(", ",
         Enum.GetValues<MessageKind>().OrderByDescending(kind => run.ByKind[(int)kind]).Take(LargestKinds)
             .Select(kind => string.Create(CultureInfo.InvariantCulture,
                 $"{kind} {100.0 * run.ByKind[(int)kind] / run.Messages:F0} %")));
@@ -307,14 +312,14 @@ internal static class HoldLoop
         KeyedRandom.Purpose delay = new KeyedRandom(seed).For("hold");
         var scheduler = new EventScheduler(new TimingWheel());
         for (int i = 0; i < pending; i++) Push(scheduler, delays, delay);
-        TimeSpan begun = Environment.CpuUsage.TotalTime;
+        TimeSpan start = Environment.CpuUsage.TotalTime;
         for (long i = 0; i < events; i++)
         {
             scheduler.TryPop(SimTime.Never, out _);
             Push(scheduler, delays, delay);
         }
 
-        return events / (Environment.CpuUsage.TotalTime - begun).TotalSeconds;
+        return events / (Environment.CpuUsage.TotalTime - start).TotalSeconds;
     }
 
     private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose delay) => scheduler.Push(

@@ -67,10 +67,10 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
         output.Write("\nMethod\n");
         foreach (string line in Method) output.Write($"  {line}\n");
         BenchPlan plan = options.IsQuick ? BenchPlan.Quick : options.IsFull ? BenchPlan.Default : BenchPlan.Short;
-        List<BenchTable> tables = [.. new Bench(plan, Print, cancel).Run()];
+        List<BenchTable> tables = [.. new Bench(plan, ReportProgress, cancel).Run()];
         if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
-        Print("upgrade run");
+        ReportProgress("upgrade run");
         tables.Add(UpgradeBench.Measure(plan.LongRepeats, options.IsQuick, cancel));
         foreach (BenchTable table in tables) table.Write(output);
         if (options.IsQuick) output.Write("\nThis was a smoke test: too short for meaningful timings.\n");
@@ -84,7 +84,7 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
         return ExitCode.Ok;
     }
 
-    private void Print(string stage) => error.Write($"bench: {stage}\n");
+    private void ReportProgress(string stage) => error.Write($"bench: {stage}\n");
 }
 
 /// <summary>A benchmark's sizes and lengths; a smoke test measures the same things with shorter runs.</summary>
@@ -155,8 +155,9 @@ internal sealed record BenchPlan(
     private static double MessagesPerView(int nodes, bool withFaults)
     {
         double online = withFaults ? 1 - OfflineShare : 1;
-        double kept = online * online;
-        return kept * 2 * online * nodes + (1 - kept) * online * online * nodes * nodes;
+        // A view succeeds only if its leader and the next one are both online.
+        double successChance = online * online;
+        return successChance * 2 * online * nodes + (1 - successChance) * online * online * nodes * nodes;
     }
 }
 
@@ -181,8 +182,8 @@ internal sealed record BenchTable(
         List<IReadOnlyList<string>> lines = [Columns, .. Rows.Select(Texts)];
         int[] widths = [.. Columns.Select((_, column) => lines.Max(line => line[column].Length))];
         output.Write($"\n{Title}\n");
-        if (ProseWriter.ColumnsOf(output) is { } room && widths.Sum(width => width + 2) > room)
-            PlainTable.Write(output, new SummaryTable("", lines[0], lines[1..], []), room);
+        if (ProseWriter.ColumnsOf(output) is { } terminalWidth && widths.Sum(width => width + 2) > terminalWidth)
+            PlainTable.Write(output, new SummaryTable("", lines[0], lines[1..], []), terminalWidth);
         else
             lines.ForEach(line => output.Write(string.Concat(line.Select(Cell)) + "\n"));
 
@@ -241,9 +242,9 @@ internal sealed record Machine(
 internal sealed record Spread(double Median, double Min, double Max, int N)
 {
     /// <summary>Summarizes one or more values.</summary>
-    public static Spread Of(IEnumerable<double> figures)
+    public static Spread Of(IEnumerable<double> values)
     {
-        double[] sorted = [.. figures.Order()];
+        double[] sorted = [.. values.Order()];
         int middle = sorted.Length / 2;
         double median = sorted.Length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
         return new Spread(median, sorted[0], sorted[^1], sorted.Length);

@@ -15,62 +15,62 @@ internal static class MeasuredRun
     public static RunCost Measure(RunSpec spec, bool checksInvariants, CancellationToken cancel)
     {
         GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        var witness = new Witness();
-        TimeSpan begun = Environment.CpuUsage.TotalTime;
-        RunResult result = Run(spec, checksInvariants, witness, cancel);
-        double cpu = (Environment.CpuUsage.TotalTime - begun - witness.OwnCost).TotalSeconds;
-        return new RunCost(cpu, result.ByKind, result.Events, witness.Decisions, result.EndedAt.TotalSeconds,
-            witness.Memory);
+        var memoryProbe = new MemoryProbe();
+        TimeSpan start = Environment.CpuUsage.TotalTime;
+        RunResult result = Run(spec, checksInvariants, memoryProbe, cancel);
+        double cpu = (Environment.CpuUsage.TotalTime - start - memoryProbe.CollectionTime).TotalSeconds;
+        return new RunCost(cpu, result.ByKind, result.Events, memoryProbe.Decisions, result.EndedAt.TotalSeconds,
+            memoryProbe.Memory);
     }
 
     /// <summary>Simulates a run without measuring its cost; the parallel benchmark times it itself.</summary>
-    public static RunResult Run(RunSpec spec, bool checksInvariants, IProbe? more, CancellationToken cancel)
+    public static RunResult Run(RunSpec spec, bool checksInvariants, IProbe? extraProbe, CancellationToken cancel)
     {
         var observer = new RunObserver(new RunKey("bench", "bench", spec.Seed), spec, 0);
         List<IProbe> probes = [observer];
         if (checksInvariants) probes.AddRange(OracleCatalogue.All(spec));
-        if (more is not null) probes.Add(more);
+        if (extraProbe is not null) probes.Add(extraProbe);
         RunResult result = Simulation.Run(spec, probes, cancel: cancel);
         observer.Measure(result);
         return result;
     }
 
     /// <summary>Counts finalized blocks and samples memory use.</summary>
-    private sealed class Witness : IProbe
+    private sealed class MemoryProbe : IProbe
     {
-        private const long Every = 64;
+        private const long BlocksPerSample = 64;
 
-        private long managed;
-        private long resident;
+        private long managedPeak;
+        private long residentPeak;
         private long live;
 
         public long Decisions { get; private set; }
 
         /// <summary>CPU time of the final garbage collection, excluded from the run's.</summary>
-        public TimeSpan OwnCost { get; private set; }
+        public TimeSpan CollectionTime { get; private set; }
 
-        public MemoryReading Memory => new(managed, live, resident);
+        public MemoryReading Memory => new(managedPeak, live, residentPeak);
 
         public void On(in TraceEvent entry)
         {
             if (entry.Notice is not Notice.Finalized { Block.Height.Value: var height }
                 || (long)height <= Decisions) return;
             Decisions = (long)height;
-            if (Decisions % Every == 0) Look();
+            if (Decisions % BlocksPerSample == 0) SampleMemory();
         }
 
         public void End(SimTime at)
         {
-            Look();
-            TimeSpan begun = Environment.CpuUsage.TotalTime;
+            SampleMemory();
+            TimeSpan start = Environment.CpuUsage.TotalTime;
             live = GC.GetTotalMemory(forceFullCollection: true);
-            OwnCost = Environment.CpuUsage.TotalTime - begun;
+            CollectionTime = Environment.CpuUsage.TotalTime - start;
         }
 
-        private void Look()
+        private void SampleMemory()
         {
-            managed = Math.Max(managed, GC.GetTotalMemory(forceFullCollection: false));
-            resident = Math.Max(resident, Environment.WorkingSet);
+            managedPeak = Math.Max(managedPeak, GC.GetTotalMemory(forceFullCollection: false));
+            residentPeak = Math.Max(residentPeak, Environment.WorkingSet);
         }
     }
 }
@@ -160,5 +160,5 @@ internal static class WholeWeek
             ], []);
     }
 
-    private static Spread One(double figure) => new(figure, figure, figure, 1);
+    private static Spread One(double value) => new(value, value, value, 1);
 }

@@ -18,7 +18,7 @@ internal static class ParallelRuns
     private const int Workers = 2;
 
     /// <summary>The length of the event queue benchmark, as a multiple of <c>BenchPlan.HoldEvents</c>.</summary>
-    private const int BareLoops = 4;
+    private const int QueueLengthFactor = 4;
 
     /// <summary>Measures parallel efficiency in wall-clock time, so other load affects the result.</summary>
     /// <exception cref="WorkerLostException">A worker ended.</exception>
@@ -27,30 +27,30 @@ internal static class ParallelRuns
         Worker[] workers = [.. Enumerable.Range(0, Workers).Select(_ => new Worker(BenchWork.Order))];
         try
         {
-            string where = Place(workers);
+            string pinning = PinToCores(workers);
             Rounds runs = new(workers, new BenchJob(plan.WeekViews, 0, 1), cancel);
-            Rounds bare = new(workers, new BenchJob(0, BareLoops * plan.HoldEvents, 1), cancel);
+            Rounds queues = new(workers, new BenchJob(0, QueueLengthFactor * plan.HoldEvents, 1), cancel);
             for (int round = 0; round < plan.Rounds; round++)
             {
                 runs.Next();
-                bare.Next();
+                queues.Next();
             }
 
-            string setup = FormattableString.Invariant($"a run has {plan.WeekViews} views; {where}, both warm; ");
+            string setup = FormattableString.Invariant($"a run has {plan.WeekViews} views; {pinning}, both warm; ");
             return new BenchTable("parallel", "Two parallel runs (94 nodes, checks on), and two bare event loops",
                 ["unit", "worker", "1000 units/s alone", "in parallel", "CPU ns/unit alone", "in parallel"],
-                [.. runs.RowsOf("message of a run"), .. bare.RowsOf("event of a bare loop")],
+                [.. runs.RowsOf("message of a run"), .. queues.RowsOf("event of a bare loop")],
                 [
                     setup + "seconds are of wall-clock time; rounds: one alone, both, the other alone",
                     "two workers at once do, of what each does alone on its core (median of n rounds, 95 % interval): "
-                        + $"{runs.Efficiency}; two bare loops {bare.Efficiency}",
+                        + $"{runs.Efficiency}; two bare loops {queues.Efficiency}",
                     "starting a worker and compiling, once per batch, and writing reports are left out",
                 ])
             {
                 TerminalNotes =
                 [
                     setup + "rates use wall-clock time and exclude start-up",
-                    $"parallel efficiency (median, 95 % CI): runs {runs.Efficiency}; event loops {bare.Efficiency}",
+                    $"parallel efficiency (median, 95 % CI): runs {runs.Efficiency}; event loops {queues.Efficiency}",
                 ],
             };
         }
@@ -60,7 +60,7 @@ internal static class ParallelRuns
         }
     }
 
-    private static string Place(Worker[] workers)
+    private static string PinToCores(Worker[] workers)
     {
         if (Cores.Usable.Count < Workers)
             return Cores.CanBeChosen ? "only one core may be used" : "workers go where the system puts them";
@@ -75,13 +75,13 @@ internal static class ParallelRuns
         private readonly BenchJob job;
         private readonly CancellationToken cancel;
         private readonly List<Speed>[] alone = [.. Enumerable.Range(0, Workers).Select(_ => new List<Speed>())];
-        private readonly List<Speed>[] atOnce = [.. Enumerable.Range(0, Workers).Select(_ => new List<Speed>())];
+        private readonly List<Speed>[] inParallel = [.. Enumerable.Range(0, Workers).Select(_ => new List<Speed>())];
 
         /// <summary>Warms up every worker, to exclude JIT compilation.</summary>
         public Rounds(Worker[] workers, BenchJob job, CancellationToken cancel)
         {
             (this.workers, this.job, this.cancel) = (workers, job, cancel);
-            Together();
+            RunTogether();
         }
 
         /// <summary>Parallel throughput as a percentage of the summed solo throughputs; the median over
@@ -93,7 +93,7 @@ internal static class ParallelRuns
             i => new object[]
             {
                 unit, (i + 1).ToString(CultureInfo.InvariantCulture),
-                Rates(alone[i]), Rates(atOnce[i]), Costs(alone[i]), Costs(atOnce[i]),
+                Rates(alone[i]), Rates(inParallel[i]), Costs(alone[i]), Costs(inParallel[i]),
             });
 
         /// <summary>
@@ -102,26 +102,26 @@ internal static class ParallelRuns
         public void Next()
         {
             int first = alone[0].Count % Workers;
-            Alone(first);
-            Speed[] paces = Together();
-            for (int i = 0; i < Workers; i++) atOnce[i].Add(paces[i]);
-            Alone(Workers - 1 - first);
+            RunAlone(first);
+            Speed[] speeds = RunTogether();
+            for (int i = 0; i < Workers; i++) inParallel[i].Add(speeds[i]);
+            RunAlone(Workers - 1 - first);
         }
 
         private double EfficiencyIn(int round) =>
-            100 * atOnce.Sum(paces => paces[round].Rate) / alone.Sum(paces => paces[round].Rate);
+            100 * inParallel.Sum(speeds => speeds[round].Rate) / alone.Sum(speeds => speeds[round].Rate);
 
-        private void Alone(int i) => alone[i].Add(BenchWork.Ask(workers[i], job, cancel));
+        private void RunAlone(int i) => alone[i].Add(BenchWork.Ask(workers[i], job, cancel));
 
-        private Speed[] Together()
+        private Speed[] RunTogether()
         {
-            Speed[] paces = new Speed[Workers];
+            Speed[] speeds = new Speed[Workers];
             WorkerPool.Share([.. Enumerable.Range(0, Workers)], Workers, (slot, _, stop) =>
             {
-                paces[slot] = BenchWork.Ask(workers[slot], job, stop);
+                speeds[slot] = BenchWork.Ask(workers[slot], job, stop);
                 return false;
             }, cancel);
-            return paces;
+            return speeds;
         }
 
         private static string Text(Estimate share)
@@ -132,9 +132,9 @@ internal static class ParallelRuns
             return FormattableString.Invariant($"{share.Value:F1} % {interval} (n={share.N})");
         }
 
-        private static Spread Rates(List<Speed> paces) => Spread.Of(paces.Select(pace => pace.Rate / 1e3));
+        private static Spread Rates(List<Speed> speeds) => Spread.Of(speeds.Select(speed => speed.Rate / 1e3));
 
-        private static Spread Costs(List<Speed> paces) => Spread.Of(paces.Select(pace => pace.Cost));
+        private static Spread Costs(List<Speed> speeds) => Spread.Of(speeds.Select(speed => speed.Cost));
     }
 }
 
@@ -147,7 +147,7 @@ internal static class Cores
     public static bool CanBeChosen { get; } = OperatingSystem.IsLinux() || OperatingSystem.IsWindows();
 
     /// <summary>The usable core numbers, ascending; empty if pinning is unsupported.</summary>
-    public static IReadOnlyList<int> Usable { get; } = Told();
+    public static IReadOnlyList<int> Usable { get; } = ReadAffinity();
 
     /// <summary>Pins a worker to one of <see cref="Usable"/>.</summary>
     /// <param name="worker">A newly started worker: its existing threads may stay on other cores.</param>
@@ -157,7 +157,7 @@ internal static class Cores
         if (OperatingSystem.IsLinux() || OperatingSystem.IsWindows()) process.ProcessorAffinity = (nint)(1UL << core);
     }
 
-    private static int[] Told()
+    private static int[] ReadAffinity()
     {
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsWindows()) return [];
         using var self = Process.GetCurrentProcess();
@@ -172,24 +172,24 @@ internal static class Cores
 /// <param name="HoldEvents">The number of events in the event queue benchmark.</param>
 internal sealed record BenchJob(long RunViews, long HoldEvents, ulong Seed)
 {
-    private const int BarePending = 1000;
+    private const int PendingEvents = 1000;
 
     public Speed Do(CancellationToken cancel)
     {
         GC.Collect();
         TimeSpan cpu = Environment.CpuUsage.TotalTime;
-        long begun = Stopwatch.GetTimestamp();
-        long units = RunViews > 0 ? Messages(cancel) : Events();
-        return new Speed(units, Stopwatch.GetElapsedTime(begun).TotalSeconds,
+        long start = Stopwatch.GetTimestamp();
+        long units = RunViews > 0 ? SimulateMessages(cancel) : ProcessEvents();
+        return new Speed(units, Stopwatch.GetElapsedTime(start).TotalSeconds,
             (Environment.CpuUsage.TotalTime - cpu).TotalSeconds);
     }
 
-    private long Messages(CancellationToken cancel) => MeasuredRun.Run(
+    private long SimulateMessages(CancellationToken cancel) => MeasuredRun.Run(
         BenchNetwork.Build(BenchPlan.MainnetNodes, RunViews, Seed), checksInvariants: true, null, cancel).ByKind.Sum();
 
-    private long Events()
+    private long ProcessEvents()
     {
-        HoldLoop.EventsPerSecond(BarePending, HoldEvents, Seed);
+        HoldLoop.EventsPerSecond(PendingEvents, HoldEvents, Seed);
         return HoldEvents;
     }
 }

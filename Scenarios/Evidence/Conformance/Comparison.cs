@@ -10,9 +10,9 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 
     private string recording = "";
     private string name = "";
-    private string steps = "";
+    private string stepNoun = "";
     private int step;
-    private int compared;
+    private int comparedValues;
     private bool insideCase;
 
     public CaseTally Tally { get; private set; }
@@ -41,18 +41,18 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// <summary>Replays one test case; an error is reported and counted instead of thrown.</summary>
     /// <param name="name">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
-    /// <param name="steps">What messages call a step, such as "view". At step zero, messages omit the step unless it is
-    /// called "step".</param>
-    public void Case(string name, Action replay, string steps = "step")
+    /// <param name="stepNoun">What messages call a step, such as "view". At step zero, messages omit the step unless it
+    /// is called "step".</param>
+    public void Case(string name, Action replay, string stepNoun = "step")
     {
-        (this.name, this.steps) = (name, steps);
+        (this.name, this.stepNoun) = (name, stepNoun);
         step = 0;
-        compared = 0;
+        comparedValues = 0;
         insideCase = true;
         Attempt(() =>
         {
             replay();
-            if (compared == 0) throw new RecordingException("the case has no values to compare");
+            if (comparedValues == 0) throw new RecordingException("the case has no values to compare");
             Tally = Tally with { Cases = Tally.Cases + 1 };
         });
         insideCase = false;
@@ -78,23 +78,23 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public void Step(int number) => step = number;
 
     public void Same(string field, long expected, long actual) =>
-        Note(field, expected == actual, expected, actual);
+        Record(field, expected == actual, expected, actual);
 
     public void Same(string field, ulong expected, ulong actual) =>
-        Note(field, expected == actual, expected, actual);
+        Record(field, expected == actual, expected, actual);
 
     public void Same(string field, ulong? expected, ulong? actual) =>
-        Note(field, expected == actual, expected, actual);
+        Record(field, expected == actual, expected, actual);
 
     public void Same(string field, bool expected, bool actual) =>
-        Note(field, expected == actual, expected, actual);
+        Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, double expected, double actual) => Note(
+    public void Same(string field, double expected, double actual) => Record(
         field, BitConverter.DoubleToInt64Bits(expected) == BitConverter.DoubleToInt64Bits(actual),
         expected, actual);
 
     public void Same(string field, string? expected, string? actual) =>
-        Note(field, expected == actual, expected, actual);
+        Record(field, expected == actual, expected, actual);
 
     public void Same(string field, JsonElement expected, IReadOnlyList<int> actual)
     {
@@ -115,7 +115,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public void Near(string field, decimal? expected, decimal? actual, decimal tolerance)
     {
         bool same = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
-        Note(field, same, expected, same || actual is null || tolerance == 0 ? actual
+        Record(field, same, expected, same || actual is null || tolerance == 0 ? actual
             : string.Create(CultureInfo.InvariantCulture, $"{actual:0.#########} (tolerance {tolerance:0.######})"));
     }
 
@@ -131,12 +131,12 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 
     /// <summary>The replay's current position, for messages.</summary>
     private string Place => !insideCase ? recording
-        : step == 0 && steps is not "step" ? $"{recording}: case {name}"
-        : string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {steps} {step}");
+        : step == 0 && stepNoun is not "step" ? $"{recording}: case {name}"
+        : string.Create(CultureInfo.InvariantCulture, $"{recording}: case {name} {stepNoun} {step}");
 
-    private void Note(string field, bool same, object? expected, object? actual)
+    private void Record(string field, bool same, object? expected, object? actual)
     {
-        compared++;
+        comparedValues++;
         if (same) return;
         Tally = Tally with { Mismatches = Tally.Mismatches + 1 };
         if (Tally.Mismatches > MaxReported) return;

@@ -28,8 +28,8 @@ internal sealed class ConsensusRecordings : IRunRecordings
     public void Replay(string folder, Comparison comparison)
     {
         string[] cases = IsCase(folder) ? [folder] : Directory.GetDirectories(folder);
-        foreach (string text in cases.Order(StringComparer.Ordinal))
-            comparison.Case(Path.GetFileName(text), () => ReplayCase(text, comparison), steps: "view");
+        foreach (string caseFolder in cases.Order(StringComparer.Ordinal))
+            comparison.Case(Path.GetFileName(caseFolder), () => ReplayCase(caseFolder, comparison), stepNoun: "view");
     }
 
     private static bool IsCase(string folder) =>
@@ -55,7 +55,7 @@ internal sealed class ConsensusRecordings : IRunRecordings
     {
         var log = new ViewLog();
         _ = Simulation.Run(spec, [log], AsRecorded);
-        decimal known = WritesPerView * spec.Processing.Persist.Tail[^1] / 1e9m;
+        decimal allowed = WritesPerView * spec.Processing.Persist.Tail[^1] / 1e9m;
         List<decimal> deviations = [];
         foreach (RecordedRow row in rows)
         {
@@ -64,23 +64,23 @@ internal sealed class ConsensusRecordings : IRunRecordings
             comparison.Step((int)view);
             if (actual.Block is { } block)
                 comparison.Same("leader", row.Text("leader"), spec.Nodes[block.Proposer.Index].Name);
-            Count("parent", actual.Block?.Qc.View.Value);
-            Count("entered_nodes", actual.Entered.Count);
-            Count("by_tc", actual.ByTc);
-            Count("finalized_nodes", actual.Finalized.Count);
-            Count("timed_out", actual.TimedOut.Count);
+            CompareCount("parent", actual.Block?.Qc.View.Value);
+            CompareCount("entered_nodes", actual.Entered.Count);
+            CompareCount("by_tc", actual.ByTc);
+            CompareCount("finalized_nodes", actual.Finalized.Count);
+            CompareCount("timed_out", actual.TimedOut.Count);
             deviations.Add(new[]
             {
-                Time("published", actual.Published), Time("entered", actual.MeanEntry),
-                Time("finality", actual.MeanFinality),
+                CompareTime("published", actual.Published), CompareTime("entered", actual.MeanEntry),
+                CompareTime("finality", actual.MeanFinality),
             }.Max());
 
-            void Count(string column, decimal? count) => comparison.Near(column, row.Number(column), count, 0);
+            void CompareCount(string column, decimal? count) => comparison.Near(column, row.Number(column), count, 0);
 
-            decimal Time(string column, decimal? seconds)
+            decimal CompareTime(string column, decimal? seconds)
             {
                 decimal? recorded = row.Number(column);
-                if (recorded - seconds is { } deviation && Math.Abs(deviation) <= known) return Math.Abs(deviation);
+                if (recorded - seconds is { } deviation && Math.Abs(deviation) <= allowed) return Math.Abs(deviation);
                 comparison.Near(column, recorded, seconds, Microsecond);
                 return 0;
             }

@@ -96,11 +96,11 @@ internal sealed class CruiseTrajectories(string name) : IRecordings
         if (observation is { } measured && expected.Flag("measured"))
             CompareTerms(expected, measured, control.CurrentEpoch, comparison);
 
-        SimTime match = control.TargetPublicationTime(view.Next, entered, block);
-        SimTime other = control.TargetPublicationTime(view.Next, entered, UnknownBlock);
-        comparison.Same("tpt_match_ns", expected.Signed("tpt_match_ns"), match.Nanoseconds);
-        comparison.Same("tpt_other_ns", expected.Signed("tpt_other_ns"), other.Nanoseconds);
-        loop?.Advance(match);
+        SimTime targetForChild = control.TargetPublicationTime(view.Next, entered, block);
+        SimTime targetForOtherParent = control.TargetPublicationTime(view.Next, entered, UnknownBlock);
+        comparison.Same("tpt_match_ns", expected.Signed("tpt_match_ns"), targetForChild.Nanoseconds);
+        comparison.Same("tpt_other_ns", expected.Signed("tpt_other_ns"), targetForOtherParent.Nanoseconds);
+        loop?.Advance(targetForChild);
     }
 
     private static void CompareTerms(
@@ -179,27 +179,28 @@ internal sealed class CruiseFilters : IRecordings
     public string Name => "cruisectl-filters";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c =>
+        comparison.EachCase(file, testCase =>
         {
-            double param = c.Real("param");
-            double initial = c.Real("initialValue");
-            switch (c.Text("filter"))
+            double param = testCase.Real("param");
+            double initial = testCase.Real("initialValue");
+            switch (testCase.Text("filter"))
             {
                 case "ewma":
-                    Ewma? average = Built(c, () => new Ewma(param, initial), comparison);
+                    Ewma? average = CreateIfValid(testCase, () => new Ewma(param, initial), comparison);
                     if (average is not null)
-                        Run(c, average.Add, average.AddRepeated, () => average.Value, comparison);
+                        ReplaySamples(testCase, average.Add, average.AddRepeated, () => average.Value, comparison);
                     break;
                 case "leakyIntegrator":
-                    LeakyIntegrator? sum = Built(c, () => new LeakyIntegrator(param, initial), comparison);
-                    if (sum is not null) Run(c, sum.Add, sum.AddRepeated, () => sum.Value, comparison);
+                    LeakyIntegrator? sum =
+                        CreateIfValid(testCase, () => new LeakyIntegrator(param, initial), comparison);
+                    if (sum is not null) ReplaySamples(testCase, sum.Add, sum.AddRepeated, () => sum.Value, comparison);
                     break;
                 case var other:
                     throw new RecordingException($"unknown filter {other}");
             }
         });
 
-    private static T? Built<T>(JsonElement c, Func<T> build, Comparison comparison)
+    private static T? CreateIfValid<T>(JsonElement testCase, Func<T> build, Comparison comparison)
         where T : class
     {
         T? built = null;
@@ -212,31 +213,31 @@ internal sealed class CruiseFilters : IRecordings
             // The rejection is compared with flow-go's below.
         }
 
-        comparison.Same("constructorError", c.Flag("constructorError"), built is null);
-        return c.Flag("constructorError") ? null : built;
+        comparison.Same("constructorError", testCase.Flag("constructorError"), built is null);
+        return testCase.Flag("constructorError") ? null : built;
     }
 
-    private static void Run(
-        JsonElement c, Action<double> add, Action<double, ulong> addRepeated, Func<double> value,
+    private static void ReplaySamples(
+        JsonElement testCase, Action<double> add, Action<double, ulong> addRepeated, Func<double> value,
         Comparison comparison)
     {
         int number = 0;
-        foreach (JsonElement op in c.Get("ops").EnumerateArray())
+        foreach (JsonElement operation in testCase.Get("ops").EnumerateArray())
         {
             comparison.Step(++number);
-            switch (op.Text("op"))
+            switch (operation.Text("op"))
             {
                 case "add":
-                    add(op.Real("v"));
+                    add(operation.Real("v"));
                     break;
                 case "addRepeated":
-                    addRepeated(op.Real("v"), op.Unsigned("k"));
+                    addRepeated(operation.Real("v"), operation.Unsigned("k"));
                     break;
                 case var other:
                     throw new RecordingException($"unknown op {other}");
             }
 
-            comparison.Same("value", op.Real("value"), value());
+            comparison.Same("value", operation.Real("value"), value());
         }
     }
 }

@@ -21,25 +21,25 @@ internal sealed class ForksTrees(string name) : IRecordings
         var forks = new Forks(tree.Root);
         List<ForksEvent> events = [];
         int number = 0;
-        foreach (JsonElement op in file.Get("ops").EnumerateArray())
+        foreach (JsonElement operation in file.Get("ops").EnumerateArray())
         {
             comparison.Step(++number);
             events.Clear();
-            comparison.Same("error", op.Text("error"), Apply(op, tree, forks, events));
-            comparison.Same("events", op.Joined("events"), tree.Names(events));
-            comparison.Same("finalizedView", op.Unsigned("finalizedView"), forks.FinalizedView.Value);
-            comparison.Same("finalizedBlock", op.Text("finalizedBlock"), tree.NameOf(forks.FinalizedBlock));
-            comparison.Same("knownBlocks", op.Joined("knownBlocks"), tree.Known(forks));
-            CompareProof(op.Get("finalityProof"), forks.Proof, tree, comparison);
+            comparison.Same("error", operation.Text("error"), Apply(operation, tree, forks, events));
+            comparison.Same("events", operation.Joined("events"), tree.FormatEvents(events));
+            comparison.Same("finalizedView", operation.Unsigned("finalizedView"), forks.FinalizedView.Value);
+            comparison.Same("finalizedBlock", operation.Text("finalizedBlock"), tree.NameOf(forks.FinalizedBlock));
+            comparison.Same("knownBlocks", operation.Joined("knownBlocks"), tree.KnownBlockNames(forks));
+            CompareProof(operation.Get("finalityProof"), forks.Proof, tree, comparison);
         }
     }
 
-    private static string Apply(JsonElement op, RecordedTree tree, Forks forks, List<ForksEvent> events)
+    private static string Apply(JsonElement operation, RecordedTree tree, Forks forks, List<ForksEvent> events)
     {
-        Block block = tree.Named(op.Text("block"));
+        Block block = tree.Named(operation.Text("block"));
         try
         {
-            switch (op.Text("op"))
+            switch (operation.Text("op"))
             {
                 case "addValidated":
                     forks.AddValidated(block, events);
@@ -105,17 +105,17 @@ internal sealed class RecordedTree
     public string NameOf(Block block) => names[(int)block.Id.Value];
 
     /// <summary>The names of the blocks that the tree under test knows, sorted.</summary>
-    public string Known(Forks forks) =>
+    public string KnownBlockNames(Forks forks) =>
         string.Join(' ',
             blocks.Where(block => forks.Find(block.Id) is not null).Select(NameOf).Order(StringComparer.Ordinal));
 
     /// <summary>Events in the recording's notation.</summary>
-    public string Names(List<ForksEvent> events) =>
-        string.Join(' ', events.Select(happened => happened.Change switch
+    public string FormatEvents(List<ForksEvent> events) =>
+        string.Join(' ', events.Select(change => change.Change switch
         {
-            ForksChange.Incorporated => $"incorporated:{NameOf(happened.Block)}",
-            ForksChange.Finalized => $"makeFinal:{NameOf(happened.Block)} finalized:{NameOf(happened.Block)}",
-            ForksChange.DoubleProposal => $"doubleProposal:{NameOf(happened.Block)},{NameOf(happened.Earlier!)}",
+            ForksChange.Incorporated => $"incorporated:{NameOf(change.Block)}",
+            ForksChange.Finalized => $"makeFinal:{NameOf(change.Block)} finalized:{NameOf(change.Block)}",
+            ForksChange.DoubleProposal => $"doubleProposal:{NameOf(change.Block)},{NameOf(change.Earlier!)}",
             _ => "unknown",
         }));
 
@@ -137,39 +137,39 @@ internal sealed class LeaderSequences : IRecordings
     public string Name => "leader-selection";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c => ReplayCase(c, comparison));
+        comparison.EachCase(file, testCase => ReplayCase(testCase, comparison));
 
-    private static void ReplayCase(JsonElement c, Comparison comparison)
+    private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        byte[] source = c.Bytes("randomSource_hex");
+        byte[] source = testCase.Bytes("randomSource_hex");
         comparison.Same("chachaKey_hex",
-            c.Text("chachaKey_hex"), Convert.ToHexStringLower(FlowPrg.Key(source, default)));
+            testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(FlowPrg.Key(source, default)));
 
-        KnownEpochs? epochs = Built(c, source);
-        comparison.Same("error", c.Flag("error"), epochs is null);
-        if (epochs is null || c.Flag("error")) return;
+        KnownEpochs? epochs = CreateIfValid(testCase, source);
+        comparison.Same("error", testCase.Flag("error"), epochs is null);
+        if (epochs is null || testCase.Flag("error")) return;
 
-        View first = c.View("firstView");
-        int count = c.Get("count").GetInt32();
+        View first = testCase.View("firstView");
+        int count = testCase.Get("count").GetInt32();
         List<int> leaders = [];
         for (int i = 0; i < count; i++) leaders.Add(epochs.Leader(new View(first.Value + (ulong)i))!.Value.Index);
-        comparison.Same("leaderIndexes", c.Get("leaderIndexes"), leaders);
-        foreach (JsonElement view in c.Get("viewsOutOfRange").EnumerateArray())
+        comparison.Same("leaderIndexes", testCase.Get("leaderIndexes"), leaders);
+        foreach (JsonElement view in testCase.Get("viewsOutOfRange").EnumerateArray())
             comparison.Same("viewsOutOfRange", true, epochs.Leader(new View(view.GetUInt64())) is null);
     }
 
     /// <summary>An epoch whose members are numbered in the recorded weights' order; null if invalid.</summary>
-    private static KnownEpochs? Built(JsonElement c, byte[] source)
+    private static KnownEpochs? CreateIfValid(JsonElement testCase, byte[] source)
     {
-        View first = c.View("firstView");
-        List<CommitteeMember> members = [.. c.Get("weights").EnumerateArray()
+        View first = testCase.View("firstView");
+        List<CommitteeMember> members = [.. testCase.Get("weights").EnumerateArray()
             .Select((weight, node) => new CommitteeMember(new NodeId(node), weight.GetUInt64(), false))];
-        var final = new View(first.Value + c.Unsigned("count") - 1);
+        var final = new View(first.Value + testCase.Unsigned("count") - 1);
         if (final < first) return null;
         try
         {
             var committee = Committee.Of(members, members.Count);
-            var leaders = new LeaderSelection(source, c.Bytes("customizer_hex"), committee.Weights, first);
+            var leaders = new LeaderSelection(source, testCase.Bytes("customizer_hex"), committee.Weights, first);
             return new KnownEpochs([new CommittedEpoch(new EpochTiming(first, final, 0, 0), committee, leaders)]);
         }
         catch (ArgumentException)
@@ -185,12 +185,12 @@ internal sealed class QuorumThresholds : IRecordings
     public string Name => "quorum-thresholds";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c =>
+        comparison.EachCase(file, testCase =>
         {
-            ulong weight = c.Unsigned("totalWeight");
+            ulong weight = testCase.Unsigned("totalWeight");
             comparison.Same("weightThresholdToBuildQC",
-                c.Unsigned("weightThresholdToBuildQC"), Quorum.ToCertify(weight));
+                testCase.Unsigned("weightThresholdToBuildQC"), Quorum.ToCertify(weight));
             comparison.Same("weightThresholdToTimeout",
-                c.Unsigned("weightThresholdToTimeout"), Quorum.ToTimeout(weight));
+                testCase.Unsigned("weightThresholdToTimeout"), Quorum.ToTimeout(weight));
         });
 }

@@ -8,31 +8,31 @@ internal sealed class GeneratorOutputs : IRecordings
     public string Name => "prg";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c =>
+        comparison.EachCase(file, testCase =>
         {
-            CompareStream(c, comparison);
-            CompareNumbers(c, comparison);
-            CompareOrders(c, comparison);
+            CompareStream(testCase, comparison);
+            CompareNumbers(testCase, comparison);
+            CompareOrders(testCase, comparison);
         });
 
-    private static FlowPrg Fresh(JsonElement c) =>
-        new(c.Bytes("randomSource_hex"), c.Bytes("customizer_hex"), c.Bytes("diversifier_hex"));
+    private static FlowPrg NewPrg(JsonElement testCase) =>
+        new(testCase.Bytes("randomSource_hex"), testCase.Bytes("customizer_hex"), testCase.Bytes("diversifier_hex"));
 
-    private static void CompareStream(JsonElement c, Comparison comparison)
+    private static void CompareStream(JsonElement testCase, Comparison comparison)
     {
-        byte[] key = FlowPrg.Key(c.Bytes("randomSource_hex"), c.Bytes("diversifier_hex"));
-        comparison.Same("chachaKey_hex", c.Text("chachaKey_hex"), Convert.ToHexStringLower(key));
+        byte[] key = FlowPrg.Key(testCase.Bytes("randomSource_hex"), testCase.Bytes("diversifier_hex"));
+        comparison.Same("chachaKey_hex", testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(key));
         byte[] bytes = new byte[96];
-        Fresh(c).Read(bytes);
-        comparison.Same("read96_hex", c.Text("read96_hex"), Convert.ToHexStringLower(bytes));
+        NewPrg(testCase).Read(bytes);
+        comparison.Same("read96_hex", testCase.Text("read96_hex"), Convert.ToHexStringLower(bytes));
     }
 
-    private static void CompareNumbers(JsonElement c, Comparison comparison)
+    private static void CompareNumbers(JsonElement testCase, Comparison comparison)
     {
-        FlowPrg prg = Fresh(c);
-        JsonElement outputs = c.Get("uintN_outputs");
+        FlowPrg prg = NewPrg(testCase);
+        JsonElement outputs = testCase.Get("uintN_outputs");
         int index = 0;
-        foreach (JsonElement n in c.Get("uintN_inputs").EnumerateArray())
+        foreach (JsonElement n in testCase.Get("uintN_inputs").EnumerateArray())
         {
             comparison.Same(string.Create(CultureInfo.InvariantCulture, $"uintN_outputs[{index}]"),
                 outputs[index].GetUInt64(), prg.UintN(n.GetUInt64()));
@@ -40,20 +40,20 @@ internal sealed class GeneratorOutputs : IRecordings
         }
     }
 
-    private static void CompareOrders(JsonElement c, Comparison comparison)
+    private static void CompareOrders(JsonElement testCase, Comparison comparison)
     {
-        int n = c.Get("permN").GetInt32();
-        int m = c.Get("subM").GetInt32();
-        comparison.Same("permutation", c.Get("permutation"), Fresh(c).Permutation(n));
-        comparison.Same("subPermutation", c.Get("subPermutation"), Fresh(c).SubPermutation(n, m));
+        int n = testCase.Get("permN").GetInt32();
+        int m = testCase.Get("subM").GetInt32();
+        comparison.Same("permutation", testCase.Get("permutation"), NewPrg(testCase).Permutation(n));
+        comparison.Same("subPermutation", testCase.Get("subPermutation"), NewPrg(testCase).SubPermutation(n, m));
 
         int[] shuffled = Identity(n);
-        Fresh(c).Shuffle<int>(shuffled);
-        comparison.Same("shuffleOfIdentity", c.Get("shuffleOfIdentity"), shuffled);
+        NewPrg(testCase).Shuffle<int>(shuffled);
+        comparison.Same("shuffleOfIdentity", testCase.Get("shuffleOfIdentity"), shuffled);
 
         int[] sampled = Identity(n);
-        Fresh(c).Samples<int>(sampled, m);
-        comparison.Same("samplesOfIdentity", c.Get("samplesOfIdentity"), sampled);
+        NewPrg(testCase).Samples<int>(sampled, m);
+        comparison.Same("samplesOfIdentity", testCase.Get("samplesOfIdentity"), sampled);
     }
 
     private static int[] Identity(int n) => [.. Enumerable.Range(0, n)];
@@ -64,21 +64,21 @@ internal sealed class VerifierAssignments : IRecordings
 {
     public string Name => "chunk-assignment";
 
-    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
+    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
         IReadOnlyList<int[]>? assigned = null;
         try
         {
-            assigned = ChunkAssignment.Assign(c.Bytes("randomSource_hex"), c.Get("verifiers").GetInt32(),
-                c.Get("chunks").GetInt32(), c.Get("alpha").GetInt32());
+            assigned = ChunkAssignment.Assign(testCase.Bytes("randomSource_hex"), testCase.Get("verifiers").GetInt32(),
+                testCase.Get("chunks").GetInt32(), testCase.Get("alpha").GetInt32());
         }
         catch (ArgumentException)
         {
             // Compared with flow-go's error flag below.
         }
 
-        comparison.Same("error", c.Flag("error"), assigned is null);
-        if (assigned is not null) comparison.Same("assignment", c.Get("assignment"), assigned);
+        comparison.Same("error", testCase.Flag("error"), assigned is null);
+        if (assigned is not null) comparison.Same("assignment", testCase.Get("assignment"), assigned);
     });
 }
 
@@ -87,21 +87,21 @@ internal sealed class ClusterAssignments : IRecordings
 {
     public string Name => "cluster-assignment";
 
-    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
+    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
-        int clusters = c.Get("clusters").GetInt32();
-        if (c.TryGetProperty("txId_hex", out _))
+        int clusters = testCase.Get("clusters").GetInt32();
+        if (testCase.TryGetProperty("txId_hex", out _))
         {
-            comparison.Same("clusterIndex", c.Unsigned("clusterIndex"),
-                (ulong)ClusterAssignment.Route(c.Bytes("txId_hex"), clusters));
+            comparison.Same("clusterIndex", testCase.Unsigned("clusterIndex"),
+                (ulong)ClusterAssignment.Route(testCase.Bytes("txId_hex"), clusters));
             return;
         }
 
-        int partners = c.Get("partnerCollectors").GetInt32();
+        int partners = testCase.Get("partnerCollectors").GetInt32();
         IReadOnlyList<int[]> assigned = ClusterAssignment.Assign(
-            c.Bytes("randomSource_hex"), partners, c.Get("internalCollectors").GetInt32(), clusters);
-        comparison.Same("assignment", c.Get("assignment"), assigned);
-        comparison.Same("canConstructAllClusterQCs", c.Flag("canConstructAllClusterQCs"),
+            testCase.Bytes("randomSource_hex"), partners, testCase.Get("internalCollectors").GetInt32(), clusters);
+        comparison.Same("assignment", testCase.Get("assignment"), assigned);
+        comparison.Same("canConstructAllClusterQCs", testCase.Flag("canConstructAllClusterQCs"),
             ClusterAssignment.CanCertifyRoots(assigned, partners));
     });
 }

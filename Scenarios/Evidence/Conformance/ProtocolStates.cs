@@ -12,14 +12,14 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 /// </remarks>
 internal sealed class ProtocolStates(string name, VersionSupport support) : IRecordings
 {
-    private static readonly BlockId Nowhere = new(0);
-    private static readonly ServiceEvent PassedOver = new ServiceEvent.VersionBeacon([], 0);
+    private static readonly BlockId UnknownParent = new(0);
+    private static readonly ServiceEvent IgnoredEvent = new ServiceEvent.VersionBeacon([], 0);
 
     public string Name => name;
 
     public void Replay(JsonElement file, Comparison comparison)
     {
-        if (file.ValueKind == JsonValueKind.Array) comparison.EachCase(file, c => ReplayTree(c, comparison));
+        if (file.ValueKind == JsonValueKind.Array) comparison.EachCase(file, tree => ReplayTree(tree, comparison));
         else comparison.Case(file.Text("name"), () => ReplayTree(file, comparison));
     }
 
@@ -34,14 +34,14 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
             comparison.Step(++number);
             var id = new BlockId((ulong)number + 1);
             ids[block.Text("id")] = id;
-            BlockId parent = ids.GetValueOrDefault(block.Text("parent"), Nowhere);
+            BlockId parent = ids.GetValueOrDefault(block.Text("parent"), UnknownParent);
             (TransitionResult? transition, string? exception) = Evolve(snapshots, id, parent, block);
             comparison.Same("exception",
                 block.TryGetProperty("exception", out JsonElement fault) ? fault.GetString() : null, exception);
             comparison.Same("stateChanged", block.Flag("stateChanged"),
-                transition is { } done && done.Snapshot.Id != snapshots.Find(parent)!.Id);
+                transition is { } evolved && evolved.Snapshot.Id != snapshots.Find(parent)!.Id);
             Compare(block.Get("resultingState"), transition?.Snapshot, comparison);
-            comparison.Same("telemetry", Recorded(block.Get("telemetry")), Describe(transition?.Outcomes ?? []));
+            comparison.Same("telemetry", TelemetryText(block.Get("telemetry")), Describe(transition?.Outcomes ?? []));
         }
     }
 
@@ -62,12 +62,12 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         [.. seals.EnumerateArray().Select(seal => new SealedEvents(new Height(seal.Unsigned("sealedBlockHeight")),
             [.. seal.Get("serviceEvents").EnumerateArray().Select(Event)]))];
 
-    private static ServiceEvent Event(JsonElement e) => e.Text("type") switch
+    private static ServiceEvent Event(JsonElement json) => json.Text("type") switch
     {
         "protocol-state-version-upgrade" => new ServiceEvent.ProtocolStateVersionUpgrade(
-            e.Unsigned("newProtocolStateVersion"), e.View("activeView")),
-        "set-epoch-extension-view-count" => new ServiceEvent.SetEpochExtensionViewCount(e.Unsigned("value")),
-        "setup" or "commit" or "eject-node" or "version-beacon" => PassedOver,
+            json.Unsigned("newProtocolStateVersion"), json.View("activeView")),
+        "set-epoch-extension-view-count" => new ServiceEvent.SetEpochExtensionViewCount(json.Unsigned("value")),
+        "setup" or "commit" or "eject-node" or "version-beacon" => IgnoredEvent,
         var other => throw new RecordingException($"unknown service event {other}"),
     };
 
@@ -96,13 +96,13 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
             expected.Unsigned("finalizationSafetyThreshold"), actual.FinalizationSafetyThreshold);
     }
 
-    private static string Recorded(JsonElement telemetry)
+    private static string TelemetryText(JsonElement telemetry)
     {
         List<string> reported = [];
-        foreach (JsonElement t in telemetry.EnumerateArray())
+        foreach (JsonElement entry in telemetry.EnumerateArray())
         {
-            string error = t.TryGetProperty("error", out JsonElement text) ? " " + text.GetString() : "";
-            reported.Add($"{t.Text("machine")} {t.Text("kind")} {t.Get("event").GetRawText()}{error}");
+            string error = entry.TryGetProperty("error", out JsonElement text) ? " " + text.GetString() : "";
+            reported.Add($"{entry.Text("machine")} {entry.Text("kind")} {entry.Get("event").GetRawText()}{error}");
         }
 
         return string.Join(", ", reported);
@@ -117,34 +117,34 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
 {
     public string Name => "kvstore-replicate";
 
-    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
+    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
-        if (c.TryGetProperty("from", out _)) CompareReplica(c, comparison);
-        else comparison.Same("ok", c.Flag("ok"), CanStart(c));
+        if (testCase.TryGetProperty("from", out _)) CompareReplica(testCase, comparison);
+        else comparison.Same("ok", testCase.Flag("ok"), CanStart(testCase));
     });
 
-    private void CompareReplica(JsonElement c, Comparison comparison)
+    private void CompareReplica(JsonElement testCase, Comparison comparison)
     {
-        var from = new KeyValueSnapshot(c.Unsigned("from"), null, RecordedProtocol.EndlessEpoch, 200, 100);
+        var from = new KeyValueSnapshot(testCase.Unsigned("from"), null, RecordedProtocol.EndlessEpoch, 200, 100);
         string result = "ok";
         ulong version = 0;
         try
         {
-            version = from.Replicate(c.Unsigned("to"), support).Version;
+            version = from.Replicate(testCase.Unsigned("to"), support).Version;
         }
         catch (ProtocolStateException e)
         {
             result = RecordedProtocol.Spelled(e.Fault);
         }
 
-        comparison.Same("result", c.Text("result"), result);
-        comparison.Same("resultingVersion", c.Unsigned("resultingVersion"), version);
+        comparison.Same("result", testCase.Text("result"), result);
+        comparison.Same("resultingVersion", testCase.Unsigned("resultingVersion"), version);
     }
 
-    private bool CanStart(JsonElement c)
+    private bool CanStart(JsonElement testCase)
     {
-        (ulong version, ulong extension) = (c.Unsigned("version"), c.Unsigned("epochExtensionViewCount"));
-        ulong threshold = c.Unsigned("finalizationSafetyThreshold");
+        (ulong version, ulong extension) = (testCase.Unsigned("version"), testCase.Unsigned("epochExtensionViewCount"));
+        ulong threshold = testCase.Unsigned("finalizationSafetyThreshold");
         try
         {
             KeyValueSnapshot.Bootstrap(support, version, RecordedProtocol.EndlessEpoch, extension, threshold);
@@ -163,12 +163,12 @@ internal sealed class EpochExtensions : IRecordings
     public string Name => "epoch-extension-timing";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c =>
+        comparison.EachCase(file, testCase =>
         {
-            EpochTiming extended = c.Epoch().Extended(c.View("lastExtensionFinalView"));
+            EpochTiming extended = testCase.Epoch().Extended(testCase.View("lastExtensionFinalView"));
             comparison.Same("extendedTargetDuration_s",
-                c.Unsigned("extendedTargetDuration_s"), extended.TargetDurationSeconds);
+                testCase.Unsigned("extendedTargetDuration_s"), extended.TargetDurationSeconds);
             comparison.Same("extendedTargetEndTime_unix_s",
-                c.Unsigned("extendedTargetEndTime_unix_s"), extended.TargetEndTimeSeconds);
+                testCase.Unsigned("extendedTargetEndTime_unix_s"), extended.TargetEndTimeSeconds);
         });
 }

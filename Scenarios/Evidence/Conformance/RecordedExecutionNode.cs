@@ -12,12 +12,12 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
     private readonly HashSet<BlockId> executed = [];
     private readonly SealedBeacons beacons = new();
 
-    public RecordedExecutionNode(JsonElement c)
+    public RecordedExecutionNode(JsonElement testCase)
     {
-        Control = Booted(c);
-        foreach (JsonElement block in c.Get("blocks").EnumerateArray())
+        Control = BootControl(testCase);
+        foreach (JsonElement block in testCase.Get("blocks").EnumerateArray())
             blocks.Add(block.Text("id"), (new Height(block.Unsigned("height")), block.Text("parent")));
-        foreach (JsonElement block in c.Get("initialFinalizedIndex").EnumerateArray())
+        foreach (JsonElement block in testCase.Get("initialFinalizedIndex").EnumerateArray())
             MarkFinalized(block.GetString() ?? "");
     }
 
@@ -44,19 +44,19 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
                     BeaconChecks.Beacon(op, op.Unsigned("sequence")), new Height(op.Unsigned("sealHeight"))));
                 return "ok";
             case "restart":
-                Control = Booted(op);
+                Control = BootControl(op);
                 return "ok";
             case "setStop":
                 StopControl? changed =
                     Control.Set(new Height(op.Unsigned("stopBeforeHeight")), op.Flag("shouldCrash"));
                 Control = changed ?? Control;
                 return changed is null ? "cannotChangeStop" : "ok";
-            case var about:
-                return Apply(about, op.Text("block"));
+            case var blockOperation:
+                return Apply(blockOperation, op.Text("block"));
         }
     }
 
-    private static StopControl Booted(JsonElement flags) => new(
+    private static StopControl BootControl(JsonElement flags) => new(
         flags.Get("nodeVersion").IsNull() ? null : SemanticVersion.Parse(flags.Text("nodeVersion")),
         flags.Flag("crashOnVersionBoundaryReached"), flags.Flag("withStoppedExecution"));
 
@@ -67,22 +67,22 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
         {
             case "finalize" or "start":
                 MarkFinalized(name);
-                return Take(Control.Finalized(height, Id(parent), this));
+                return ApplyStep(Control.Finalized(height, Id(parent), this));
             case "markExecuted":
                 executed.Add(Id(name));
                 return "ok";
             case "onBlockExecuted":
-                return Take(Control.Executed(Id(name), height));
+                return ApplyStep(Control.Executed(Id(name), height));
             case "shouldExecute":
-                bool may = Control.MayExecute(height, out StopControl next);
+                bool mayExecute = Control.MayExecute(height, out StopControl next);
                 Control = next;
-                return may ? "true" : "false";
+                return mayExecute ? "true" : "false";
             default:
                 throw new RecordingException($"unknown op {op}");
         }
     }
 
-    private string Take(StopStep step)
+    private string ApplyStep(StopStep step)
     {
         Control = step.Control;
         return step.Effect switch { StopEffect.Exit => "crash", StopEffect.Fail => "exception", _ => "ok" };

@@ -45,6 +45,7 @@ internal static class RecordedStatistics
             double[] values = [.. samples.Select(sample => sample[i])];
             (string column, MetricDefinition? metric) = Statistics[i];
             (decimal expected, decimal mean) = (recorded.Required(column), (decimal)values.Average());
+            // Half a unit in the recorded value's last decimal place.
             decimal rounding = new(5, 0, 0, isNegative: false, (byte)(expected.Scale + 1));
             decimal halfWidth =
                 rounding + (decimal)(StudentsT * StandardDeviation(values)!.Value * Math.Sqrt(1 + (1.0 / Seeds)));

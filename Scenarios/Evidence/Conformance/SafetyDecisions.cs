@@ -10,14 +10,14 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
     public string Name => "safety-rules";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c => ReplayCase(c, comparison));
+        comparison.EachCase(file, testCase => ReplayCase(testCase, comparison));
 
-    private void ReplayCase(JsonElement c, Comparison comparison)
+    private void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        var names = new RecordedNodes(c.Text("self"));
-        var rules = new SafetyRules(Data(c.Get("initialState"), names.Self), constants);
+        var names = new RecordedNodes(testCase.Text("self"));
+        var rules = new SafetyRules(ReadSafetyData(testCase.Get("initialState"), names.Self), constants);
         int number = 0;
-        foreach (JsonElement op in c.Get("ops").EnumerateArray())
+        foreach (JsonElement op in testCase.Get("ops").EnumerateArray())
         {
             comparison.Step(++number);
             SafetyData before = rules.Data;
@@ -71,13 +71,13 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
     }
 
     private static QuorumCertificate? Qc(ulong? view) =>
-        view is { } v ? QuorumCertificate.Trusted(new View(v), new BlockId(v)) : null;
+        view is { } number ? QuorumCertificate.Trusted(new View(number), new BlockId(number)) : null;
 
     private static TimeoutCertificate? Tc(JsonElement json) => json.IsNull()
         ? null
         : TimeoutCertificate.Trusted(json.View("view"), Qc(json.Unsigned("newestQcView"))!);
 
-    private static SafetyData Data(JsonElement state, NodeId self)
+    private static SafetyData ReadSafetyData(JsonElement state, NodeId self)
     {
         JsonElement last = state.Get("lastTimeout");
         Message.Timeout? timeout = last.IsNull()
@@ -148,23 +148,23 @@ internal sealed class ViewChanges : IRecordings
     public string Name => "pacemaker-view";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c => ReplayCase(c, comparison));
+        comparison.EachCase(file, testCase => ReplayCase(testCase, comparison));
 
-    private static void ReplayCase(JsonElement c, Comparison comparison)
+    private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        QuorumCertificate newest = Qc(c.Unsigned("startNewestQc"));
-        TimeoutCertificate? tc = c.UnsignedOrNull("startLastViewTc") is { } view
+        QuorumCertificate newest = Qc(testCase.Unsigned("startNewestQc"));
+        TimeoutCertificate? tc = testCase.UnsignedOrNull("startLastViewTc") is { } view
             ? TimeoutCertificate.Trusted(new View(view), newest)
             : null;
         var pacemaker = new Pacemaker(
-            c.Get("config").PacemakerConfig(), new LivenessData(c.View("startView"), newest, tc));
+            testCase.Get("config").PacemakerConfig(), new LivenessData(testCase.View("startView"), newest, tc));
 
         int number = 0;
-        foreach (JsonElement step in c.Get("steps").EnumerateArray())
+        foreach (JsonElement step in testCase.Get("steps").EnumerateArray())
         {
             comparison.Step(++number);
             LivenessData before = pacemaker.Liveness;
-            ViewChange? change = Feed(step, pacemaker);
+            ViewChange? change = ProcessCertificate(step, pacemaker);
             CompareChange(step, change, comparison);
             comparison.Same("curView", step.Unsigned("curView"), pacemaker.CurrentView.Value);
             comparison.Same("newestQc", step.Unsigned("newestQc"), pacemaker.NewestQc.View.Value);
@@ -176,7 +176,7 @@ internal sealed class ViewChanges : IRecordings
         }
     }
 
-    private static ViewChange? Feed(JsonElement step, Pacemaker pacemaker) => step.Text("kind") switch
+    private static ViewChange? ProcessCertificate(JsonElement step, Pacemaker pacemaker) => step.Text("kind") switch
     {
         "QC" => pacemaker.ProcessQc(Qc(step.Unsigned("view"))),
         "TC" => pacemaker.ProcessTc(TimeoutCertificate.Trusted(step.View("view"), Qc(NewestQcView(step)))),
@@ -196,11 +196,11 @@ internal sealed class ViewChanges : IRecordings
         comparison.Same("events", step.Joined("events"), Events(change));
     }
 
-    private static string Events(ViewChange? change) => change is not { } c
+    private static string Events(ViewChange? change) => change is not { } made
         ? ""
         : string.Create(CultureInfo.InvariantCulture,
-            $"{(c.ByTc ? "tc" : "qc")}TriggeredViewChange:{c.From}->{c.To} viewChange:{c.From}->{c.To} "
-            + $"startingTimeout:{c.To}");
+            $"{(made.ByTc ? "tc" : "qc")}TriggeredViewChange:{made.From}->{made.To} viewChange:{made.From}->{made.To} "
+            + $"startingTimeout:{made.To}");
 
     private static QuorumCertificate Qc(ulong view) =>
         QuorumCertificate.Trusted(new View(view), new BlockId(view));
@@ -212,18 +212,18 @@ internal sealed class TimeoutSequences : IRecordings
     public string Name => "pacemaker-timeout";
 
     public void Replay(JsonElement file, Comparison comparison) =>
-        comparison.EachCase(file, c => ReplayCase(c, comparison));
+        comparison.EachCase(file, testCase => ReplayCase(testCase, comparison));
 
-    private static void ReplayCase(JsonElement c, Comparison comparison)
+    private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        TimeoutController? controller = Built(c.Get("config").PacemakerConfig());
-        comparison.Same("configError", c.Flag("configError"), controller is null);
-        if (controller is null || c.Flag("configError")) return;
+        TimeoutController? controller = CreateIfValid(testCase.Get("config").PacemakerConfig());
+        comparison.Same("configError", testCase.Flag("configError"), controller is null);
+        if (controller is null || testCase.Flag("configError")) return;
 
-        comparison.Same("maxExponent", c.Real("maxExponent"), controller.MaxExponent);
-        Compare(c.Get("initial"), controller, comparison);
+        comparison.Same("maxExponent", testCase.Real("maxExponent"), controller.MaxExponent);
+        Compare(testCase.Get("initial"), controller, comparison);
         int number = 0;
-        foreach (JsonElement step in c.Get("steps").EnumerateArray())
+        foreach (JsonElement step in testCase.Get("steps").EnumerateArray())
         {
             comparison.Step(++number);
             Apply(step.Text("op"), controller);
@@ -246,7 +246,7 @@ internal sealed class TimeoutSequences : IRecordings
         }
     }
 
-    private static TimeoutController? Built(PacemakerConfig config)
+    private static TimeoutController? CreateIfValid(PacemakerConfig config)
     {
         try
         {

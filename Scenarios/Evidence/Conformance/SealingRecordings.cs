@@ -17,11 +17,11 @@ internal sealed class SealingRecordings : IRunRecordings
     private const string RowsName = "situations.csv";
 
     /// <summary>The height of the block whose chunk diverges.</summary>
-    private const ulong Affected = 40;
+    private const ulong DivergedHeight = 40;
 
     /// <summary>FlowSim and flow-go draw leaders and verifiers independently, so heights agree only within this
     /// tolerance.</summary>
-    private const decimal Blocks = 3;
+    private const decimal Tolerance = 3;
 
     public string Name => "sealing";
 
@@ -43,7 +43,7 @@ internal sealed class SealingRecordings : IRunRecordings
             comparison.Case(rows.Key, () =>
             {
                 foreach (RecordedRow row in rows) Compare(row, [.. planned[rows.Key]], comparison);
-            }, steps: "seed");
+            }, stepNoun: "seed");
         }
     }
 
@@ -57,27 +57,27 @@ internal sealed class SealingRecordings : IRunRecordings
         var log = new SealLog(spec);
         _ = Simulation.Run(spec, [log]);
 
-        string outcome = log.Exited.Count > 0 ? "fork-exit" : log.Sealed < Affected ? "stall" : "sealing";
+        string outcome = log.Exited.Count > 0 ? "fork-exit" : log.Sealed < DivergedHeight ? "stall" : "sealing";
         comparison.Same("outcome", row.Text("outcome"), outcome);
         comparison.Same("sealed_result", row.Text("sealed_result"),
             log.IsSealWrong is not { } isWrong ? "none" : isWrong ? "incorrect" : "correct");
         if (row.Text("outcome") is "sealing")
         {
             comparison.Near("last_finalized - last_sealed",
-                row.Required("last_finalized") - row.Required("last_sealed"), log.Finalized - log.Sealed, Blocks);
+                row.Required("last_finalized") - row.Required("last_sealed"), log.Finalized - log.Sealed, Tolerance);
         }
         else
         {
-            comparison.Near("last_sealed", row.Required("last_sealed"), log.Sealed, Blocks);
-            comparison.Near("last_finalized", row.Required("last_finalized"), log.Finalized, Blocks);
+            comparison.Near("last_sealed", row.Required("last_sealed"), log.Sealed, Tolerance);
+            comparison.Near("last_finalized", row.Required("last_finalized"), log.Finalized, Tolerance);
         }
 
-        comparison.Near("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, Blocks);
-        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.Due, Blocks);
-        int all = spec.Nodes.Count(node => node.Role == Role.Consensus);
+        comparison.Near("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, Tolerance);
+        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.Due, Tolerance);
+        int consensusNodes = spec.Nodes.Count(node => node.Role == Role.Consensus);
         comparison.Same("nodes_exited", WhoExits(row.Required("nodes_exited")), WhoExits(log.Exited.Count));
 
-        string WhoExits(decimal count) => count == 0 ? "none" : count < all ? "only leaders" : "all";
+        string WhoExits(decimal count) => count == 0 ? "none" : count < consensusNodes ? "only leaders" : "all";
     }
 
     /// <summary>A copy of the run in which all bugs and behaviour changes cause the named kind of divergence.</summary>
@@ -121,7 +121,7 @@ internal sealed class SealingRecordings : IRunRecordings
         }).Reference;
 
         private readonly Dictionary<ResultId, bool> isWrong = [];
-        private ulong built;
+        private ulong builtHeight;
 
         public ulong Finalized { get; private set; }
 
@@ -143,19 +143,19 @@ internal sealed class SealingRecordings : IRunRecordings
             switch (entry.Notice)
             {
                 case Notice.Built { Block.Height.Value: var height }:
-                    built = Math.Max(built, height);
+                    builtHeight = Math.Max(builtHeight, height);
                     break;
-                case Notice.Executed { Result: { Height.Value: <= Affected } result }:
+                case Notice.Executed { Result: { Height.Value: <= DivergedHeight } result }:
                     isWrong[result.Id] = reference.Hold(result).IsWrong;
                     break;
                 case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                     when block.Height.Value > Finalized:
                     (Finalized, Sealed) = (block.Height.Value, payload.LastSeal.Height.Value);
-                    if (payload.Seals.FirstOrDefault(seal => seal.Height.Value == Affected) is { } found)
+                    if (payload.Seals.FirstOrDefault(seal => seal.Height.Value == DivergedHeight) is { } found)
                         IsSealWrong = isWrong[found.Result.Id];
                     break;
                 case Notice.ExecutionFork fork when Exited.Add(entry.Node):
-                    FirstExit ??= (fork.Seal.Height.Value, built + 1);
+                    FirstExit ??= (fork.Seal.Height.Value, builtHeight + 1);
                     break;
             }
         }

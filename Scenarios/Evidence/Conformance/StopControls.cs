@@ -10,20 +10,20 @@ internal sealed class StopControls(string name) : IRecordings
 
     public void Replay(JsonElement file, Comparison comparison)
     {
-        if (file.ValueKind == JsonValueKind.Array) comparison.EachCase(file, c => ReplayCase(c, comparison));
+        if (file.ValueKind == JsonValueKind.Array) comparison.EachCase(file, json => ReplayCase(json, comparison));
         else comparison.Case(file.Text("name"), () => ReplayCase(file, comparison));
     }
 
-    private static void ReplayCase(JsonElement c, Comparison comparison)
+    private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        var node = new RecordedExecutionNode(c);
-        Compare(c.Get("initialState"), node, comparison);
+        var node = new RecordedExecutionNode(testCase);
+        Compare(testCase.Get("initialState"), node, comparison);
         int number = 0;
-        foreach (JsonElement op in c.Get("ops").EnumerateArray())
+        foreach (JsonElement operation in testCase.Get("ops").EnumerateArray())
         {
             comparison.Step(++number);
-            comparison.Same("result", op.Text("result"), node.Apply(op));
-            Compare(op.Get("state"), node, comparison);
+            comparison.Same("result", operation.Text("result"), node.Apply(operation));
+            Compare(operation.Get("state"), node, comparison);
         }
     }
 
@@ -50,8 +50,8 @@ internal sealed class BeaconChecks : IRecordings
 {
     public string Name => "version-beacon-validate";
 
-    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
-        comparison.Same("valid", c.Flag("valid"), BeaconValidity.IsValid(Beacon(c, 0))));
+    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
+        comparison.Same("valid", testCase.Flag("valid"), BeaconValidity.IsValid(Beacon(testCase, 0))));
 
     /// <summary>Parses a recorded version beacon.</summary>
     public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence) =>
@@ -64,13 +64,13 @@ internal sealed class VersionOrder : IRecordings
 {
     public string Name => "semver";
 
-    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, c =>
+    public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
-        int order = Parsed(c, "a").CompareTo(Parsed(c, "b"));
-        comparison.Same("aLessThanB", c.Flag("aLessThanB"), order < 0);
-        comparison.Same("equal", c.Flag("equal"), order == 0);
+        int order = Parsed(testCase, "a").CompareTo(Parsed(testCase, "b"));
+        comparison.Same("aLessThanB", testCase.Flag("aLessThanB"), order < 0);
+        comparison.Same("equal", testCase.Flag("equal"), order == 0);
     });
 
-    private static SemanticVersion Parsed(JsonElement c, string field) => SemanticVersion.Parse(c.Text(field))
+    private static SemanticVersion Parsed(JsonElement json, string field) => SemanticVersion.Parse(json.Text(field))
         ?? throw new RecordingException($"field {field} is not a semantic version");
 }

@@ -18,7 +18,7 @@ internal static class ClosedForms
 /// time.</summary>
 internal static class IdealNetwork
 {
-    private static readonly Quantiles Free = Quantiles.Constant(0);
+    private static readonly Quantiles NoTime = Quantiles.Constant(0);
 
     /// <summary>A network without latency, jitter, processing time or faults.</summary>
     /// <param name="nodes">Consensus nodes.</param>
@@ -33,14 +33,14 @@ internal static class IdealNetwork
             .. Enumerable.Range(1, nodes)
                 .Select(i => new NodeSpec($"consensus-{i:D3}", Role.Consensus, 100, 0, $"consensus-{i:D3}")),
         ],
-        Network = Network(0, Free),
+        Network = Network(0, NoTime),
         Processing = new ProcessingSpec
         {
-            BuildProposal = Free,
-            ValidateProposal = Free,
-            VerifyVote = Free,
-            VerifyTimeout = Free,
-            Persist = Free,
+            BuildProposal = NoTime,
+            ValidateProposal = NoTime,
+            VerifyVote = NoTime,
+            VerifyTimeout = NoTime,
+            Persist = NoTime,
         },
         Epochs =
         [
@@ -85,7 +85,7 @@ internal sealed class FirstFinality : IProbe
     private readonly Dictionary<ulong, double> published = [];
     private double sum;
     private long count;
-    private Height highest;
+    private Height finalizedHeight;
 
     /// <summary>The mean over finalized blocks after the warm-up.</summary>
     public double Mean => sum / count;
@@ -97,8 +97,8 @@ internal sealed class FirstFinality : IProbe
             case Notice.Published { Block: var block }:
                 published.TryAdd(block.Id.Value, entry.At.TotalSeconds);
                 break;
-            case Notice.Finalized { Block: var block } when block.Height > highest:
-                highest = block.Height;
+            case Notice.Finalized { Block: var block } when block.Height > finalizedHeight:
+                finalizedHeight = block.Height;
                 if (block.View.Value <= ValidationQueue.WarmupViews) break;
                 sum += entry.At.TotalSeconds - published[block.Id.Value];
                 count++;
@@ -124,7 +124,7 @@ internal sealed class PacemakerTable : IPublishedFigures
         + "rounds, at most 60 s). flow-go truncates timeouts to whole milliseconds, hence the margin of 1 ms per "
         + "round.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench) => Compare;
+    public Func<FamilyResult> Prepare(ValidationQueue queue) => Compare;
 
     private static FamilyResult Compare()
     {

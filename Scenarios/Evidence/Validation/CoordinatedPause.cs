@@ -34,50 +34,51 @@ internal sealed class CoordinatedPause : IPublishedFigures
         + "deviation of the recorded pauses, half of the recorded 0.13 min, and 10 % of the median operator delay "
         + "for the closed form; they were fixed after one seed of three variants had been seen.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[]> loadByHand = Minutes(bench, "in-process-by-hand");
-        Func<double[]> loadAtOnce = Minutes(bench, "in-process-at-once");
-        Func<double[]> reachByHand = Minutes(bench, "service-by-hand");
-        Func<double[]> reachAtOnce = Minutes(bench, "service-at-once");
+        Func<double[]> loadByHand = Minutes(queue, "in-process-by-hand");
+        Func<double[]> loadAtOnce = Minutes(queue, "in-process-at-once");
+        Func<double[]> serviceByHand = Minutes(queue, "service-by-hand");
+        Func<double[]> serviceAtOnce = Minutes(queue, "service-at-once");
         return () => Compare(
             new Swap("in-process-by-hand", BookedPauses.InProcess, loadByHand(), 10, true),
             new Swap("in-process-at-once", BookedPauses.InProcess, loadAtOnce(), 10, false),
-            new Swap("service-by-hand", BookedPauses.Service, reachByHand(), Reach, true),
-            new Swap("service-at-once", BookedPauses.Service, reachAtOnce(), Reach, false));
+            new Swap("service-by-hand", BookedPauses.Service, serviceByHand(), ConnectMinutes, true),
+            new Swap("service-at-once", BookedPauses.Service, serviceAtOnce(), ConnectMinutes, false));
     }
 
     /// <summary>Schedules a scenario of hcu-pause.yaml; returns its pauses by seed.</summary>
-    public static Func<double[]> Minutes(ValidationQueue bench, string scenario)
+    public static Func<double[]> Minutes(ValidationQueue queue, string scenario)
     {
         IEnumerable<PlannedRun> planned = Plan
             .Of(ScenarioFile.Of("hcu-pause", OwnFile.Read("hcu-pause.yaml").Text))
             .Where(run => run.Scenario.Name == scenario);
-        Func<double[]> seconds = bench.Each([.. planned.Select(run => run.Spec)],
+        Func<double[]> seconds = queue.Each([.. planned.Select(run => run.Spec)],
             measured => RunFigures.Of(measured)[ExecutionPauses.Pause]);
         return () => [.. seconds().Select(pause => pause / SecondsPerMinute)];
     }
 
-    private static FamilyResult Compare(Swap loadByHand, Swap loadAtOnce, Swap reachByHand, Swap reachAtOnce)
+    private static FamilyResult Compare(Swap loadByHand, Swap loadAtOnce, Swap serviceByHand, Swap serviceAtOnce)
     {
         ValidationResult[] findings =
         [
             CreateResult(loadByHand).AsUnlike(WhyLoadByHand),
             CreateResult(loadAtOnce).NotIndependent(WhyLoadAtOnce),
-            CreateResult(reachByHand).AsUnlike(WhyReachByHand),
-            CreateResult(reachAtOnce).AsFit(WhyReachAtOnce),
+            CreateResult(serviceByHand).AsUnlike(WhyServiceByHand),
+            CreateResult(serviceAtOnce).AsFit(WhyServiceAtOnce),
             ValidationResult.Of(
                 new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
-                "closed form HCU-RETURN-7", Second(7), ReturnMargin), Less(reachByHand, reachAtOnce)) with
+                "closed form HCU-RETURN-7", SecondShortestDelay(7), ReturnMargin),
+                PairedDifferences(serviceByHand, serviceAtOnce)) with
             {
                 Against = ReferenceKind.Mathematics,
             },
         ];
-        return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, reachByHand, reachAtOnce]));
+        return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, serviceByHand, serviceAtOnce]));
     }
 
     /// <summary>Minutes that a restarted node takes to connect to its ledger service.</summary>
-    private const double Reach = 8 / SecondsPerMinute;
+    private const double ConnectMinutes = 8 / SecondsPerMinute;
 
     private const string WhyLoadByHand =
         "the default operator delay does not describe these upgrades: mainnet's execution node operators join a call "
@@ -87,11 +88,11 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private const string WhyLoadAtOnce =
         "the 10 min of loading are the maintainers' own summary of these pauses (flow-go issue 8308)";
 
-    private const string WhyReachByHand =
+    private const string WhyServiceByHand =
         "a pause of 8 s rules out the default operator delay: the swap was automatic, or the new process was on "
         + "standby";
 
-    private const string WhyReachAtOnce =
+    private const string WhyServiceAtOnce =
         "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
         + "boundary is finalized";
 
@@ -105,12 +106,13 @@ internal sealed class CoordinatedPause : IPublishedFigures
                 ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation),
             minutes).About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), name.Replace('-', ' '));
 
-    private static double[] Less(Swap a, Swap b) => [.. a.Minutes.Zip(b.Minutes, (more, less) => more - less)];
+    private static double[] PairedDifferences(Swap slower, Swap faster) =>
+        [.. slower.Minutes.Zip(faster.Minutes, (more, less) => more - less)];
 
     /// <summary>
     /// The expected second-shortest time, in minutes, that an execution node's operator takes to react.
     /// </summary>
-    private static double Second(int nodes) =>
+    private static double SecondShortestDelay(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 
     private static List<string> Notes(Swap[] ways)
@@ -146,6 +148,6 @@ internal sealed class CoordinatedPause : IPublishedFigures
                 + $"| {Expected(5):F2} |");
         }
 
-        private double Expected(int nodes) => Restart + (IsByHand ? Second(nodes) : 0);
+        private double Expected(int nodes) => Restart + (IsByHand ? SecondShortestDelay(nodes) : 0);
     }
 }

@@ -45,13 +45,13 @@ internal static class CruiseNetwork
     }
 
     /// <summary>Simulates a run in which some views are stretched.</summary>
-    /// <param name="milliseconds">Views, numbered as in the plot, and their durations.</param>
+    /// <param name="stretches">Views, numbered as in the plot, and their durations.</param>
     /// <param name="node">The node whose controller is observed.</param>
-    public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> milliseconds, int node)
+    public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> stretches, int node)
     {
-        var script = milliseconds.ToDictionary(
-            millisecond => Origin + millisecond.View,
-            millisecond => SimDuration.FromMilliseconds(millisecond.Milliseconds));
+        var script = stretches.ToDictionary(
+            stretch => Origin + stretch.View,
+            stretch => SimDuration.FromMilliseconds(stretch.Milliseconds));
         var curve = new ErrorCurve(node);
         TestHooks stretched = TestHooks.Default with
         {
@@ -70,14 +70,15 @@ internal static class CruiseNetwork
 internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script)
     : ByzantineCore(honest)
 {
-    private View seen;
-    private SimTime seenAt;
+    private View newestView;
+    private SimTime newestViewAt;
 
     protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
     {
-        if (effect.Payload is Notice.Incorporated(var block) && block.View > seen) (seen, seenAt) = (block.View, now);
-        into.Add(effect.Kind == EffectKind.Publish && script.TryGetValue(seen.Value, out SimDuration length)
-            ? effect with { At = SimTime.Max(effect.At, seenAt + length) }
+        if (effect.Payload is Notice.Incorporated(var block) && block.View > newestView)
+            (newestView, newestViewAt) = (block.View, now);
+        into.Add(effect.Kind == EffectKind.Publish && script.TryGetValue(newestView.Value, out SimDuration length)
+            ? effect with { At = SimTime.Max(effect.At, newestViewAt + length) }
             : effect);
     }
 }
@@ -89,8 +90,8 @@ internal sealed class ErrorCurve(int node) : IProbe
 
     public void On(in TraceEvent entry)
     {
-        if (entry.Node.Index == node && entry.Notice is Notice.ControllerUpdated { Observation: var seen })
-            points.Add((seen.View.Value, seen.ErrorSeconds));
+        if (entry.Node.Index == node && entry.Notice is Notice.ControllerUpdated { Observation: var observed })
+            points.Add((observed.View.Value, observed.ErrorSeconds));
     }
 
     public double Max(ulong from, ulong to) => Extreme(from, to, Math.Max);
@@ -100,23 +101,23 @@ internal sealed class ErrorCurve(int node) : IProbe
     /// <summary>
     /// The first view, starting at <c>from</c>, whose error satisfies the predicate; the last view if none does.
     /// </summary>
-    public ulong First(ulong from, Predicate<double> isSuch) =>
-        points.FirstOrDefault(point => point.View >= from && isSuch(point.Error), points[^1]).View;
+    public ulong First(ulong from, Predicate<double> matches) =>
+        points.FirstOrDefault(point => point.View >= from && matches(point.Error), points[^1]).View;
 
     /// <summary>Share of views in a range whose error satisfies the predicate.</summary>
-    public double Share(ulong from, ulong to, Predicate<double> isSuch)
+    public double Share(ulong from, ulong to, Predicate<double> matches)
     {
         List<(ulong View, double Error)> inside = points.FindAll(point => point.View >= from && point.View <= to);
-        return (double)inside.FindAll(point => isSuch(point.Error)).Count / inside.Count;
+        return (double)inside.FindAll(point => matches(point.Error)).Count / inside.Count;
     }
 
-    private double Extreme(ulong from, ulong to, Func<double, double, double> more)
+    private double Extreme(ulong from, ulong to, Func<double, double, double> pick)
     {
         double extreme = double.NaN;
         foreach ((ulong view, double error) in points)
         {
             if (view < from || view > to) continue;
-            extreme = double.IsNaN(extreme) ? error : more(extreme, error);
+            extreme = double.IsNaN(extreme) ? error : pick(extreme, error);
         }
 
         return extreme;
@@ -126,14 +127,14 @@ internal sealed class ErrorCurve(int node) : IProbe
 /// <summary>Cruise control after two long views, without noise (figure 030) and with it (figure 028).</summary>
 internal sealed class CruiseDisturbance : IPublishedFigures
 {
-    private const string Source30 = "cruise-control figure 030";
-    private const string Source28 = "cruise-control figure 028";
+    private const string Figure030 = "cruise-control figure 030";
+    private const string Figure028 = "cruise-control figure 028";
     private const string WhyPeak = "the peak is the sum of the two stretches, which were read from the same plot";
     private const int Seeds = 20;
     private const ulong From = CruiseNetwork.Origin + 27;
     private const ulong To = CruiseNetwork.Origin + 60;
 
-    private static readonly (ulong View, long Milliseconds)[] Disturbed =
+    private static readonly (ulong View, long Milliseconds)[] Stretches =
         [(27, 1_510), (28, 2_480), (69, 1_330), (80, 1_365)];
 
     public string Id => "cruise-disturbance";
@@ -147,18 +148,19 @@ internal sealed class CruiseDisturbance : IPublishedFigures
         + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: message delays are uniform from 0 to 200 ms; 20 seeds; "
         + "one node's error. Invariant checks are off, as the leaders deliberately ignore the controller.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds)
             .Select(seed => CruiseNetwork.Build(7, (ulong)seed, 400, 0.06) with
         {
             Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
         })];
-        Func<Swing[]> noisy = bench.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Disturbed, 0)));
-        return () => new FamilyResult([.. Silent(0.06), .. Noisy(noisy()), .. Silent(0.6)], []);
+        Func<Swing[]> noisy = queue.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Stretches, 0)));
+        return () => new FamilyResult(
+            [.. CompareWithoutNoise(0.06), .. CompareWithNoise(noisy()), .. CompareWithoutNoise(0.6)], []);
     }
 
-    private static IEnumerable<ValidationResult> Silent(double ki)
+    private static IEnumerable<ValidationResult> CompareWithoutNoise(double ki)
     {
         bool isPublished = ki < 0.1;
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
@@ -166,26 +168,26 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             ? ""
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
-        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Build(7, 1, 200, ki), Disturbed, 0);
+        ErrorCurve curve = CruiseNetwork.Run(CruiseNetwork.Build(7, 1, 200, ki), Stretches, 0);
         yield return ValidationResult.Exact(
-            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Source30, 1.49, 0.05), curve.Max(From, To))
+            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Figure030, 1.49, 0.05), curve.Max(From, To))
             .NotIndependent(WhyPeak);
         yield return ValidationResult.Exact(
-            new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Source30, -0.58, 0.06),
+            new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Figure030, -0.58, 0.06),
             curve.Min(From, To), why);
     }
 
-    private static IEnumerable<ValidationResult> Noisy(Swing[] seen)
+    private static IEnumerable<ValidationResult> CompareWithNoise(Swing[] swings)
     {
-        yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Source28, 1.5, 0.2),
-            [.. seen.Select(run => run.Peak)],
+        yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Figure028, 1.5, 0.2),
+            [.. swings.Select(run => run.Peak)],
             "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
         yield return ValidationResult.Of(
-            new Target("028-undershoot", "smallest error after it, s", Source28, -0.6, 0.2),
-            [.. seen.Select(run => run.Undershoot)]);
+            new Target("028-undershoot", "smallest error after it, s", Figure028, -0.6, 0.2),
+            [.. swings.Select(run => run.Undershoot)]);
         yield return ValidationResult.Of(
-            new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Source28, 0, 0.1),
-            [.. seen.Select(run => run.Unsteady)]);
+            new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Figure028, 0, 0.1),
+            [.. swings.Select(run => run.Unsteady)]);
     }
 
     internal sealed record Swing(double Peak, double Undershoot, double Unsteady)

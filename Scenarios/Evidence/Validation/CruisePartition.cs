@@ -16,10 +16,10 @@ internal sealed class CruisePartition : IPublishedFigures
     /// The mean view time during recovery in the published plot, where the network makes up a 100 s delay by the time
     /// that the controller's error crosses zero.
     /// </summary>
-    private const double Recovering = CruiseNetwork.Tau - 100 / (PublishedCrossing - PublishedStart);
+    private const double RecoveryViewTime = CruiseNetwork.Tau - 100 / (PublishedCrossing - PublishedStart);
 
     private static readonly double LostShare =
-        (Recovering - CruiseNetwork.ShortestView) / (CruiseNetwork.Timeout - CruiseNetwork.ShortestView);
+        (RecoveryViewTime - CruiseNetwork.ShortestView) / (CruiseNetwork.Timeout - CruiseNetwork.ShortestView);
 
     /// <summary>
     /// The number of offline nodes that the plot's share of failed views implies. It is rounded down, as backoff makes
@@ -40,41 +40,41 @@ internal sealed class CruisePartition : IPublishedFigures
         + string.Create(CultureInfo.InvariantCulture,
             $"implies {100 * LostShare:F1} % failed views, or {Offline} of 94 nodes. 10 seeds.");
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<Rebound[]> published = Runs(bench, 0.06);
-        Func<Rebound[]> shipped = Runs(bench, 0.6);
+        Func<Rebound[]> published = Runs(queue, 0.06);
+        Func<Rebound[]> shipped = Runs(queue, 0.6);
         return () => new FamilyResult([.. Compare(published(), 0.06), .. Compare(shipped(), 0.6)], []);
     }
 
-    private static Func<Rebound[]> Runs(ValidationQueue bench, double ki)
+    private static Func<Rebound[]> Runs(ValidationQueue queue, double ki)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, ki))];
-        return bench.Each(specs, spec =>
+        return queue.Each(specs, spec =>
         {
             var curve = new ErrorCurve(Nodes - 1);
-            bench.Run(spec, curve);
+            queue.Run(spec, curve);
             return Rebound.Of(curve);
         });
     }
 
-    private static IEnumerable<ValidationResult> Compare(Rebound[] seen, double ki)
+    private static IEnumerable<ValidationResult> Compare(Rebound[] rebounds, double ki)
     {
         string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
         string why = (ki < 0.1 ? "" : "the plot used KI 0.06, while flow-go's default is 0.6; ")
             + "the published plot shows one run, and failed views make runs differ by many seconds";
         yield return ValidationResult.Of(
             new Target($"000-peak-KI{set}", $"largest error, KI {set}, s", Source, 100, 5, 1),
-            [.. seen.Select(run => run.Peak)],
+            [.. rebounds.Select(run => run.Peak)],
             "the published plot starts with zero error; here nodes are offline from the start, so there is an error "
             + "before the stall, and both the stalled view and the next one fail");
         ValidationResult crossing = ValidationResult.Of(
             new Target($"000-crossing-KI{set}", $"view in which the error crosses zero, KI {set}", Source,
-                PublishedCrossing, 50, 0), [.. seen.Select(run => run.Crossing)]);
+                PublishedCrossing, 50, 0), [.. rebounds.Select(run => run.Crossing)]);
         yield return crossing.AsFit("the number of offline nodes is fitted on the published crossing");
         yield return ValidationResult.Of(
             new Target($"000-undershoot-KI{set}", $"smallest error after it, KI {set}, s", Source, -9, 3, 1),
-            [.. seen.Select(run => run.Undershoot)], why);
+            [.. rebounds.Select(run => run.Undershoot)], why);
     }
 
     private static RunSpec Spec(ulong seed, double ki)

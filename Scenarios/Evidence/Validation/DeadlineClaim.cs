@@ -32,23 +32,23 @@ internal sealed class DeadlineClaim : IPublishedFigures
         + "cannot be recovered. Over mainnet's 756,000 views random variation averages out, so what matters is the "
         + "mean view time: if its CI lies above 800 ms, a weekly epoch misses its deadline by hours.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<DeadlineRow> healthy = DeadlineRow.Schedule(bench, 0, "off");
-        ILookup<string, Func<DeadlineRow>> bad =
+        Func<DeadlineRow> healthy = DeadlineRow.Schedule(queue, 0, "off");
+        ILookup<string, Func<DeadlineRow>> faultyRows =
             (from how in Kinds
              from percent in Percents.Skip(1)
              select (how,
-                Row: DeadlineRow.Schedule(bench, percent, how)))
-            .ToLookup(each => each.how, each => each.Row);
+                Row: DeadlineRow.Schedule(queue, percent, how)))
+            .ToLookup(entry => entry.how, entry => entry.Row);
         Func<DeadlineRow>[] claimed =
-            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(bench,
+            [.. from how in Kinds from percent in Claimed select DeadlineRow.Schedule(queue,
                 percent, how, hasGossip: true)];
-        return () => Compare([.. claimed.Select(row => row())], healthy(), how => bad[how].Select(row => row()));
+        return () => Compare([.. claimed.Select(row => row())], healthy(), how => faultyRows[how].Select(row => row()));
     }
 
     private static FamilyResult Compare(
-        DeadlineRow[] claimed, DeadlineRow healthy, Func<string, IEnumerable<DeadlineRow>> bad)
+        DeadlineRow[] claimed, DeadlineRow healthy, Func<string, IEnumerable<DeadlineRow>> faultyRows)
     {
         List<string> rows =
         [
@@ -58,15 +58,16 @@ internal sealed class DeadlineClaim : IPublishedFigures
         List<string> answers = [];
         foreach (string how in Kinds)
         {
-            List<DeadlineRow> series = [healthy, .. bad(how)];
+            List<DeadlineRow> series = [healthy, .. faultyRows(how)];
+            // All series share the healthy row, so only the first prints it.
             rows.AddRange(series.Skip(answers.Count == 0 ? 0 : 1).Select(row => row.ToText()));
             answers.Add(DeadlineRow.Answer(how, series));
         }
 
-        return new FamilyResult([.. claimed.Select(Judged)], [.. rows, "", Answer(answers)]);
+        return new FamilyResult([.. claimed.Select(CompareWithClaim)], [.. rows, "", Answer(answers)]);
     }
 
-    private static ValidationResult Judged(DeadlineRow row)
+    private static ValidationResult CompareWithClaim(DeadlineRow row)
     {
         string percent = row.Percent.ToString(CultureInfo.InvariantCulture);
         return ValidationResult.OfShare(

@@ -24,16 +24,16 @@ internal sealed class EpochLosses : IPublishedFigures
         + "timestamps and the failed views between them; without a controller it would have been 0.803 s, hence the "
         + "margin.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> none = Runs(bench, "", 1000, 10);
-        Func<RunFigures[]> ordinary = Runs(bench, "outages: ordinary", 3000, 20);
-        Func<RunFigures[]> wrong = Runs(bench,
+        Func<RunFigures[]> healthy = Runs(queue, "", 1000, 10);
+        Func<RunFigures[]> ordinary = Runs(queue, "outages: ordinary", 3000, 20);
+        Func<RunFigures[]> tenOffline = Runs(queue,
             "faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]", 1000, 10);
-        return () => Compare(none(), ordinary(), wrong());
+        return () => Compare(healthy(), ordinary(), tenOffline());
     }
 
-    private static FamilyResult Compare(RunFigures[] none, RunFigures[] ordinary, RunFigures[] wrong)
+    private static FamilyResult Compare(RunFigures[] healthy, RunFigures[] ordinary, RunFigures[] tenOffline)
     {
         const string March = "mainnet, March 2025";
         MeasuredQuantity failed = new("mainnet", "failed views");
@@ -41,7 +41,7 @@ internal sealed class EpochLosses : IPublishedFigures
         [
             ValidationResult.Of(
                 new Target("lost-views", "views without a block per 1000, epochs' median", Source, 1.64, 1.4, 2),
-                ValuesOf(none, FinalizedChain.LostViews))
+                ValuesOf(healthy, FinalizedChain.LostViews))
                 .AsUnlike("this run has no outages, which is the default, and a real network always has some")
                 .About(failed, "without outages"),
             ValidationResult.Of(
@@ -50,42 +50,42 @@ internal sealed class EpochLosses : IPublishedFigures
                 .About(failed, "with ordinary outages"),
             ValidationResult.Of(
                 new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
-                March, 1, 0.05), ValuesOf(wrong, BlockRate.Rate))
+                March, 1, 0.05), ValuesOf(tenOffline, BlockRate.Rate))
                 .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
                 .About(new MeasuredQuantity(March, "block rate")),
             ValidationResult.Of(
                 new Target("march-2025-view-time", "mean view time in that period, s", March, 0.8, 0.001, 4),
-                ValuesOf(wrong, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
-        ], Table(none, ordinary, wrong));
+                ValuesOf(tenOffline, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
+        ], Table(healthy, ordinary, tenOffline));
     }
 
-    private static string[] Table(RunFigures[] none, RunFigures[] ordinary, RunFigures[] wrong)
+    private static string[] Table(RunFigures[] healthy, RunFigures[] ordinary, RunFigures[] tenOffline)
     {
-        double away = ValuesOf(wrong, FinalizedChain.LostViews).Average();
+        double failedIfOffline = ValuesOf(tenOffline, FinalizedChain.LostViews).Average();
         (string Year, double Lost)[] epochs = [.. OwnFile.Rows("epochs-mainnet.csv")
-            .Select(row => (row[1].Text[..4], LostOf(row[2].Text, row[3].Text)))];
-        string share = (epochs.Max(epoch => epoch.Lost) / away).ToString("P0", CultureInfo.InvariantCulture);
+            .Select(row => (row[1].Text[..4], FailedPerThousand(row[2].Text, row[3].Text)))];
+        string share = (epochs.Max(epoch => epoch.Lost) / failedIfOffline).ToString("P0", CultureInfo.InvariantCulture);
         return
         [
             "| failed views per 1,000 | epochs or runs | median | min | max |", "|---|---|---|---|---|",
             .. epochs.GroupBy(epoch => epoch.Year)
                 .Select(year => Row($"mainnet, {year.Key}", [.. year.Select(epoch => epoch.Lost)])),
-            Row("simulated, no node offline", ValuesOf(none, FinalizedChain.LostViews)),
+            Row("simulated, no node offline", ValuesOf(healthy, FinalizedChain.LostViews)),
             Row("simulated, ordinary outages", ValuesOf(ordinary, FinalizedChain.LostViews)),
-            Row("simulated, 10 nodes offline", ValuesOf(wrong, FinalizedChain.LostViews)),
+            Row("simulated, 10 nodes offline", ValuesOf(tenOffline, FinalizedChain.LostViews)),
             "",
             "The maximum is the epoch that ended on 19 March 2025. With 10 nodes always offline it would be "
-                + FormattableString.Invariant($"{away:F0}, so they were offline for {share} of that week."),
+                + FormattableString.Invariant($"{failedIfOffline:F0}, so they were offline for {share} of that week."),
             "",
             "Epochs after June 2025 were not examined. For an ordinary epoch the model predicts the failed views of "
                 + "ordinary outages and a mean view time of 0.800 s.",
         ];
     }
 
-    private static double LostOf(string views, string blocks)
+    private static double FailedPerThousand(string views, string blocks)
     {
-        double all = double.Parse(views, CultureInfo.InvariantCulture);
-        return 1000 * (all - double.Parse(blocks, CultureInfo.InvariantCulture)) / all;
+        double viewCount = double.Parse(views, CultureInfo.InvariantCulture);
+        return 1000 * (viewCount - double.Parse(blocks, CultureInfo.InvariantCulture)) / viewCount;
     }
 
     private static string Row(string what, double[] lost)
@@ -95,8 +95,8 @@ internal sealed class EpochLosses : IPublishedFigures
             + FormattableString.Invariant($"| {ascending[0]:F1} | {ascending[^1]:F1} |");
     }
 
-    private static Func<RunFigures[]> Runs(ValidationQueue bench, string trouble, int views, int seeds) =>
-        bench.Each(WrittenRuns.Build(string.Create(CultureInfo.InvariantCulture, $$"""
+    private static Func<RunFigures[]> Runs(ValidationQueue queue, string trouble, int views, int seeds) =>
+        queue.Each(WrittenRuns.Build(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
             {{trouble}}

@@ -32,9 +32,9 @@ internal sealed class EvmLatency : IPublishedFigures
         + "and a third provider's slower round trips blur the retries. The margin is that of `transactions`, and "
         + "**comparing quantiles instead of shares was chosen after seeing the results**, so the shares are given too.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[][]> runs = bench.Each(WrittenRuns.Build($$"""
+        Func<double[][]> runs = queue.Each(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{TransactionLatency.FittedLoad}} }, switches: { access-fetch-interval: 0s } }
             epoch: { views: 1000, target-view-time: 800ms }
@@ -43,7 +43,7 @@ internal sealed class EvmLatency : IPublishedFigures
             """), spec =>
         {
             ReceiptTimes times = new(SimTime.FromSeconds(24));
-            bench.Run(spec, times);
+            queue.Run(spec, times);
             return times.Seconds;
         });
         return () => Compare(runs());
@@ -53,34 +53,34 @@ internal sealed class EvmLatency : IPublishedFigures
     {
         Month[] months = [.. OwnFile.Rows("probe-evm.csv").Select(row => Month.Of([.. row.Select(cell => cell.Text)]))];
         Month all = months.Single(month => month.Name is ProbeSample.Pooled);
-        ValidationResult[] findings = [.. Retries.Zip(all.Shares, Compared)];
+        ValidationResult[] findings = [.. Retries.Zip(all.Shares, CompareQuantile)];
         return new FamilyResult(findings,
         [
             .. findings.Zip(Retries, all.Shares).Where(entry => entry.First.Verdict == FigureVerdict.Agrees)
                 .Select(entry =>
                 $"**The switch to quantiles yields the `agrees` of {entry.First.Target.Id}.** As a share, the model "
-                + $"gives {Simulated(entry.Second)} against the measured {Percent(entry.Third)}.\n"),
+                + $"gives {SimulatedShare(entry.Second)} against the measured {Percent(entry.Third)}.\n"),
             "Share of receipts by each retry. In brackets is the error of the simulated quantile at that share.", "",
             $"| month | n | {string.Join(" | ", Retries.Select(retry => Invariant($"by {retry.Seconds} s")))} |",
             "|---|---|---|---|",
-            .. months.Select(month => Row(month.Name, month.Probes, Retries.Zip(month.Shares, Measured))),
-            Row("simulated", runs.Sum(run => run.Length), Retries.Select(Simulated)),
+            .. months.Select(month => Row(month.Name, month.Probes, Retries.Zip(month.Shares, MeasuredCell))),
+            Row("simulated", runs.Sum(run => run.Length), Retries.Select(SimulatedShare)),
         ]);
 
-        string Simulated(Retry retry) =>
+        string SimulatedShare(Retry retry) =>
             Percent(runs.Average(run => run.Count(seconds => seconds <= retry.Seconds) / (double)run.Length));
 
-        double[] At(double share) => [.. runs.Select(run => run[(int)(share * (run.Length - 1))])];
+        double[] QuantilesAt(double share) => [.. runs.Select(run => run[(int)(share * (run.Length - 1))])];
 
-        string Measured(Retry retry, double share) =>
-            $"{Percent(share)} ({QuantityVerdict.Error(At(share).Average(), retry.Seconds)})";
+        string MeasuredCell(Retry retry, double share) =>
+            $"{Percent(share)} ({QuantityVerdict.Error(QuantilesAt(share).Average(), retry.Seconds)})";
 
-        ValidationResult Compared(Retry retry, double share)
+        ValidationResult CompareQuantile(Retry retry, double share)
         {
             string quantile = Invariant($"p{100 * share:0.0}");
             Target target = new($"evm-{retry.Name}-retry", $"{Receipt.Name}, {quantile}, s",
                 Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin, 2);
-            return ValidationResult.Of(target, At(share), Gateway).About(Receipt, quantile);
+            return ValidationResult.Of(target, QuantilesAt(share), Gateway).About(Receipt, quantile);
         }
     }
 
@@ -109,7 +109,7 @@ internal sealed class EvmLatency : IPublishedFigures
         private readonly List<(TransactionId Id, SimTime At)> accepted = [];
         private readonly Dictionary<TransactionId, SimTime> executed = [];
 
-        /// <summary>The times in ascending order. One that had not ended counts with its age.</summary>
+        /// <summary>The times in ascending order. A transaction that was never executed counts with its age.</summary>
         public double[] Seconds { get; private set; } = [];
 
         public void On(in TraceEvent entry)

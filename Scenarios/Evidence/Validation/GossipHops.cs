@@ -45,27 +45,27 @@ internal sealed class GossipHops : IPublishedFigures
         + "binomial sampling errors of its 999 receivers. The mesh degree is from the same testbed (nwaku pull "
         + "request 2168; 6.124 with an upper bound of 8), with a margin of 5 %.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench) => () =>
+    public Func<FamilyResult> Prepare(ValidationQueue queue) => () =>
     {
-        int[][] last = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
-        (double Degree, int[] Flooded)[] large = [.. Meshes(WakuNodes).Select(hops =>
+        int[][] lastHops = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
+        (double Degree, int[] Flooded)[] wakuMeshes = [.. Meshes(WakuNodes).Select(hops =>
             (hops.Average(from => from.Count(count => count == 1)), AfterFloodPublish(hops, Flooded)))];
         return new FamilyResult(
         [
             ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
-                4, 0.5, 2), [.. last.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
+                4, 0.5, 2), [.. lastHops.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
             ValidationResult.Of(
                 new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
-                0.95, 0.05), [.. last.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
+                0.95, 0.05), [.. lastHops.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
                 .About(LastHop, "share of 4"),
             ValidationResult.Of(
                 new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", 6.129, 0.31, 2),
-                [.. large.Select(mesh => mesh.Degree)]).AsUnlike(Outbound).About(Degree),
+                [.. wakuMeshes.Select(mesh => mesh.Degree)]).AsUnlike(WhyOutbound).About(Degree),
             .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
                     FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
                     step.Share, Math.Round(1.96 * Math.Sqrt(step.Share * (1 - step.Share) / (WakuNodes - 1)), 3)),
-                [.. large.Select(mesh => Share(mesh.Flooded, step.Hops))]).AsUnlike(Outbound)
+                [.. wakuMeshes.Select(mesh => Share(mesh.Flooded, step.Hops))]).AsUnlike(WhyOutbound)
                 .About(ByHop, FormattableString.Invariant($"hop {step.Hops}"))),
         ], []);
     };
@@ -86,12 +86,12 @@ internal sealed class GossipHops : IPublishedFigures
         "Whiteblock connected each node to only some peers, in Barabási–Albert graphs. The model, like flow-go, "
         + "connects all";
 
-    private const string Outbound =
+    private const string WhyOutbound =
         "nwaku keeps at least three outbound peers in its mesh (`dOut`), and its testbed connected each node to only "
         + "some peers. The model has no outbound quota, and connects all";
 
     private static IEnumerable<int[][]> Meshes(int nodes) =>
         Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, Measured, (ulong)seed));
 
-    private static double Share(int[] hops, int count) => (double)hops.Count(each => each == count) / hops.Length;
+    private static double Share(int[] hops, int count) => (double)hops.Count(hop => hop == count) / hops.Length;
 }

@@ -45,20 +45,20 @@ internal sealed class JolteonLatency : IPublishedFigures
         + "times at 10,000 transactions per second; its standard deviations are 191, 25 and 4 ms for 10, 20 and 50 "
         + "nodes. The margin is 5 %, or the testbed's standard deviation with offline nodes.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         List<Func<ValidationResult>> findings = [];
         foreach (int nodes in (int[])[10, 20, 50])
         {
             Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
-                "half round trips", 0.3155, 0.003, ByNetworkAlone(bench, nodes),
+                "half round trips", 0.3155, 0.003, ByNetworkAlone(queue, nodes),
                 finding => finding with { Against = ReferenceKind.Mathematics });
         }
 
         foreach ((int nodes, double seconds) in Measured)
         {
             Add($"JOLTEON-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, s", Testbed, seconds, 0.05 * seconds,
-                Runs(bench, nodes, ""),
+                Runs(queue, nodes, ""),
                 finding => (nodes == 50 ? finding.AsFit(FitOfRelease) : finding.AsUnlike(BatchTransfer))
                     .About(OfRelease, $"{Text(nodes)} nodes"));
         }
@@ -66,7 +66,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         foreach ((int nodes, double seconds) in OfPaper)
         {
             Add($"JOLTEON-PAPER-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, 20,000 transactions per second, s",
-                "the paper's branch", seconds, 0.05 * seconds, Runs(bench, nodes, "processing: { validate: 30ms }"),
+                "the paper's branch", seconds, 0.05 * seconds, Runs(queue, nodes, "processing: { validate: 30ms }"),
                 finding => (nodes == 10 ? finding.AsFit(FitOfPaper) : finding.AsUnlike(TransferOfPaper))
                     .About(OfBranch, $"{Text(nodes)} nodes"));
         }
@@ -75,7 +75,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         {
             string names = string.Join(", ", Enumerable.Range(11 - off, off).Select(i => $"consensus-{i:D3}"));
             Func<double[]> runs =
-                Runs(bench, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");
+                Runs(queue, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");
             Add($"JOLTEON-10-OFF-{Text(off)}", $"first commit, 10 nodes, {Text(off)} of them offline, s", Testbed,
                 seconds, deviation, runs, finding => finding.AsUnlike(off == 1 ? Backlog : LeaderOrder(runs()))
                     .About(OfRelease, $"{Text(off)} of 10 offline"));
@@ -111,7 +111,7 @@ internal sealed class JolteonLatency : IPublishedFigures
         "includes batch transfer, and depends on the offline nodes' positions in the leader rotation, which are not "
         + FormattableString.Invariant($"published. Simulated rotations give {runs.Min():F1} to {runs.Max():F1} s");
 
-    private static Func<double[]> ByNetworkAlone(ValidationQueue bench, int nodes) => bench.Each(
+    private static Func<double[]> ByNetworkAlone(ValidationQueue queue, int nodes) => queue.Each(
         WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
@@ -121,7 +121,7 @@ internal sealed class JolteonLatency : IPublishedFigures
             duration: { views: 1000 }
             """), measured => measured[FinalityTimes.FirstMean.Name]!.Value, WarmupViews);
 
-    private static Func<double[]> Runs(ValidationQueue bench, int nodes, string keys) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue queue, int nodes, string keys) => queue.Each(
         WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
@@ -131,7 +131,7 @@ internal sealed class JolteonLatency : IPublishedFigures
             """), spec =>
         {
             BatchLatency latency = new(WarmupViews);
-            bench.Run(spec, latency);
+            queue.Run(spec, latency);
             return latency.Mean;
         });
 
@@ -147,14 +147,14 @@ internal sealed class JolteonLatency : IPublishedFigures
 /// <param name="warmupViews">Views at the start that do not count.</param>
 internal sealed class BatchLatency(ulong warmupViews) : IProbe
 {
-    private readonly Dictionary<ulong, (double At, double Batches)> made = [];
-    private double last;
-    private double latency;
+    private readonly Dictionary<ulong, (double At, double Batches)> published = [];
+    private double lastPublishedAt;
+    private double weightedLatency;
     private double batches;
-    private Height highest;
+    private Height finalizedHeight;
 
     /// <summary>Seconds, the mean over all batches.</summary>
-    public double Mean => latency / batches;
+    public double Mean => weightedLatency / batches;
 
     public void On(in TraceEvent entry)
     {
@@ -162,15 +162,15 @@ internal sealed class BatchLatency(ulong warmupViews) : IProbe
         switch (entry.Notice)
         {
             case Notice.Published { Block: var block }:
-                made.TryAdd(block.Id.Value, (at, at - last));
-                last = at;
+                published.TryAdd(block.Id.Value, (at, at - lastPublishedAt));
+                lastPublishedAt = at;
                 break;
-            case Notice.Finalized { Block: var block } when block.Height > highest:
-                highest = block.Height;
+            case Notice.Finalized { Block: var block } when block.Height > finalizedHeight:
+                finalizedHeight = block.Height;
                 if (block.View.Value <= warmupViews) break;
-                (double madeAt, double taken) = made[block.Id.Value];
-                latency += taken * (at - madeAt);
-                batches += taken;
+                (double publishedAt, double weight) = published[block.Id.Value];
+                weightedLatency += weight * (at - publishedAt);
+                batches += weight;
                 break;
         }
     }

@@ -11,10 +11,10 @@ internal sealed class MainnetFigures : IPublishedFigures
     private const string Source = "working group, 2024";
 
     /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
-    private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
+    private const string FlagsBeforeCrescendo = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
-    private const string TestGain = "constants: { KI: 0.06 }";
+    private const string LowKi = "constants: { KI: 0.06 }";
 
     private static readonly MeasuredQuantity Runtime = new("mainnet", "protocol runtime");
 
@@ -33,28 +33,28 @@ internal sealed class MainnetFigures : IPublishedFigures
         + "release, which implies 518 to 545 ms. That release replaced the signature library and made other changes "
         + "to the cryptography; the model attributes the whole gain to a signature check 4.4 times as fast.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> now = Runs(bench, "mainnet-2024", 94, 800, "");
-        Func<RunFigures[]> slowSignatures = Runs(bench, "mainnet-2024", 94, 800, "",
+        Func<RunFigures[]> now = Runs(queue, "mainnet-2024", 94, 800, "");
+        Func<RunFigures[]> slowSignatures = Runs(queue, "mainnet-2024", 94, 800, "",
             "processing: { check-signature: 6.6ms }");
-        Func<RunFigures[]> before = Runs(bench, "mainnet-2024", 94, 1250, Before);
-        Func<RunFigures[]> testBefore = Runs(bench, "mainnet-2024", 94, 1250, $"{Before}, {TestGain}");
-        Func<RunFigures[]> testNow = Runs(bench, "mainnet-2024", 94, 800, TestGain);
-        Func<RunFigures[]> large = Runs(bench, "mainnet-2023-april", 122, 1250, "");
+        Func<RunFigures[]> before = Runs(queue, "mainnet-2024", 94, 1250, FlagsBeforeCrescendo);
+        Func<RunFigures[]> lowKiBefore = Runs(queue, "mainnet-2024", 94, 1250, $"{FlagsBeforeCrescendo}, {LowKi}");
+        Func<RunFigures[]> lowKiNow = Runs(queue, "mainnet-2024", 94, 800, LowKi);
+        Func<RunFigures[]> april2023 = Runs(queue, "mainnet-2023-april", 122, 1250, "");
         (string Variant, Func<RunFigures[]> Runs)[] predicted =
         [
             ("94 nodes, signature checks take no time",
-                Runs(bench, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
-            ("7 nodes", Runs(bench, "mainnet-2024", 7, 800, "")),
-            ("202 nodes", Runs(bench, "mainnet-2024", 202, 800, "")),
+                Runs(queue, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
+            ("7 nodes", Runs(queue, "mainnet-2024", 7, 800, "")),
+            ("202 nodes", Runs(queue, "mainnet-2024", 202, 800, "")),
         ];
-        return () => Compare(now(), slowSignatures(), before(), Gain(testBefore(), testNow()), large(),
+        return () => Compare(now(), slowSignatures(), before(), Reduction(lowKiBefore(), lowKiNow()), april2023(),
             [.. predicted.Select(each => (each.Variant, each.Runs()))]);
     }
 
     private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, RunFigures[] before,
-        double[] testGain, RunFigures[] large, (string Variant, RunFigures[] Runs)[] predicted)
+        double[] lowKiReduction, RunFigures[] april2023, (string Variant, RunFigures[] Runs)[] predicted)
     {
         ValidationResult[] findings =
         [
@@ -66,15 +66,15 @@ internal sealed class MainnetFigures : IPublishedFigures
                 .About(Runtime, "January 2024"),
             ValidationResult.Of(
                 new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
-                0.827, 0.041), ValuesOf(large, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
+                0.827, 0.041), ValuesOf(april2023, PublicationDelays.ProtocolRuntime), Why2023).About(Runtime, "2023"),
             ValidationResult.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
-                0.36, 0.03), Gain(before, now), WhyGain) with { Against = ReferenceKind.Authors },
+                0.36, 0.03), Reduction(before, now), WhyGain) with { Against = ReferenceKind.Authors },
             ValidationResult.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source, 0.36, 0.03),
-                testGain) with { Against = ReferenceKind.Authors },
+                lowKiReduction) with { Against = ReferenceKind.Authors },
             ValidationResult.Of(new Target("finality-gain-mean",
                 "reduction of mean time to first finalization, with the default KI, share", Source, 0.36, 0.03),
-                Gain(before, now, FinalityTimes.FirstMean)) with { Against = ReferenceKind.Authors },
+                Reduction(before, now, FinalityTimes.FirstMean)) with { Against = ReferenceKind.Authors },
         ];
         return new FamilyResult(findings, Predictions(predicted, now));
     }
@@ -93,7 +93,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         + "median finalization time at 800 ms exceeds two views. The next rows use the KI of 0.06 from flow-go's "
         + "regression test, and the mean";
 
-    private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
+    private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
     [
         .. ValuesOf(before, metric ?? FinalityTimes.P50).Zip(ValuesOf(after, metric ?? FinalityTimes.P50),
             (slow, fast) => 1 - fast / slow),
@@ -108,11 +108,11 @@ internal sealed class MainnetFigures : IPublishedFigures
             + $"views left by a TC: {Mean(ValuesOf(now, ViewTimes.LeftByTc), 1)}",
     ];
 
-    private static Func<RunFigures[]> Runs(ValidationQueue bench, string profile, int nodes, int tau, string parameters,
+    private static Func<RunFigures[]> Runs(ValidationQueue queue, string profile, int nodes, int tau, string parameters,
         string processing = "")
     {
         bool isLarge = nodes > 94;
-        return bench.Each(WrittenRuns.Build($$"""
+        return queue.Each(WrittenRuns.Build($$"""
             profile: {{profile}}
             nodes: { consensus: {{Text(nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
             {{processing}}
@@ -152,10 +152,10 @@ internal sealed class SevenNodes : IPublishedFigures
         + "**Its margin is that range,** so `agrees` says only that the simulated value lies in it, and the error "
         + "refers to its middle. The value is 1 minus the ratio of mean view time to mean target view duration.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[]> early = Runs(bench, "at-construction");
-        Func<double[]> now = Runs(bench, "at-publication");
+        Func<double[]> early = Runs(queue, "at-construction");
+        Func<double[]> now = Runs(queue, "at-publication");
         return () => new FamilyResult(
         [
             ValidationResult.Of(
@@ -167,7 +167,7 @@ internal sealed class SevenNodes : IPublishedFigures
         ], []);
     }
 
-    private static Func<double[]> Runs(ValidationQueue bench, string observed) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue queue, string observed) => queue.Each(
         WrittenRuns.Build($$"""
             profile: testnet-2024
             parameters: { constants: { observe-own-block: {{observed}} } }

@@ -29,20 +29,20 @@ internal sealed class OfflineLeaders : IPublishedFigures
         + "is offline. Reference values are the rows LDR, flow-cc of `Scenarios/Data/closed-forms.csv` in FlowSim's "
         + "source code.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        (int Offline, Func<Observed[]> Runs)[] cases = [.. Offline.Select(offline => (offline, Runs(bench, offline)))];
-        return () => new FamilyResult([.. cases.SelectMany(each => Compare(each.Offline, each.Runs()))], []);
+        (int Offline, Func<Observed[]> Runs)[] cases = [.. Offline.Select(offline => (offline, Runs(queue, offline)))];
+        return () => new FamilyResult([.. cases.SelectMany(entry => Compare(entry.Offline, entry.Runs()))], []);
     }
 
-    private static Func<Observed[]> Runs(ValidationQueue bench, int offline)
+    private static Func<Observed[]> Runs(ValidationQueue queue, int offline)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, offline))];
-        return bench.Each(specs, spec =>
+        return queue.Each(specs, spec =>
         {
             var observer = new RunObserver(new RunKey("", "", spec.Seed), spec, ValidationQueue.WarmupViews);
             var finality = new FirstFinality();
-            bench.Run(spec, new Pair(observer, finality));
+            queue.Run(spec, new BothProbes(observer, finality));
             Measurement measured = observer.Measure();
             return new Observed(
                 Value(measured, ViewTimes.Mean), Value(measured, BlockRate.Rate),
@@ -50,13 +50,13 @@ internal sealed class OfflineLeaders : IPublishedFigures
         });
     }
 
-    private static IEnumerable<ValidationResult> Compare(int offline, Observed[] seen)
+    private static IEnumerable<ValidationResult> Compare(int offline, Observed[] results)
     {
         string p = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
-        yield return CreateResult("VIEW", "mean view time, s", p, 0.005, seen.Select(run => run.ViewTime));
-        yield return CreateResult("RATE", "finalized blocks per second", p, 0.01, seen.Select(run => run.BlockRate));
-        yield return CreateResult("FIN", "publication to finality, s", p, 0.02, seen.Select(run => run.Finality));
-        yield return CreateResult("TO1000", "views left by TC, per 1000", p, 0.05, seen.Select(run => run.Timeouts));
+        yield return CreateResult("VIEW", "mean view time, s", p, 0.005, results.Select(run => run.ViewTime));
+        yield return CreateResult("RATE", "finalized blocks per second", p, 0.01, results.Select(run => run.BlockRate));
+        yield return CreateResult("FIN", "publication to finality, s", p, 0.02, results.Select(run => run.Finality));
+        yield return CreateResult("TO1000", "views left by TC, per 1000", p, 0.05, results.Select(run => run.Timeouts));
     }
 
     private static ValidationResult CreateResult(string kind, string what, string p,
@@ -64,9 +64,9 @@ internal sealed class OfflineLeaders : IPublishedFigures
     {
         string row = $"LDR-{kind}-flow-cc-{p}";
         double expected = ClosedForms.Value(row);
-        var figure = new Target(row, $"{what}, {p} offline", "closed form", expected,
+        var target = new Target(row, $"{what}, {p} offline", "closed form", expected,
             Math.Max(MinMargin, margin * expected), 4);
-        return ValidationResult.Of(figure, [.. runs]);
+        return ValidationResult.Of(target, [.. runs]);
     }
 
     private static double Value(Measurement measured, MetricDefinition metric) =>
@@ -90,7 +90,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     internal sealed record Observed(double ViewTime, double BlockRate, double Finality, double Timeouts);
 
-    private sealed class Pair(IProbe first, IProbe second) : IProbe
+    private sealed class BothProbes(IProbe first, IProbe second) : IProbe
     {
         public void On(in TraceEvent entry)
         {

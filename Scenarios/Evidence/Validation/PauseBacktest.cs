@@ -9,7 +9,7 @@ internal sealed class PauseBacktest : IPublishedFigures
     /// <summary>
     /// The prediction intervals' nominal coverage, and the equivalence margin for their observed coverage.
     /// </summary>
-    private const double Promised = 0.8, Margin = 0.1;
+    private const double NominalCoverage = 0.8, Margin = 0.1;
 
     public string Id => "hcu-backtest";
 
@@ -26,21 +26,21 @@ internal sealed class PauseBacktest : IPublishedFigures
         + "the time to connect to the ledger service. The margins were fixed before the first run, when a "
         + "calculation had already favoured the second constant.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[]> byHand = CoordinatedPause.Minutes(bench, "service-by-hand");
-        Func<double[]> atOnce = CoordinatedPause.Minutes(bench, "service-at-once");
+        Func<double[]> byHand = CoordinatedPause.Minutes(queue, "service-by-hand");
+        Func<double[]> atOnce = CoordinatedPause.Minutes(queue, "service-at-once");
         return () =>
         {
-            double[] hand = byHand(), once = atOnce();
+            double[] manualPauses = byHand(), immediatePauses = atOnce();
             return Compare(
-                Half(hand),
-                new Fit("loading", "time to load the state", BookedPauses.InProcess, 0, Shifted(hand),
+                MedianRestartMinutes(manualPauses),
+                new Fit("loading", "time to load the state", BookedPauses.InProcess, 0, Shifted(manualPauses),
                     "the pauses of 5 and 12 min are outside the interval: the time to load the state is not constant"),
-                new Fit("return", "median time until a node is back", BookedPauses.InProcess, 0, Scaled(hand),
+                new Fit("return", "median time until a node is back", BookedPauses.InProcess, 0, Scaled(manualPauses),
                     "all misses are recorded as 5 min, from October 2024 to April 2025. 17 of 22 is about 80 %, but "
                     + "the sample is too small to show that within the margin"),
-                new Fit("reach", "time to reach the service", BookedPauses.Service, 2, Shifted(once),
+                new Fit("reach", "time to reach the service", BookedPauses.Service, 2, Shifted(immediatePauses),
                     "identical values are no evidence"));
         };
     }
@@ -49,11 +49,11 @@ internal sealed class PauseBacktest : IPublishedFigures
     /// The median minutes until an operator restarts a node, scaled so that the simulated median pause matches
     /// mainnet's median from before execution nodes had a ledger service.
     /// </summary>
-    private static double Half(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
+    private static double MedianRestartMinutes(double[] byHand) => OperatorSpec.Assumed.SwapDelay.Value(1UL << 63)
         / (60.0 * SimDuration.NanosecondsPerSecond)
         * BookedPauses.Median(BookedPauses.InProcess.Minutes) / BookedPauses.Median([.. byHand.Order()]);
 
-    private static FamilyResult Compare(double half, params Fit[] fits)
+    private static FamilyResult Compare(double restartMinutes, params Fit[] fits)
     {
         List<string> notes =
         [
@@ -75,15 +75,15 @@ internal sealed class PauseBacktest : IPublishedFigures
             + "so a pause is often predicted from itself. Excluding updates recorded with the previous one's value, "
             + string.Join(", ", fits.Select(fit =>
             {
-                BookedPauses once = fit.Booked.WithoutRepeats;
-                return once.Updates.Count == 1
+                BookedPauses distinct = fit.Booked.WithoutRepeats;
+                return distinct.Updates.Count == 1
                     ? $"nothing is left to predict `{fit.Name}` from"
                     : string.Create(CultureInfo.InvariantCulture,
-                        $"{fit.Inside(once)} of {once.Updates.Count} are covered by `{fit.Name}`");
+                        $"{fit.CountCovered(distinct)} of {distinct.Updates.Count} are covered by `{fit.Name}`");
             })) + ".");
         notes.Add("");
         notes.Add(string.Create(CultureInfo.InvariantCulture,
-            $"Fitted on all updates without the service, half of the nodes are back after {half:F1} min. ")
+            $"Fitted on all updates without the service, half of the nodes are back after {restartMinutes:F1} min. ")
             + "`flowsim brief` uses that value for manual restarts.");
         return new FamilyResult([.. fits.Select(CreateResult)], notes);
     }
@@ -91,21 +91,21 @@ internal sealed class PauseBacktest : IPublishedFigures
     private static ValidationResult CreateResult(Fit fit) => ValidationResult.OfShare(
         new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
             string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
-            Promised, Margin, 2), fit.Inside(fit.Booked), fit.Booked.Updates.Count,
+            NominalCoverage, Margin, 2), fit.CountCovered(fit.Booked), fit.Booked.Updates.Count,
         fit.Explanation).About(new MeasuredQuantity("mainnet", "coverage of predicted HCU pauses"), fit.Name);
 
     /// <summary>Shifts the pauses by a constant to a given median.</summary>
     private static Func<double, double[]> Shifted(double[] pauses)
     {
         double median = BookedPauses.Median([.. pauses.Order()]);
-        return wanted => [.. pauses.Select(pause => pause + wanted - median)];
+        return targetMedian => [.. pauses.Select(pause => pause + targetMedian - median)];
     }
 
     /// <summary>Scales the pauses to a given median.</summary>
     private static Func<double, double[]> Scaled(double[] pauses)
     {
         double median = BookedPauses.Median([.. pauses.Order()]);
-        return wanted => [.. pauses.Select(pause => pause * wanted / median)];
+        return targetMedian => [.. pauses.Select(pause => pause * targetMedian / median)];
     }
 
     /// <summary>A model of the upgrade pause with one fitted constant.</summary>
@@ -118,26 +118,28 @@ internal sealed class PauseBacktest : IPublishedFigures
         Func<double, double[]> Pauses, string Explanation)
     {
         /// <summary>How many upgrades lie within their leave-one-out prediction interval.</summary>
-        public int Inside(BookedPauses updates) =>
-            Enumerable.Range(0, updates.Updates.Count).Count(i => Interval(updates, i).IsMet);
+        public int CountCovered(BookedPauses updates) =>
+            Enumerable.Range(0, updates.Updates.Count).Count(i => Interval(updates, i).IsCovered);
 
         /// <summary>One upgrade's prediction interval, fitted on the others.</summary>
-        public Interval Interval(BookedPauses updates, int left)
+        public Interval Interval(BookedPauses updates, int leftOut)
         {
-            double[] others = [.. updates.Updates.Where((_, i) => i != left).Select(update => update.Minutes).Order()];
+            double[] others =
+                [.. updates.Updates.Where((_, i) => i != leftOut).Select(update => update.Minutes).Order()];
             double[] pauses = Pauses(BookedPauses.Median(others));
-            double At(double q) => Math.Round(RunQuantile.Of(pauses, q)!.Value, Decimals);
-            return new Interval(At((1 - Promised) / 2), At((1 + Promised) / 2), updates.Updates[left].Minutes);
+            double Quantile(double probability) => Math.Round(RunQuantile.Of(pauses, probability)!.Value, Decimals);
+            return new Interval(Quantile((1 - NominalCoverage) / 2), Quantile((1 + NominalCoverage) / 2),
+                updates.Updates[leftOut].Minutes);
         }
     }
 
     /// <summary>A prediction interval and the recorded value.</summary>
     private readonly record struct Interval(double Low, double High, double Booked)
     {
-        public bool IsMet => Low <= Booked && Booked <= High;
+        public bool IsCovered => Low <= Booked && Booked <= High;
 
         public string ToText() =>
-            string.Create(CultureInfo.InvariantCulture, $"{Low} to {High}{(IsMet ? "" : ", missed")}");
+            string.Create(CultureInfo.InvariantCulture, $"{Low} to {High}{(IsCovered ? "" : ", missed")}");
     }
 }
 

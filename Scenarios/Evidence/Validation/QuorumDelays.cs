@@ -21,14 +21,14 @@ internal sealed class QuorumDelays : IPublishedFigures
         + "timeouts; 16 seeds of 1,500 views. The closed form is the (q-1)-th order statistic of n-1 sums of two "
         + "delays (rows VIEW-ERL2).";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         (int Nodes, Func<double[]> Runs)[] cases =
-            [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, Runs(bench, nodes)))];
-        return () => Compare([.. cases.Select(each => (each.Nodes, each.Runs()))]);
+            [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, Runs(queue, nodes)))];
+        return () => Compare([.. cases.Select(entry => (entry.Nodes, entry.Runs()))]);
     }
 
-    private static Func<double[]> Runs(ValidationQueue bench, int nodes) => bench.Each(
+    private static Func<double[]> Runs(ValidationQueue queue, int nodes) => queue.Each(
         [.. Enumerable.Range(1, Seeds).Select(seed => Spec(nodes, (ulong)seed))],
         measured => measured[ViewTimes.Mean.Name]!.Value);
 
@@ -41,22 +41,22 @@ internal sealed class QuorumDelays : IPublishedFigures
             double expected = ClosedForms.Value(row);
             findings.Add(
                 ValidationResult.Of(new Target(row, $"mean view time, {nodes} nodes, s", "closed form", expected,
-                0.03 * expected), runs, Why));
-            double refined = OwnLeg(nodes);
+                0.03 * expected), runs, WhyPublishedDiffers));
+            double refined = RefinedViewTime(nodes);
             findings.Add(
                 ValidationResult.Of(new Target($"{row}-own-leg", "the same, including the delay to the next leader, s",
-                "closed form", refined, 0.03 * refined), runs, Rest));
+                "closed form", refined, 0.03 * refined), runs, WhyRefinedDiffers));
         }
 
         return new FamilyResult(findings, []);
     }
 
-    private const string Why =
+    private const string WhyPublishedDiffers =
         "the closed form assumes that every vote takes two hops and that the next leader has the block from the start. "
         + "In the protocol the next leader's own vote takes one hop, and it cannot certify a block before receiving "
         + "it, which matters more in a large committee. The next row accounts for both";
 
-    private const string Rest =
+    private const string WhyRefinedDiffers =
         "a block that arrives before its parent has to wait for it, which the closed form ignores";
 
     /// <summary>
@@ -64,17 +64,18 @@ internal sealed class QuorumDelays : IPublishedFigures
     /// leader. X is the (q-2)-th smallest of n-2 two-hop delays, as proposer and next leader vote without further
     /// delay. If one node leads twice in a row, the published formula applies.
     /// </summary>
-    private static double OwnLeg(int nodes)
+    private static double RefinedViewTime(int nodes)
     {
         const double Step = 0.001;
         int quorum = 2 * nodes / 3 + 1;
         double mean = 0;
         for (double t = Step / 2; t < 40; t += Step)
         {
-            double twoLegs = 1 - Math.Exp(-t) * (1 + t);
-            double other = (1 - Math.Exp(-t)) * AtLeast(quorum - 2, nodes - 2, twoLegs);
-            double same = AtLeast(quorum - 1, nodes - 1, twoLegs);
-            mean += Step * (1 - other + (other - same) / nodes);
+            double twoHopCdf = 1 - Math.Exp(-t) * (1 + t);
+            double otherLeaderCdf = (1 - Math.Exp(-t)) * AtLeast(quorum - 2, nodes - 2, twoHopCdf);
+            double sameLeaderCdf = AtLeast(quorum - 1, nodes - 1, twoHopCdf);
+            // The mean is the integral of 1 - CDF. The next leader is the same node with probability 1/n.
+            mean += Step * (1 - otherLeaderCdf + (otherLeaderCdf - sameLeaderCdf) / nodes);
         }
 
         return mean;

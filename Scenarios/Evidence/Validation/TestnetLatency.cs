@@ -38,9 +38,9 @@ internal sealed class TestnetLatency : IPublishedFigures
         + "slow. **This filter was chosen after seeing the results.** Limits of 10 or 30 % move the calm p10, p50 and "
         + "p90 to execution and to seal by about 0.02 s at most.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> runs = bench.Each(WrittenRuns.Build($$"""
+        Func<RunFigures[]> runs = queue.Each(WrittenRuns.Build($$"""
             profile: testnet-2026
             pipeline: { switches: { access-fetch-interval: 1s } }
             epoch: { views: 2000, target-view-time: 500ms }

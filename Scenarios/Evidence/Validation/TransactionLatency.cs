@@ -22,7 +22,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     internal const string FittedLoad = "2.5";
 
     /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
-    private const string Before = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
+    private const string FlagsBeforeCrescendo = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
     private const string ServeCallFit = "`serve-call` (497 ms) is fitted on the median of this sample";
@@ -44,7 +44,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string Timeouts = "the simulated requests never hang, so a match here would be chance. The rows "
         + "without timeouts have the verdict";
 
-    private static readonly ProbeSample All = new("mainnet", "all", "mainnet, all probes", "");
+    private static readonly ProbeSample AllProbes = new("mainnet", "all", "mainnet, all probes", "");
 
     private static readonly ProbeSample Answered =
         new("mainnet", "no-timeouts", "mainnet without client timeouts", "no-timeouts-");
@@ -67,43 +67,43 @@ internal sealed class TransactionLatency : IPublishedFigures
         + "p99, and the filter of client timeouts, were chosen after seeing the results.** The two `gain` rows use 5 "
         + "transactions per second and the consensus flags of each period, paired by seed.";
 
-    public Func<FamilyResult> Prepare(ValidationQueue bench)
+    public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> now = Runs(bench, 800, "", "5");
-        Func<RunFigures[]> before = Runs(bench, 1250, Before, "5");
-        Func<RunFigures[]> fitted = Runs(bench, 800, "", FittedLoad);
-        Func<RunFigures[]> together = Runs(bench, 800, "", FittedLoad, ByOperator);
-        Func<RunFigures[]> unapproved = Runs(bench, 800, "", FittedLoad, NoApprovals);
-        return () => Compare(before(), now(), fitted(), together(), unapproved());
+        Func<RunFigures[]> current = Runs(queue, 800, "", "5");
+        Func<RunFigures[]> before = Runs(queue, 1250, FlagsBeforeCrescendo, "5");
+        Func<RunFigures[]> fitted = Runs(queue, 800, "", FittedLoad);
+        Func<RunFigures[]> byOperator = Runs(queue, 800, "", FittedLoad, ByOperator);
+        Func<RunFigures[]> noApprovals = Runs(queue, 800, "", FittedLoad, NoApprovals);
+        return () => Compare(before(), current(), fitted(), byOperator(), noApprovals());
     }
 
-    private static FamilyResult Compare(
-        RunFigures[] before, RunFigures[] now, RunFigures[] fitted, RunFigures[] together, RunFigures[] unapproved)
+    private static FamilyResult Compare(RunFigures[] before, RunFigures[] current,
+        RunFigures[] fitted, RunFigures[] byOperator, RunFigures[] noApprovals)
     {
         List<ValidationResult> findings =
         [
             .. FittedOnMedian(Answered.Compare(Executed, fitted, LongTail), LoadFit),
             .. Answered.Compare(Sealed, fitted, LateSeals),
             SealAfterExecution(fitted),
-            .. WithoutApprovals(unapproved),
-            .. FittedOnMedian(All.Compare(Submission, fitted, ServeCallFit), ServeCallFit),
-            .. All.Compare(Executed, fitted).Concat(All.Compare(Sealed, fitted))
+            .. WithoutApprovals(noApprovals),
+            .. FittedOnMedian(AllProbes.Compare(Submission, fitted, ServeCallFit), ServeCallFit),
+            .. AllProbes.Compare(Executed, fitted).Concat(AllProbes.Compare(Sealed, fitted))
                 .Select(finding => finding.AsUnlike(Timeouts)),
         ];
         findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, 0.165, 0.015),
-            Gain(before, now, PipelineMetrics.TimeToFinality[1])) with
+            Reduction(before, current, PipelineMetrics.TimeToFinality[1])) with
         { Against = ReferenceKind.Authors });
         findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
             "reduction of block finalization time in the same runs, share", WorkingGroup, 0.36, 0.03),
-            Gain(before, now, FinalityTimes.P50),
+            Reduction(before, current, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { Against = ReferenceKind.Authors });
         return new FamilyResult(findings,
         [
-            ClientTimeouts(), "", .. Answered.ByMonth(fitted, Executed, Sealed), "",
-            .. Variants(fitted, together, now), .. Predictions(before, now),
+            DescribeClientTimeouts(), "", .. Answered.ByMonth(fitted, Executed, Sealed), "",
+            .. VariantTable(fitted, byOperator, current), .. MedianTable(before, current),
         ]);
     }
 
@@ -127,9 +127,9 @@ internal sealed class TransactionLatency : IPublishedFigures
         "the difference of two other rows, so no further evidence")
         .About(new MeasuredQuantity(Answered.Name, Sealed.Name), "p50 after execution");
 
-    private static string ClientTimeouts()
+    private static string DescribeClientTimeouts()
     {
-        int all = All.Measured(Sealed).Probes;
+        int all = AllProbes.Measured(Sealed).Probes;
         int slow = all - Answered.Measured(Sealed).Probes;
         return string.Create(CultureInfo.InvariantCulture,
                 $"**Client timeouts.** {slow} of the {all:N0} probes ({100.0 * slow / all:F1} %) took over 30 s. ")
@@ -139,7 +139,7 @@ internal sealed class TransactionLatency : IPublishedFigures
             + "for an unknown reason. Real clients do wait that long, and FlowSim does not model it.";
     }
 
-    private static string[] Variants(RunFigures[] fitted, RunFigures[] together, RunFigures[] now) =>
+    private static string[] VariantTable(RunFigures[] fitted, RunFigures[] byOperator, RunFigures[] current) =>
     [
         $"The variant `{ByOperator}` puts the largest operator's collection, verification and execution nodes in one "
             + "region, at its shares of 2022. It is an assumption, chosen after the miss was known, so it has no "
@@ -147,13 +147,13 @@ internal sealed class TransactionLatency : IPublishedFigures
         "", "| latency, s | model | p10 | p50 | p90 | p99 |", "|---|---|---|---|---|---|",
         .. from quantity in (ProbedLatency[])[Executed, Sealed]
            from model in ((string Name, RunFigures[] Runs)[])
-               [("as above", fitted), ("by operator", together), ("5 transactions per second", now)]
+               [("as above", fitted), ("by operator", byOperator), ("5 transactions per second", current)]
            select $"| {quantity.Name} | {model.Name} | "
                + $"{string.Join(" | ", quantity.Metrics.Select(metric => Mean(ValuesOf(model.Runs, metric))))} |",
         "",
     ];
 
-    private static List<string> Predictions(RunFigures[] before, RunFigures[] now)
+    private static List<string> MedianTable(RunFigures[] before, RunFigures[] current)
     {
         List<string> notes =
         [
@@ -167,20 +167,20 @@ internal sealed class TransactionLatency : IPublishedFigures
         ])
         {
             double[] slow = ValuesOf(before, metric);
-            double[] fast = ValuesOf(now, metric);
-            Estimate difference = Estimate.OfMean([.. fast.Zip(slow, (now, before) => now - before)], "")!;
+            double[] fast = ValuesOf(current, metric);
+            Estimate difference = Estimate.OfMean([.. fast.Zip(slow, (current, before) => current - before)], "")!;
             notes.Add($"| {name} | {Mean(slow)} | {Mean(fast)} | {difference.ToText(3)} |");
         }
 
         return notes;
     }
 
-    private static double[] Gain(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
+    private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
         [.. ValuesOf(before, metric).Zip(ValuesOf(after, metric), (slow, fast) => 1 - fast / slow)];
 
     private static Func<RunFigures[]> Runs(
-        ValidationQueue bench, int tau, string parameters, string load, string? variant = null) =>
-        bench.Each(WrittenRuns.Build($$"""
+        ValidationQueue queue, int tau, string parameters, string load, string? variant = null) =>
+        queue.Each(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{load}} } }
             parameters: { {{parameters}} }

@@ -22,29 +22,29 @@ internal sealed partial class ValidationQueue : IWork
     /// <summary>Views at the start of a run that no metric counts.</summary>
     public const ulong WarmupViews = 10;
 
-    private readonly List<Func<string>> pieces = [];
+    private readonly List<Func<string>> jobs = [];
     private string[] results = [];
     private CancellationToken cancel;
 
     /// <summary>Rebuilds a validation family's job queue in a worker process.</summary>
     public static ValidationQueue Of(WorkOrder order)
     {
-        ValidationQueue bench = new();
-        PublishedFigures.All.Single(family => family.Id == order.Text).Prepare(bench);
-        return bench;
+        ValidationQueue queue = new();
+        PublishedFigures.All.Single(family => family.Id == order.Text).Prepare(queue);
+        return queue;
     }
 
     /// <summary>Schedules runs, and extracts a value from each.</summary>
-    /// <param name="figure">Extracts the value from a measured run.</param>
+    /// <param name="extract">Extracts the value from a measured run.</param>
     /// <param name="warmupViews">Views at the start that no metric counts.</param>
     /// <returns>The values in spec order, once all runs are done.</returns>
     public Func<T[]> Each<T>(
-        IReadOnlyList<RunSpec> specs, Func<Measurement, T> figure, ulong warmupViews = WarmupViews) =>
+        IReadOnlyList<RunSpec> specs, Func<Measurement, T> extract, ulong warmupViews = WarmupViews) =>
         Each(specs, spec =>
         {
             var observer = new RunObserver(new RunKey("validation", "", spec.Seed), spec, warmupViews);
             RunResult result = Run(spec, observer);
-            return figure(observer.Measure(result));
+            return extract(observer.Measure(result));
         });
 
     /// <summary>Schedules the same work for every spec.</summary>
@@ -52,9 +52,9 @@ internal sealed partial class ValidationQueue : IWork
     /// <returns>The values in spec order, once all work is done.</returns>
     public Func<T[]> Each<T>(IReadOnlyList<RunSpec> specs, Func<RunSpec, T> work)
     {
-        int first = pieces.Count;
+        int first = jobs.Count;
         var json = (JsonTypeInfo<Boxed<T>>)FigureJson.Default.GetTypeInfo(typeof(Boxed<T>))!;
-        pieces.AddRange(specs.Select(spec =>
+        jobs.AddRange(specs.Select(spec =>
             (Func<string>)(() => JsonSerializer.Serialize(new Boxed<T>(work(spec)), json))));
         return () =>
         [
@@ -70,7 +70,7 @@ internal sealed partial class ValidationQueue : IWork
     public string Do(string piece, CancellationToken cancel)
     {
         this.cancel = cancel;
-        return pieces[int.Parse(piece, CultureInfo.InvariantCulture)]();
+        return jobs[int.Parse(piece, CultureInfo.InvariantCulture)]();
     }
 
     /// <summary>Executes all scheduled work.</summary>
@@ -79,9 +79,9 @@ internal sealed partial class ValidationQueue : IWork
     /// <exception cref="WorkFailedException">A work item failed.</exception>
     public void DoAll(string family, int workers, CancellationToken cancel)
     {
-        results = new string[pieces.Count];
+        results = new string[jobs.Count];
         using WorkerPool pool = new(WorkOrder.Of(Kind, family), this, workers);
-        pool.Share(pieces.Count, (slot, i, stop) =>
+        pool.Share(jobs.Count, (slot, i, stop) =>
         {
             Reply reply = slot.Do(i.ToString(CultureInfo.InvariantCulture), $"a run for {family}", stop);
             results[i] = reply.Result ?? throw new WorkFailedException(reply.Failure!);

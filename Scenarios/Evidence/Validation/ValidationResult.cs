@@ -36,40 +36,40 @@ internal sealed record Target(string Id, string What, string Source, double Expe
 internal sealed record ValidationResult(Target Target, Estimate Simulated, FigureVerdict Verdict, string Explanation)
 {
     /// <summary>Compares the mean of independent runs.</summary>
-    public static ValidationResult Of(Target figure, double[] runs, string explanation = "")
+    public static ValidationResult Of(Target target, double[] runs, string explanation = "")
     {
         Estimate estimate = Estimate.OfMean(runs, "")
             ?? new Estimate(double.NaN, double.NaN, double.NaN, "", 0);
-        return new ValidationResult(figure, estimate, Judged(figure, runs, estimate), explanation);
+        return new ValidationResult(target, estimate, VerdictOf(target, runs, estimate), explanation);
     }
 
     /// <summary>Compares the mean of two or more runs with a reference that has a sampling error of its own.</summary>
     /// <param name="reference">The standard error and sample size of the reference value.</param>
-    public static ValidationResult OfSample(Target figure, double[] runs, (double Error, int N) reference)
+    public static ValidationResult OfSample(Target target, double[] runs, (double Error, int N) reference)
     {
         Estimate estimate = Estimate.OfMean(runs, "")!;
         (double, int) simulated = (SmallSamples.StandardError(runs, Enumerable.Average), runs.Length);
-        double gap = estimate.Value - figure.Expected;
-        double half = SmallSamples.HalfWidth(1 - 2 * ExpectedMean.Significance, simulated, reference);
+        double gap = estimate.Value - target.Expected;
+        double halfWidth = SmallSamples.HalfWidth(1 - 2 * ExpectedMean.Significance, simulated, reference);
         FigureVerdict verdict = FigureVerdict.Undecided;
-        if (Math.Abs(gap) + half < figure.Margin) verdict = FigureVerdict.Agrees;
-        else if (Math.Abs(gap) - SmallSamples.HalfWidth(Estimate.Confidence, simulated, reference) > figure.Margin)
+        if (Math.Abs(gap) + halfWidth < target.Margin) verdict = FigureVerdict.Agrees;
+        else if (Math.Abs(gap) - SmallSamples.HalfWidth(Estimate.Confidence, simulated, reference) > target.Margin)
             verdict = FigureVerdict.Differs;
-        return new ValidationResult(figure, estimate, verdict, string.Create(CultureInfo.InvariantCulture,
+        return new ValidationResult(target, estimate, verdict, string.Create(CultureInfo.InvariantCulture,
             $"with the reference's standard error of {reference.Error:F3}, the 90 % CI of the difference is "
-            + $"{gap - half:F3} to {gap + half:F3}"));
+            + $"{gap - halfWidth:F3} to {gap + halfWidth:F3}"));
     }
 
     /// <summary>Compares a proportion of independent runs, by its two-sided 95 % CI.</summary>
-    public static ValidationResult OfShare(Target figure, int successes, int runs, string explanation = "")
+    public static ValidationResult OfShare(Target target, int successes, int runs, string explanation = "")
     {
         Estimate share = Proportion.Compute(successes, runs);
-        double low = figure.Expected - figure.Margin;
-        double high = figure.Expected + figure.Margin;
+        double low = target.Expected - target.Margin;
+        double high = target.Expected + target.Margin;
         FigureVerdict verdict = FigureVerdict.Undecided;
         if (share.Low >= low && share.High <= high) verdict = FigureVerdict.Agrees;
         else if (share.Low > high || share.High < low) verdict = FigureVerdict.Differs;
-        return new ValidationResult(figure, share, verdict, explanation) { IsShare = true };
+        return new ValidationResult(target, share, verdict, explanation) { IsShare = true };
     }
 
     /// <summary>The kind of reference; null to use the validation family's default.</summary>
@@ -94,10 +94,10 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
         : Simulated.ToText(Target.Decimals);
 
     /// <summary>Compares a deterministic value.</summary>
-    public static ValidationResult Exact(Target figure, double value, string explanation = "")
+    public static ValidationResult Exact(Target target, double value, string explanation = "")
     {
-        bool isWithin = Math.Abs(value - figure.Expected) <= figure.Margin;
-        return new ValidationResult(figure, new Estimate(value, double.NaN, double.NaN, "", 1),
+        bool isWithin = Math.Abs(value - target.Expected) <= target.Margin;
+        return new ValidationResult(target, new Estimate(value, double.NaN, double.NaN, "", 1),
             isWithin ? FigureVerdict.Agrees : FigureVerdict.Differs, explanation);
     }
 
@@ -124,13 +124,13 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
         this with { Quantity = quantity, Label = label };
 
-    private static FigureVerdict Judged(Target figure, double[] runs, Estimate estimate)
+    private static FigureVerdict VerdictOf(Target target, double[] runs, Estimate estimate)
     {
         if (!estimate.HasInterval) return FigureVerdict.Undecided;
-        if (ExpectedMean.Of(runs, figure.Expected, figure.Margin, "") is { IsSignificant: true })
+        if (ExpectedMean.Of(runs, target.Expected, target.Margin, "") is { IsSignificant: true })
             return FigureVerdict.Agrees;
-        bool isOutside = estimate.Low > figure.Expected + figure.Margin
-            || estimate.High < figure.Expected - figure.Margin;
+        bool isOutside = estimate.Low > target.Expected + target.Margin
+            || estimate.High < target.Expected - target.Margin;
         return isOutside ? FigureVerdict.Differs : FigureVerdict.Undecided;
     }
 }

@@ -2,8 +2,10 @@ using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.
 
 namespace FlowSim.Scenarios.Reading;
 
-/// <summary>Rows with each cell at the index of its heading. Aligned text shows an empty cell only by spaces, which
-/// count only if the whole table is aligned under its headings. Otherwise cells are read in order.</summary>
+/// <summary>
+/// Puts each cell of a space-aligned table at the index of its heading. Such text shows an empty cell only as spaces,
+/// so positions are trusted only if the whole table is aligned. Otherwise cells are read in order.
+/// </summary>
 /// <param name="Notes">The note on a row that is read in order, but seems to leave a cell empty.</param>
 internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
 {
@@ -13,7 +15,7 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
         Line[] placed = [.. rows.Select(row => IsLabel(header, row) ? row : Placed(header, row)).OfType<Line>()];
         if (placed.Length == rows.Length && AreFlush(header, [.. placed.Where(row => !IsLabel(header, row))]))
             return new(placed, []);
-        return new(rows, [.. rows.SelectMany(row => Doubts(header, row, table.Separator.Length)).Take(1)]);
+        return new(rows, [.. rows.SelectMany(row => MisplacedCellNotes(header, row, table.Separator.Length)).Take(1)]);
     }
 
     private static int EndOf(YamlScalar cell) => cell.At.Column + cell.Text.Length;
@@ -49,12 +51,12 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
     });
 
     /// <summary>A note on each cell of a short row that spaces have moved on to a later heading.</summary>
-    private static IEnumerable<string> Doubts(Line header, Line row, int separator)
+    private static IEnumerable<string> MisplacedCellNotes(Line header, Line row, int separatorWidth)
     {
         if (row.Count >= header.Count) yield break;
         foreach ((int place, YamlScalar cell) in row.Index())
         {
-            bool isPadded = cell.At.Column > (place == 0 ? 1 : EndOf(row[place - 1])) + separator;
+            bool isPadded = cell.At.Column > (place == 0 ? 1 : EndOf(row[place - 1])) + separatorWidth;
             if (!isPadded || cell.At.Column < EndOf(header[place])) continue;
             if (EndOf(cell) < header[place + 1].At.Column) continue;
             yield return $"{cell.At}: this row is short and the table is not aligned under its headings, so the cells "

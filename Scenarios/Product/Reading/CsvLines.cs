@@ -48,8 +48,8 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
         string written = text[at..end].TrimStart(Padding);
         SourcePosition start = position with { Column = position.Column + end - at - written.Length };
         if (written is not ['"', ..]) return Unquoted(start, written, end);
-        bool isBroken = written.Contains('\n');
-        if (isInComment && isBroken) return Unquoted(start, written[..written.IndexOf('\n')], EndOf(at, '\n'));
+        bool spansLines = written.Contains('\n');
+        if (isInComment && spansLines) return Unquoted(start, written[..written.IndexOf('\n')], EndOf(at, '\n'));
         if (written.TrimEnd(Padding) == $"\"{value.Replace("\"", "\"\"")}\"") return Quoted(start, value, end);
         if (QuotedBeforeComment.Match(written) is { Success: true } cell)
             return Quoted(start, cell.Groups[1].Value.Replace("\"\"", "\""),
@@ -57,7 +57,7 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
         // Quotes are text in "Big" Corp, but "a "b" c" is a quoted cell whose inner quotes are not doubled.
         int quotes = written.AsSpan().Count('"');
         bool isText = end == EndOf(at, separator) && quotes % 2 == 0 && written.TrimEnd() is not [.., '"'];
-        return isInComment || isText ? Unquoted(start, written, end) : throw start.Error(isBroken || quotes == 1
+        return isInComment || isText ? Unquoted(start, written, end) : throw start.Error(spansLines || quotes == 1
             ? "the quote that opens this cell is not closed on its line; close it or remove it"
             : "this quoted cell contains a quote; write each inner quote twice");
     }

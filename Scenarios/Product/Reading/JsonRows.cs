@@ -6,28 +6,29 @@ namespace FlowSim.Scenarios.Reading;
 /// <param name="rows">Receives the rows.</param>
 internal sealed class JsonRows(TableRows rows)
 {
-    private static readonly string[] Grid = ["from", "to", "ms"];
+    private static readonly string[] PairHeader = ["from", "to", "ms"];
 
     // JSON is parsed as YAML, which forbids tabs in indentation.
     public void Read(InputFile file) => Add(YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
 
-    private void Add(YamlNode node, IReadOnlyList<YamlEntry> beside)
+    private void Add(YamlNode node, IReadOnlyList<YamlEntry> parentFields)
     {
-        YamlMapping[] records = [.. (node as YamlList)?.Items.OfType<YamlMapping>().Select(Plain) ?? []];
-        if (records.Length > 0) AddTable(records, beside);
+        YamlMapping[] records = [.. (node as YamlList)?.Items.OfType<YamlMapping>().Select(UnwrapCadence) ?? []];
+        if (records.Length > 0) AddTable(records, parentFields);
         foreach (YamlMapping record in records)
         {
-            YamlEntry[] entries = [.. beside, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
+            YamlEntry[] entries = [.. parentFields, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
             foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
                 Add(inner.Value, inner.Value is YamlList { Items: [YamlMapping, ..] } ? entries : []);
         }
 
         if (node is not YamlMapping all) return;
         YamlEntry[] objects = [.. all.Entries.Where(entry => entry.Value is YamlMapping)];
-        if (objects.Length > 0 && objects.Length == all.Entries.Count && objects.All(entry =>
-            ((YamlMapping)entry.Value).Entries.All(yamlEntry => yamlEntry.Value is YamlScalar)))
+        bool isMatrix = objects.Length > 0 && objects.Length == all.Entries.Count
+            && objects.All(entry => ((YamlMapping)entry.Value).Entries.All(cell => cell.Value is YamlScalar));
+        if (isMatrix)
         {
-            rows.Add([.. Grid.Select(word => new YamlScalar(all.At, word, false))]);
+            rows.Add([.. PairHeader.Select(word => new YamlScalar(all.At, word, false))]);
             foreach (YamlEntry from in objects)
             {
                 foreach (YamlEntry to in ((YamlMapping)from.Value).Entries)
@@ -37,7 +38,7 @@ internal sealed class JsonRows(TableRows rows)
         else foreach (YamlEntry entry in all.Entries) Add(entry.Value, []);
     }
 
-    private void AddTable(YamlMapping[] records, IReadOnlyList<YamlEntry> beside)
+    private void AddTable(YamlMapping[] records, IReadOnlyList<YamlEntry> parentFields)
     {
         Dictionary<string, int> columns = [];
         List<YamlScalar> header = [];
@@ -45,7 +46,7 @@ internal sealed class JsonRows(TableRows rows)
         foreach (YamlMapping record in records)
         {
             List<YamlScalar> row = [];
-            foreach (YamlEntry entry in beside.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
+            foreach (YamlEntry entry in parentFields.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
             {
                 if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
                 rows.RejectWide(header);
@@ -66,7 +67,7 @@ internal sealed class JsonRows(TableRows rows)
     }
 
     /// <summary>Converts a JSON-Cadence value to a plain object of its fields.</summary>
-    private static YamlMapping Plain(YamlMapping record) =>
+    private static YamlMapping UnwrapCadence(YamlMapping record) =>
         record.Find("value") is YamlMapping value && value.Find("fields") is YamlList fields
             ? new YamlMapping(record.At, [.. fields.Items.OfType<YamlMapping>().Select(field => new YamlEntry(
                 (YamlScalar)field.Find("name")!, (field.Find("value") as YamlMapping)?.Find("value") ?? fields))])

@@ -12,15 +12,15 @@ internal static class SectionSchema
     {
         JsonObject properties = [];
         JsonArray required = [];
-        JsonArray either = [];
+        JsonArray conditionallyRequired = [];
         foreach (Field field in fields)
         {
             JsonObject schema = field.Shape.Schema(isPartial);
-            if (Omissions(field, others) is { Count: > 0 } values) schema.Also(new JsonObject { ["enum"] = values });
+            if (EmptyValues(field, others) is { Count: > 0 } values) schema.Also(new JsonObject { ["enum"] = values });
             schema["description"] = field.Description;
             properties[field.Key] = schema;
             if (field is { IsRequired: true, Unless: [] }) required.Add((JsonNode)field.Key);
-            if (field is { IsRequired: true, Unless: [_, ..] }) either.Add((JsonNode)AnyOf(field));
+            if (field is { IsRequired: true, Unless: [_, ..] }) conditionallyRequired.Add((JsonNode)AnyOf(field));
         }
 
         JsonObject whole = new()
@@ -37,7 +37,7 @@ internal static class SectionSchema
         }
 
         if (required.Count > 0 && !isPartial) whole["required"] = required;
-        if (either.Count > 0 && !isPartial) whole["allOf"] = either;
+        if (conditionallyRequired.Count > 0 && !isPartial) whole["allOf"] = conditionallyRequired;
         return whole;
     }
 
@@ -57,8 +57,8 @@ internal static class SectionSchema
         return choices;
     }
 
-    /// <summary>The values that say that a key has nothing.</summary>
-    private static JsonArray Omissions(Field field, OtherKeys? others)
+    /// <summary>The values that mean that a key is empty or not set.</summary>
+    private static JsonArray EmptyValues(Field field, OtherKeys? others)
     {
         JsonArray values = field.MayBeEmpty ? new(null, new JsonArray()) : [];
         string? word = others?.Removable.Contains(field.Key) is true ? Field.None : field.UnsetWord;

@@ -36,31 +36,31 @@ internal sealed class SourceFiles
     public InputFile Root { get; }
 
     /// <summary>Loads a referenced file, relative to the scenario file.</summary>
-    public InputFile Include(YamlScalar mention) => Include(mention, file => file.Bytes);
+    public InputFile Include(YamlScalar reference) => Include(reference, file => file.Bytes);
 
     /// <summary>Loads a referenced file of which only a part is read.</summary>
-    /// <param name="mention">The reference.</param>
+    /// <param name="reference">The reference.</param>
     /// <param name="excerpt">Makes a file of that part alone, which reads like the whole.</param>
     /// <param name="scenario">The scenario that reads the file so; null if the excerpt serves every reader.</param>
-    internal InputFile Include(YamlScalar mention, Func<InputFile, byte[]> excerpt, string? scenario = null)
+    internal InputFile Include(YamlScalar reference, Func<InputFile, byte[]> excerpt, string? scenario = null)
     {
-        string shown = Path.Combine(shownFolder, mention.Text);
-        InputFile file = packed.TryGetValue(mention.Text, out byte[]? bytes)
+        string shown = Path.Combine(shownFolder, reference.Text);
+        InputFile file = packed.TryGetValue(reference.Text, out byte[]? bytes)
             ? InputFile.Of(shown, bytes)
-            : InputFile.Read(Path.Combine(folder, mention.Text), shown, mention.At.Error);
-        included[mention.Text] = file.Bytes;
-        excerpts[(mention.Text, scenario)] = excerpt;
+            : InputFile.Read(Path.Combine(folder, reference.Text), shown, reference.At.Error);
+        included[reference.Text] = file.Bytes;
+        excerpts[(reference.Text, scenario)] = excerpt;
         return file;
     }
 
     /// <summary>Reduces a referenced file that is too large to pack. The result takes the file's place.</summary>
     /// <param name="reduce">Gets the file and its name in messages.</param>
-    internal byte[] Digest(YamlScalar mention, Func<Stream, string, byte[]> reduce)
+    internal byte[] Digest(YamlScalar reference, Func<Stream, string, byte[]> reduce)
     {
-        if (included.TryGetValue(mention.Text, out byte[]? known)) return known;
-        string shown = Path.Combine(shownFolder, mention.Text);
-        return included[mention.Text] = packed.GetValueOrDefault(mention.Text) ?? InputFile.Opened(
-            Path.Combine(folder, mention.Text), shown, mention.At.Error, file => reduce(file, shown));
+        if (included.TryGetValue(reference.Text, out byte[]? known)) return known;
+        string shown = Path.Combine(shownFolder, reference.Text);
+        return included[reference.Text] = packed.GetValueOrDefault(reference.Text) ?? InputFile.Opened(
+            Path.Combine(folder, reference.Text), shown, reference.At.Error, file => reduce(file, shown));
     }
 
     /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>
@@ -71,13 +71,13 @@ internal sealed class SourceFiles
 
     /// <summary>What may be stored of a referenced file: the part that was read, without the user's other data.
     /// </summary>
-    internal byte[] Excerpt(string mention, string scenario)
+    internal byte[] Excerpt(string reference, string scenario)
     {
         // A file that only other scenarios read gets the excerpt of the first of them.
-        Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((mention, null))
-            ?? excerpts.GetValueOrDefault((mention, scenario))
-            ?? excerpts.FirstOrDefault(other => other.Key.Mention == mention).Value;
-        return excerpt?.Invoke(InputFile.Of(mention, included[mention])) ?? included[mention];
+        Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((reference, null))
+            ?? excerpts.GetValueOrDefault((reference, scenario))
+            ?? excerpts.FirstOrDefault(other => other.Key.Mention == reference).Value;
+        return excerpt?.Invoke(InputFile.Of(reference, included[reference])) ?? included[reference];
     }
 
     /// <summary>Restores packed files without reading the disk.</summary>

@@ -12,11 +12,11 @@ internal static class Suggestions
     /// <summary>Lists the allowed words, with a suggestion if one is close.</summary>
     /// <param name="written">The user's word.</param>
     /// <param name="allowed">All allowed words; a long list is cut to the nearest.</param>
-    /// <param name="lister">A command that prints a long list in full.</param>
-    public static string Allowed(string written, IReadOnlyList<string> allowed, string? lister = null)
+    /// <param name="listCommand">A command that prints a long list in full.</param>
+    public static string Allowed(string written, IReadOnlyList<string> allowed, string? listCommand = null)
     {
         if (allowed.Count <= LongestList) return All(written, allowed);
-        string all = lister is null ? "" : $" ({lister} lists all)";
+        string all = listCommand is null ? "" : $" ({listCommand} lists all)";
         return FormattableString.Invariant($"the {MaxListed} nearest of {allowed.Count} allowed{all}: ")
             + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
     }
@@ -52,7 +52,7 @@ internal static class Suggestions
     {
         if (written.Length > LongestName) return null;
         string[] words = WordsOf(written);
-        return names.Select(name => (Name: name, Shared: Shared(words, WordsOf(name))))
+        return names.Select(name => (Name: name, Shared: Similarity(words, WordsOf(name))))
             .Where(entry => entry.Shared >= 0.5)
             .GroupBy(entry => entry.Shared).MaxBy(same => same.Key)?.ToArray() is [var best] ? best.Name : null;
     }
@@ -65,36 +65,36 @@ internal static class Suggestions
     internal static string? Closest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
-        int min = MaxSlips(written.Length) + 1;
+        int bestDistance = MaxTypos(written.Length) + 1;
         foreach (string word in words)
         {
             // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
-            if (Math.Abs(word.Length - written.Length) >= min) continue;
+            if (Math.Abs(word.Length - written.Length) >= bestDistance) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
-            if (distance >= min || distance > MaxSlips(Unshared(written, word))) continue;
+            if (distance >= bestDistance || distance > MaxTypos(UnsharedLength(written, word))) continue;
             best = word;
-            min = distance;
+            bestDistance = distance;
         }
 
         return best ?? ByWords(written, words);
     }
 
-    private static int MaxSlips(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
+    private static int MaxTypos(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
 
     /// <summary>The letters of a name's words that another name lacks. Only those can be misspelt.</summary>
-    private static int Unshared(string written, string other) =>
-        written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var own
-            ? own
+    private static int UnsharedLength(string written, string other) =>
+        written.Split('-').Except(other.Split('-')).Sum(word => word.Length) is > 0 and var length
+            ? length
             : written.Length;
 
     /// <summary>Compares without allocating, as each cell of a table may be looked up among all inputs.</summary>
     private static bool HasLetters(string word, string letters)
     {
         int found = 0;
-        foreach (char sign in word)
+        foreach (char letter in word)
         {
-            if (!char.IsLetterOrDigit(sign)) continue;
-            if (found == letters.Length || char.ToLowerInvariant(sign) != letters[found++]) return false;
+            if (!char.IsLetterOrDigit(letter)) continue;
+            if (found == letters.Length || char.ToLowerInvariant(letter) != letters[found++]) return false;
         }
 
         return found == letters.Length;
@@ -103,7 +103,8 @@ internal static class Suggestions
     private static string Letters(string word) => string.Concat(
         word.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
 
-    private static double Shared(string[] a, string[] b)
+    /// <summary>The Dice coefficient of two lists of words; 0 if both have several and share only one.</summary>
+    private static double Similarity(string[] a, string[] b)
     {
         int shared = a.Intersect(b).Count();
         return shared == 1 && a.Length > 1 && b.Length > 1 ? 0 : 2.0 * shared / (a.Length + b.Length);
@@ -122,21 +123,21 @@ internal static class Suggestions
     /// <summary>The edit distance: insertions, deletions, substitutions and adjacent transpositions.</summary>
     public static int Distance(string a, string b)
     {
-        int[,] steps = new int[a.Length + 1, b.Length + 1];
-        for (int i = 0; i <= a.Length; i++) steps[i, 0] = i;
-        for (int j = 0; j <= b.Length; j++) steps[0, j] = j;
+        int[,] distances = new int[a.Length + 1, b.Length + 1];
+        for (int i = 0; i <= a.Length; i++) distances[i, 0] = i;
+        for (int j = 0; j <= b.Length; j++) distances[0, j] = j;
         for (int i = 1; i <= a.Length; i++)
         {
             for (int j = 1; j <= b.Length; j++)
             {
-                int replaced = steps[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
-                int best = Math.Min(replaced, Math.Min(steps[i - 1, j], steps[i, j - 1]) + 1);
+                int replaced = distances[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+                int best = Math.Min(replaced, Math.Min(distances[i - 1, j], distances[i, j - 1]) + 1);
                 bool swapped = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
-                steps[i, j] = swapped ? Math.Min(best, steps[i - 2, j - 2] + 1) : best;
+                distances[i, j] = swapped ? Math.Min(best, distances[i - 2, j - 2] + 1) : best;
             }
         }
 
-        return steps[a.Length, b.Length];
+        return distances[a.Length, b.Length];
     }
 }
 
@@ -153,13 +154,13 @@ internal sealed class NameIndex
     }
 
     /// <summary>If two names differ only in case or spacing, each can be found only by its exact spelling.</summary>
-    private Dictionary<string, int> Alike => field ??= Enumerable.Range(0, names.Length)
+    private Dictionary<string, int> IndexByKey => field ??= Enumerable.Range(0, names.Length)
         .GroupBy(index => KeyOf(names[index]))
         .ToDictionary(same => same.Key, same => same.Count() == 1 ? same.First() : -1);
 
     /// <summary>The index of a name, or -1.</summary>
     public int IndexOf(string written) =>
-        exact.TryGetValue(written, out int index) || Alike.TryGetValue(KeyOf(written), out index) ? index : -1;
+        exact.TryGetValue(written, out int index) || IndexByKey.TryGetValue(KeyOf(written), out index) ? index : -1;
 
     /// <summary>The normalized key of a name.</summary>
     public static string KeyOf(string name) =>

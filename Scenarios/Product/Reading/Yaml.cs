@@ -31,20 +31,20 @@ internal static class Yaml
     };
 
     /// <summary>Copies a mapping and applies another's entries, which override existing keys or are appended.</summary>
-    public static YamlMapping With(this YamlMapping mapping, YamlMapping more) =>
-        more.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
+    public static YamlMapping With(this YamlMapping mapping, YamlMapping overrides) =>
+        overrides.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
 
     /// <summary>
     /// A copy of a mapping with a key set to a value; null, false or an empty sequence removes the key.
     /// </summary>
     public static YamlMapping With(this YamlMapping mapping, string key, object? value)
     {
-        bool IsIt(YamlEntry entry) => entry.Key.Text == key;
+        bool HasKey(YamlEntry entry) => entry.Key.Text == key;
         return mapping with
         {
-            Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !IsIt(entry))]
+            Entries = NodeOf(value) is not { } node ? [.. mapping.Entries.Where(entry => !HasKey(entry))]
                 : mapping.Find(key) is null ? [.. mapping.Entries, new YamlEntry(new(node.At, key, false), node)]
-                : [.. mapping.Entries.Select(entry => IsIt(entry) ? entry with { Value = node } : entry)],
+                : [.. mapping.Entries.Select(entry => HasKey(entry) ? entry with { Value = node } : entry)],
         };
     }
 
@@ -66,19 +66,19 @@ internal static class Yaml
     };
 
     /// <summary>Replaces every scalar value, recursively.</summary>
-    /// <param name="other">Returns the new text, given a path such as <c>/faults[]/crash/count</c> and the old
+    /// <param name="reword">Returns the new text, given a path such as <c>/faults[]/crash/count</c> and the old
     /// text.</param>
-    public static YamlMapping Reworded(this YamlMapping mapping, Func<string, string, string> other) =>
-        (YamlMapping)Reworded("", mapping, other);
+    public static YamlMapping Reworded(this YamlMapping mapping, Func<string, string, string> reword) =>
+        (YamlMapping)Reworded("", mapping, reword);
 
-    private static YamlNode Reworded(string path, YamlNode node, Func<string, string, string> other) => node switch
+    private static YamlNode Reworded(string path, YamlNode node, Func<string, string, string> reword) => node switch
     {
-        YamlScalar scalar => scalar with { Text = other(path, scalar.Text) },
-        YamlList list => list with { Items = [.. list.Items.Select(item => Reworded($"{path}[]", item, other))] },
+        YamlScalar scalar => scalar with { Text = reword(path, scalar.Text) },
+        YamlList list => list with { Items = [.. list.Items.Select(item => Reworded($"{path}[]", item, reword))] },
         YamlMapping mapping => mapping with
         {
             Entries = [.. mapping.Entries.Select(entry =>
-                entry with { Value = Reworded($"{path}/{entry.Key.Text}", entry.Value, other) })],
+                entry with { Value = Reworded($"{path}/{entry.Key.Text}", entry.Value, reword) })],
         },
         _ => node,
     };

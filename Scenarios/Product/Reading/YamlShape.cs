@@ -61,14 +61,14 @@ internal abstract class YamlShape
     /// <param name="isComplete">Whether no other configuration layer adds to the node.</param>
     internal IEnumerable<ScenarioException> Mistakes(YamlNode node, bool isComplete)
     {
-        bool arePartsRight = true;
+        bool areChildrenValid = true;
         foreach (ScenarioException mistake in MistakesInside(node, isComplete))
         {
-            arePartsRight = false;
+            areChildrenValid = false;
             yield return mistake;
         }
 
-        if (arePartsRight && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception)
+        if (areChildrenValid && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception)
             yield return exception;
     }
 
@@ -95,23 +95,27 @@ internal abstract class YamlShape
     /// <summary>The error for a node of the wrong kind, with a suggested fix if possible.</summary>
     protected ScenarioException Unexpected(YamlNode node)
     {
-        string said = $"expected {Expected}, found {node.Found}";
-        if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{said}; {advice}");
-        // One of several items is no correction if another is not allowed: the user may mean a word for them all.
+        string message = $"expected {Expected}, found {node.Found}";
+        if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{message}; {advice}");
+        // If only some items are valid, suggesting one would mislead: the user may mean a word that covers them all.
         if (node is YamlList { Items: [_, _, ..] items } && items.Any(Takes) && !items.All(Takes))
-            return node.At.Error($"{said}; allowed: {Allowed}");
-        string[] meant =
+            return node.At.Error($"{message}; allowed: {Allowed}");
+        string[] corrections =
         [
-            .. Guesses(node).Where(Takes).Select(guess => Pointed(guess).InOneLine).OfType<string>()
+            .. Guesses(node).Where(Takes).Select(guess => WithDecimalPoint(guess).InOneLine).OfType<string>()
                 .Distinct(),
         ];
-        return node.At.Error(said + (meant.Length == 0 ? "" : $"; write {string.Join(" or ", meant)}"));
+        return node.At.Error(message + (corrections.Length == 0 ? "" : $"; write {string.Join(" or ", corrections)}"));
     }
 
     /// <summary>Replaces decimal commas with points in a suggested correction, as commas separate list items.</summary>
-    private YamlNode Pointed(YamlNode guess) => guess is YamlList { Items: [YamlScalar only] } list
-        && list with { Items = [only with { Text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".") }] }
-            is var pointed && Takes(pointed) ? pointed : guess;
+    private YamlNode WithDecimalPoint(YamlNode guess)
+    {
+        if (guess is not YamlList { Items: [YamlScalar only] } list) return guess;
+        string text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".");
+        YamlList corrected = list with { Items = [only with { Text = text }] };
+        return Takes(corrected) ? corrected : guess;
+    }
 
     /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones.</summary>
     protected virtual IEnumerable<YamlNode> Guesses(YamlNode node) => node switch

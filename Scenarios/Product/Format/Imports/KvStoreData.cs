@@ -17,10 +17,10 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     {
         KvStoreData reader = new(data);
         Dictionary<string, ulong> fields = [];
-        for (long left = reader.MapLength(); left > 0; left--)
+        for (long left = reader.ReadMapLength(); left > 0; left--)
         {
-            string key = reader.Key();
-            if (reader.Value() is { } number) fields[key] = number;
+            string key = reader.ReadKey();
+            if (reader.ReadValue() is { } number) fields[key] = number;
         }
 
         return reader.rest.IsEmpty ? fields : throw new FormatException("there are bytes after its end");
@@ -31,18 +31,18 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     public static ReadOnlySpan<byte> Field(ReadOnlySpan<byte> data, string name)
     {
         KvStoreData reader = new(data);
-        for (long left = reader.MapLength(); left > 0; left--)
+        for (long left = reader.ReadMapLength(); left > 0; left--)
         {
-            bool isWanted = reader.Key() == name;
+            bool isWanted = reader.ReadKey() == name;
             ReadOnlySpan<byte> value = reader.rest;
-            reader.Value();
+            reader.ReadValue();
             if (isWanted) return value is [Nil, ..] ? [] : value[..^reader.rest.Length];
         }
 
         return [];
     }
 
-    private long MapLength() => Take(1)[0] switch
+    private long ReadMapLength() => Take(1)[0] switch
     {
         >= 0x80 and <= 0x8f and var code => code & 0x0f,
         0xde => Length(2),
@@ -50,7 +50,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
         _ => throw new FormatException("it is not a map"),
     };
 
-    private string Key() => Encoding.UTF8.GetString(Take(Take(1)[0] switch
+    private string ReadKey() => Encoding.UTF8.GetString(Take(Take(1)[0] switch
     {
         >= 0xa0 and <= 0xbf and var code => code & 0x1f,
         >= 0xd9 and <= 0xdb and var code => Length(1 << (code - 0xd9)),
@@ -58,7 +58,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     }));
 
     /// <summary>Consumes a value; null unless it is a non-negative integer.</summary>
-    private ulong? Value()
+    private ulong? ReadValue()
     {
         byte code = Take(1)[0];
         if (code <= 0x7f) return code;
@@ -82,18 +82,18 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
         (long bytes, long values) = code switch
         {
             <= 0x7f or >= 0xe0 or Nil or 0xc2 or 0xc3 => (0L, 0L),
-            <= 0x8f => (0, 2 * (code & 0x0f)),
-            <= 0x9f => (0, code & 0x0f),
-            <= 0xbf => (code & 0x1f, 0),
+            <= 0x8f => (0, 2 * (code & 0x0f)), // fixmap
+            <= 0x9f => (0, code & 0x0f), // fixarray
+            <= 0xbf => (code & 0x1f, 0), // fixstr
             0xc1 => throw new FormatException("it has the unused type code 0xc1"),
-            <= 0xc6 => (Length(1 << (code - 0xc4)), 0),
-            <= 0xc9 => (Length(1 << (code - 0xc7)) + 1, 0),
-            <= 0xcb => (4 << (code - 0xca), 0),
-            <= 0xd3 => (1 << (code & 3), 0),
-            <= 0xd8 => ((1 << (code - 0xd4)) + 1, 0),
-            <= 0xdb => (Length(1 << (code - 0xd9)), 0),
-            <= 0xdd => (0, Length(2 << (code - 0xdc))),
-            _ => (0, 2 * Length(2 << (code - 0xde))),
+            <= 0xc6 => (Length(1 << (code - 0xc4)), 0), // bin
+            <= 0xc9 => (Length(1 << (code - 0xc7)) + 1, 0), // ext
+            <= 0xcb => (4 << (code - 0xca), 0), // float
+            <= 0xd3 => (1 << (code & 3), 0), // uint and int
+            <= 0xd8 => ((1 << (code - 0xd4)) + 1, 0), // fixext
+            <= 0xdb => (Length(1 << (code - 0xd9)), 0), // str
+            <= 0xdd => (0, Length(2 << (code - 0xdc))), // array
+            _ => (0, 2 * Length(2 << (code - 0xde))), // map
         };
         Take(bytes);
         return values;

@@ -22,10 +22,10 @@ internal sealed partial class ReplayCrashes(string name)
     private (int Line, string Error)? firstFailure;
 
     /// <summary>The first crash whose line names no block, with the blocks that were open then.</summary>
-    private (int Line, string Error, long[] Blocks)? firstUnplaced;
+    private (int Line, string Error, long[] Blocks)? firstWithoutBlock;
 
     /// <summary>Why the release must not be simulated; null if it never crashed.</summary>
-    public ScenarioException? Refusal => (firstFailure, firstUnplaced) switch
+    public ScenarioException? Refusal => (firstFailure, firstWithoutBlock) switch
     {
         (var (line, error), _) => Error(line, $"the release fails to execute {Named([.. failed], "and")} ({error})",
             "A register that the chunk data lacks can cause this too, so execute the block with the full state. If "
@@ -47,7 +47,7 @@ internal sealed partial class ReplayCrashes(string name)
 
     /// <summary>What the Go runtime prints when it dies, and the virtual machine when it fails.</summary>
     [GeneratedRegex("(?:panic: |fatal error(?:: | when handling)|SIG(?:SEGV|ABRT|BUS|FPE|ILL): ).{0,160}")]
-    private static partial Regex Death { get; }
+    private static partial Regex FatalError { get; }
 
     /// <summary>Reads a line.</summary>
     /// <param name="message">The line up to its field <c>error</c>.</param>
@@ -66,7 +66,7 @@ internal sealed partial class ReplayCrashes(string name)
             }
             else
             {
-                firstUnplaced ??= (line, text, [.. open]);
+                firstWithoutBlock ??= (line, text, [.. open]);
             }
         }
         else if (After(message, "verifying height height=") is { } begun)
@@ -77,21 +77,21 @@ internal sealed partial class ReplayCrashes(string name)
         {
             open.Remove(ended);
         }
-        else if (Death.IsMatch(message))
+        else if (FatalError.IsMatch(message))
         {
-            firstUnplaced ??= (line, Death.Match(message.ToString()).Value.TrimEnd(), [.. open]);
+            firstWithoutBlock ??= (line, FatalError.Match(message.ToString()).Value.TrimEnd(), [.. open]);
         }
     }
 
-    private static string Named(long[] blocks, string last)
+    private static string Named(long[] blocks, string conjunction)
     {
         string[] names = [.. blocks.Take(MaxNamed).Select(height => Invariant($"{height}"))];
         if (blocks.Length > MaxNamed) names = [.. names, Invariant($"{blocks.Length - MaxNamed} more")];
         return names.Length == 1 ? $"block {names[0]}"
-            : $"block{(last is "and" ? "s" : "")} {string.Join(", ", names[..^1])} {last} {names[^1]}";
+            : $"block{(conjunction is "and" ? "s" : "")} {string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
     }
 
-    private ScenarioException Error(int line, string what, string otherwise) => new SourcePosition(name, line, 1).Error(
+    private ScenarioException Error(int line, string what, string advice) => new SourcePosition(name, line, 1).Error(
         $"{what}. That would crash execution nodes, and no upgrade procedure helps: fix the release first. "
-            + otherwise);
+            + advice);
 }

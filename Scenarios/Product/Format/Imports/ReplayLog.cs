@@ -20,8 +20,10 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
     /// <summary>The share to simulate, rounded up: the measured one, or its upper bound if no chunk changed.</summary>
     public long Share => Changed == 0 ? High : ((Changed * All) + Total - 1) / Total;
 
-    /// <summary>The sampling unit is the block, as its chunks often change together. If mismatches come in bursts,
-    /// it is a batch of consecutive blocks.</summary>
+    /// <summary>
+    /// Estimates the share from each block's counts. The sampling unit is the block, as its chunks often change
+    /// together. If mismatches come in bursts, the unit is a batch of consecutive blocks.
+    /// </summary>
     /// <remarks>The bound enters run IDs, so it is the rule of three, which needs only integers.</remarks>
     public static ChangedChunks Of(IEnumerable<(int Changed, int Total)> blocks)
     {
@@ -33,10 +35,10 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
         (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + Batches - 1) / Batches)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
         Estimate rate =
-            ClusteredRate.Compute(Scatter(batches) > Overdispersion * Scatter(entries) ? batches : entries)!;
+            ClusteredRate.Compute(SumOfSquares(batches) > Overdispersion * SumOfSquares(entries) ? batches : entries)!;
         return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
 
-        double Scatter((int Changed, int Total)[] units) =>
+        double SumOfSquares((int Changed, int Total)[] units) =>
             units.Select(unit => unit.Changed - ((double)unit.Total * changed / total)).Sum(off => off * off);
     }
 
@@ -72,10 +74,10 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         .Select(chunks => Invariant($"{chunks.Changed} {chunks.Total} {chunks.Low} {chunks.High}"))) + "\n");
 
     /// <summary>The log that a scenario names. Each is read from disk once.</summary>
-    public static ReplayLog Of(YamlScalar mention, SourceFiles files)
+    public static ReplayLog Of(YamlScalar path, SourceFiles files)
     {
-        using MemoryStream digest = new(files.Digest(mention, (log, name) => ReplayLogReader.Read(log, name).Digest));
-        return ReplayLogReader.Read(digest, mention.Text);
+        using MemoryStream digest = new(files.Digest(path, (log, name) => ReplayLogReader.Read(log, name).Digest));
+        return ReplayLogReader.Read(digest, path.Text);
     }
 
     /// <summary>
@@ -86,32 +88,36 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
     public string Text(string name) =>
         $"Measured in {name}: the release changed {System.Text("system")} and {User.Text("user")}.";
 
-    private static YamlNode Applied(YamlNode node, string under, SourceFiles files)
+    /// <summary>Whether a key lies on a path from the file's root to a study's <c>change</c>.</summary>
+    private static bool MayLeadToLog(string parentKey, string key) => (parentKey, key)
+        is ("", "scenarios") or ("" or "scenarios", "sets" or "conditions" or "assumed") or ("assumed", "instead")
+        or (not ("upgrade-study" or "change"), "upgrade-study") or ("upgrade-study", "change");
+
+    private static YamlNode Applied(YamlNode node, string parentKey, SourceFiles files)
     {
         if (node is YamlList list)
         {
-            YamlNode[] items = [.. list.Items.Select(yaml => yaml is YamlMapping ? Applied(yaml, under, files) : yaml)];
+            YamlNode[] items =
+                [.. list.Items.Select(yaml => yaml is YamlMapping ? Applied(yaml, parentKey, files) : yaml)];
             return items.SequenceEqual(list.Items) ? node : list with { Items = items };
         }
 
         if (node is not YamlMapping keys) return node;
-        if (under is "sets" or "conditions" or "instead" && keys.Entries.Any(entry =>
+        if (parentKey is "sets" or "conditions" or "instead" && keys.Entries.Any(entry =>
             entry.Key.Text.EndsWith(Key.Key, StringComparison.Ordinal)
             || entry.Key.Text.EndsWith("change", StringComparison.Ordinal)))
-            node = keys = under is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
-        if (under is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } mention)
+            node = keys = parentKey is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
+        if (parentKey is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } path)
         {
             ReplayLog log = Of(new SectionReader(keys).Placed(Key), files);
-            YamlNode Or(string key, string value) =>
-                keys.Find(key) is { SaysNothing: false } yaml ? yaml : Yaml.At(mention.At, value)!;
+            YamlNode WrittenOr(string key, string value) =>
+                keys.Find(key) is { SaysNothing: false } yaml ? yaml : Yaml.At(path.At, value)!;
             (string share, string system) = (StudyFormat.Changed.Key, ImageFormat.SystemChunk.Key);
-            return keys.With(share, Or(share, Scalars.Percent.TextOf(log.Share)))
-                .With(system, Or(system, log.ChangesSystemChunk ? "true" : "false"));
+            return keys.With(share, WrittenOr(share, Scalars.Percent.TextOf(log.Share)))
+                .With(system, WrittenOr(system, log.ChangesSystemChunk ? "true" : "false"));
         }
 
-        YamlEntry[] entries = [.. keys.Entries.Select(entry => (under, entry.Key.Text)
-            is ("", "scenarios") or ("" or "scenarios", "sets" or "conditions" or "assumed") or ("assumed", "instead")
-            or (not ("upgrade-study" or "change"), "upgrade-study") or ("upgrade-study", "change")
+        YamlEntry[] entries = [.. keys.Entries.Select(entry => MayLeadToLog(parentKey, entry.Key.Text)
             ? entry with { Value = Applied(entry.Value, entry.Key.Text, files) }
             : entry)];
         return entries.SequenceEqual(keys.Entries) ? node : keys with { Entries = entries };

@@ -9,9 +9,9 @@ namespace FlowSim.Scenarios.Format;
 internal sealed class ReplayLogReader
 {
     /// <summary>How much of a line is read. The rest lists registers or events.</summary>
-    private const int Longest = 2_048;
+    private const int MaxLineLength = 2_048;
 
-    private const string Whole = "give the log unfiltered and unwrapped, as '2> FILE' saves it";
+    private const string WholeLog = "give the log unfiltered and unwrapped, as '2> FILE' saves it";
 
     private readonly string name;
     private readonly Dictionary<long, Block> blocks = [];
@@ -20,8 +20,10 @@ internal sealed class ReplayLogReader
     private long mismatches;
     private ReplayLog? digested;
 
-    /// <summary>A chunk's line that is cut short, which only the last one may be.</summary>
-    private ScenarioException? cut;
+    /// <summary>
+    /// The error for a truncated chunk line. It is thrown only if more follow, as a log may end mid-line.
+    /// </summary>
+    private ScenarioException? truncatedLine;
 
     /// <summary>The first reason to refuse the log. The rest is still searched for crashes, which matter more.
     /// </summary>
@@ -46,8 +48,9 @@ internal sealed class ReplayLogReader
             throw new ScenarioException($"{name}: no block was verified to its end in this file; save the standard "
                 + "error of 'util verify-execution-result' at its default --loglevel, unfiltered and uncompressed");
         return new ReplayLog(
-            ChangedChunks.Of(all.Select(block => block.IsSystemChanged).OfType<bool>().Select(so => (so ? 1 : 0, 1))),
-            ChangedChunks.Of(all.Select(block => (block.Changed, block.Users))));
+            ChangedChunks.Of(all.Select(block => block.IsSystemChanged).OfType<bool>()
+                .Select(isChanged => (isChanged ? 1 : 0, 1))),
+            ChangedChunks.Of(all.Select(block => (block.ChangedUserChunks, block.UserChunks))));
     }
 
     /// <summary>The number after a label; null if there is none.</summary>
@@ -67,40 +70,40 @@ internal sealed class ReplayLogReader
     /// <summary>Splits the text into lines, without a terminal's colour codes.</summary>
     private void ReadLines(StreamReader text)
     {
-        (char[] part, char[] kept) = (new char[1 << 14], new char[Longest]);
-        (int length, bool isCode) = (0, false);
-        for (int read = text.Read(part); read > 0; read = text.Read(part))
+        (char[] buffer, char[] lineBuffer) = (new char[1 << 14], new char[MaxLineLength]);
+        (int length, bool isInEscapeCode) = (0, false);
+        for (int read = text.Read(buffer); read > 0; read = text.Read(buffer))
         {
-            foreach (char sign in part.AsSpan(0, read))
+            foreach (char letter in buffer.AsSpan(0, read))
             {
-                if (sign is '\n' or '\r')
+                if (letter is '\n' or '\r')
                 {
-                    Take(kept.AsSpan(0, length));
-                    (length, isCode) = (0, false);
-                    if (sign is '\n') line++;
+                    ReadLine(lineBuffer.AsSpan(0, length));
+                    (length, isInEscapeCode) = (0, false);
+                    if (letter is '\n') line++;
                 }
-                else if (isCode || sign is '\e')
+                else if (isInEscapeCode || letter is '\e')
                 {
-                    isCode = !char.IsAsciiLetter(sign);
+                    isInEscapeCode = !char.IsAsciiLetter(letter);
                 }
-                else if (length < Longest)
+                else if (length < MaxLineLength)
                 {
-                    kept[length++] = sign < 128 ? sign : Keyboard.Plain(sign);
+                    lineBuffer[length++] = letter < 128 ? letter : Keyboard.Plain(letter);
                 }
             }
         }
 
-        Take(kept.AsSpan(0, length));
+        ReadLine(lineBuffer.AsSpan(0, length));
     }
 
-    private void Take(ReadOnlySpan<char> text)
+    private void ReadLine(ReadOnlySpan<char> text)
     {
         int error = text.IndexOf(" error=", StringComparison.Ordinal);
         ReadOnlySpan<char> message = error < 0 ? text : text[..error];
         crashes.Take(message, text[message.Length..], line);
         try
         {
-            if (refusal is null) Count(message, text);
+            if (refusal is null) Interpret(message, text);
         }
         catch (ScenarioException refused)
         {
@@ -108,22 +111,23 @@ internal sealed class ReplayLogReader
         }
     }
 
-    private void Count(ReadOnlySpan<char> message, ReadOnlySpan<char> text)
+    private void Interpret(ReadOnlySpan<char> message, ReadOnlySpan<char> text)
     {
-        if (Has(message, "verified chunk (")) Chunk(message, isChanged: false, isSystem: false);
-        else if (Has(message, "could not verify chunk (")) Chunk(message, isChanged: true, isSystem: false);
-        else if (Has(message, "could not verify system chunk (")) Chunk(message, isChanged: true, isSystem: true);
+        if (Has(message, "verified chunk (")) CountChunk(message, isChanged: false, isSystem: false);
+        else if (Has(message, "could not verify chunk (")) CountChunk(message, isChanged: true, isSystem: false);
+        else if (Has(message, "could not verify system chunk (")) CountChunk(message, isChanged: true, isSystem: true);
         else if (Has(message, "error encountered") || (Has(message, "could not verify ")
-            && Has(text, "could not verify height"))) throw Error(Aborted(text));
-        else if (After(message, "verifying height height=") is { } begun) Begin(begun);
-        else if (After(message, "verified height successfully height=") is { } ended) End(ended);
-        else if (Has(message, "execution result not found") && After(text, " height=") is { } skipped) Drop(skipped);
-        else if (Has(message, "matching chunks: ")) Summary(message);
-        else if (text.StartsWith("flowsim-replay/", StringComparison.Ordinal)) digested = Digested(text.ToString());
+            && Has(text, "could not verify height"))) throw Error(AbortReason(text));
+        else if (After(message, "verifying height height=") is { } begun) BeginBlock(begun);
+        else if (After(message, "verified height successfully height=") is { } ended) EndBlock(ended);
+        else if (Has(message, "execution result not found") && After(text, " height=") is { } skipped)
+            DropUnfinished(skipped);
+        else if (Has(message, "matching chunks: ")) CheckSummary(message);
+        else if (text.StartsWith("flowsim-replay/", StringComparison.Ordinal)) digested = ParseDigest(text.ToString());
     }
 
     /// <summary>Why the replay ended at a block. Executing a chunk never ends it, unless a flag says so.</summary>
-    private string Aborted(ReadOnlySpan<char> text)
+    private string AbortReason(ReadOnlySpan<char> text)
     {
         if (Has(text, "could not verify chunk ("))
         {
@@ -145,58 +149,58 @@ internal sealed class ReplayLogReader
                 + $"with --lastk or --from_to{orCut}";
     }
 
-    private void Begin(long height)
+    private void BeginBlock(long height)
     {
-        Drop(height);
-        blocks.TryAdd(height, new Block { Next = 0 });
+        DropUnfinished(height);
+        blocks.TryAdd(height, new Block { NextIndex = 0 });
     }
 
     /// <summary>Forgets an unfinished block, which a resumed replay verifies again.</summary>
-    private void Drop(long height)
+    private void DropUnfinished(long height)
     {
         if (blocks.GetValueOrDefault(height) is { IsDone: false }) blocks.Remove(height);
     }
 
-    private void Chunk(ReadOnlySpan<char> message, bool isChanged, bool isSystem)
+    private void CountChunk(ReadOnlySpan<char> message, bool isChanged, bool isSystem)
     {
-        if (cut is not null) throw cut;
+        if (truncatedLine is not null) throw truncatedLine;
         if ((After(message, "(index: "), After(message, ") at block ", " (")) is not ({ } index, { } height))
         {
-            cut = Error($"this line is incomplete; {Whole}");
+            truncatedLine = Error($"this line is incomplete; {WholeLog}");
             return;
         }
 
         if (!blocks.TryGetValue(height, out Block? block)) blocks[height] = block = new Block();
-        if (block.IsDone || index < block.Next)
+        if (block.IsDone || index < block.NextIndex)
             throw Error(Invariant($"block {height} is verified a second time; keep one replay of each block"));
-        if (index > block.Next) throw Missing(height);
-        if (block.HasOpenMatch) block.Users++;
-        (block.Next, block.HasOpenMatch) = (index + 1, !isChanged);
+        if (index > block.NextIndex) throw MissingChunkError(height);
+        if (block.LastChunkMatched) block.UserChunks++;
+        (block.NextIndex, block.LastChunkMatched) = (index + 1, !isChanged);
         if (!isChanged) return;
         mismatches++;
         if (isSystem) block.IsSystemChanged = true;
-        else (block.Users, block.Changed) = (block.Users + 1, block.Changed + 1);
+        else (block.UserChunks, block.ChangedUserChunks) = (block.UserChunks + 1, block.ChangedUserChunks + 1);
     }
 
-    private void End(long height)
+    private void EndBlock(long height)
     {
-        if (cut is not null) throw cut;
+        if (truncatedLine is not null) throw truncatedLine;
         if (!blocks.TryGetValue(height, out Block? block)) return;
-        if (block.HasOpenMatch) block.IsSystemChanged = false;
-        if (block.IsSystemChanged is null) throw Missing(height);
+        if (block.LastChunkMatched) block.IsSystemChanged = false;
+        if (block.IsSystemChanged is null) throw MissingChunkError(height);
         block.IsDone = true;
     }
 
-    private void Summary(ReadOnlySpan<char> message)
+    private void CheckSummary(ReadOnlySpan<char> message)
     {
         message = message[message.IndexOf("matching chunks: ", StringComparison.Ordinal)..];
         if (After(message, "/", ".") - After(message, ": ") is { } counted && counted > mismatches)
             throw Error(Invariant($"the summary counts {counted} mismatched chunks, but only {mismatches} are listed ")
-                + $"above it; {Whole}");
+                + $"above it; {WholeLog}");
         mismatches = 0;
     }
 
-    private ReplayLog Digested(string text)
+    private ReplayLog ParseDigest(string text)
     {
         long[] numbers = [.. text.TrimEnd().Split(' ').Skip(1).Select(word =>
             int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : -1L)];
@@ -210,23 +214,23 @@ internal sealed class ReplayLogReader
             && changed <= total && low <= high ? new ChangedChunks(changed, total, low, high) : null;
     }
 
-    private ScenarioException Missing(long height) => Error(Invariant($"a chunk of block {height} is missing; {Whole}")
-        + ", at the default --loglevel");
+    private ScenarioException MissingChunkError(long height) =>
+        Error(Invariant($"a chunk of block {height} is missing; {WholeLog}") + ", at the default --loglevel");
 
     private ScenarioException Error(string message) => new SourcePosition(name, line, 1).Error(message);
 
     private sealed class Block
     {
         /// <summary>The index of the next chunk; null if the log begins within the block.</summary>
-        public long? Next { get; set; }
+        public long? NextIndex { get; set; }
 
-        public int Users { get; set; }
+        public int UserChunks { get; set; }
 
         /// <summary>How many user chunks changed.</summary>
-        public int Changed { get; set; }
+        public int ChangedUserChunks { get; set; }
 
         /// <summary>Whether the latest chunk matched. Its kind is known only from the block's next line.</summary>
-        public bool HasOpenMatch { get; set; }
+        public bool LastChunkMatched { get; set; }
 
         public bool? IsSystemChanged { get; set; }
 

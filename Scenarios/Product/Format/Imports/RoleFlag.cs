@@ -19,7 +19,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         OfPipeline("script-execution-mode", "script-execution"),
         OfPipeline("ledger-service-addr", "ledger") with
         {
-            Meaning = address => address.Length > 0 ? "service" : "in-process",
+            ToKeyValue = address => address.Length > 0 ? "service" : "in-process",
             Words = ["", "HOST:PORT"],
         },
         OfProtocol("require-beacon-key") with { IsBoolean = true },
@@ -30,7 +30,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         OfProtocol("dynamic-startup-epoch-phase", "join-phase") with
         {
             Words = ["EpochPhaseStaking", "EpochPhaseSetup", "EpochPhaseCommitted"],
-            Meaning = phase => phase switch
+            ToKeyValue = phase => phase switch
             {
                 "EpochPhaseStaking" => "at-once",
                 "EpochPhaseSetup" => "setup",
@@ -67,9 +67,9 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     public bool IsBoolean { get; private init; }
 
     /// <summary>Converts the flag's value to the key's.</summary>
-    private Func<string, string> Meaning { get; init; } = value => value;
+    private Func<string, string> ToKeyValue { get; init; } = value => value;
 
-    /// <summary>The flag's values that the key calls otherwise.</summary>
+    /// <summary>The values of the flag that the key spells differently.</summary>
     public string[] Words { get; private init; } = [];
 
     /// <summary>The roles that define the flag. Other nodes refuse to start with it.</summary>
@@ -88,22 +88,22 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     public string? ChangedIn(Scenario scenario, ParameterSet set)
     {
         string? value = Name is Emergency ? scenario.Pipeline?.Spec.Sealing.EmergencySealing is true ? "true" : null
-            : In(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
-            ?? In(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
-            ?? In(RoleSettings.SyncSettings, set.Parameters.Sync);
-        return value is null || Scalars.Short(value) == Field.Default ? null : With(value);
+            : ValueIn(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
+            ?? ValueIn(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
+            ?? ValueIn(RoleSettings.SyncSettings, set.Parameters.Sync);
+        return value is null || Scalars.Short(value) == Field.Default ? null : AsFlag(value);
 
-        string? In<T>(IEnumerable<Setting<T>> settings, T? spec) =>
+        string? ValueIn<T>(IEnumerable<Setting<T>> settings, T? spec) =>
             spec is null ? null : settings.FirstOrDefault(setting => setting.Field == Field)?.TextIn(spec);
     }
 
     /// <summary>The flag as a scenario's profile sets it; null if it does not.</summary>
     public string? InProfileOf(Scenario scenario) => Section.Append(Field.Key)
         .Aggregate((YamlNode?)scenario.OfProfile, (node, key) => (node as YamlMapping)?.Find(key)) is YamlScalar value
-        ? With(value.Text)
+        ? AsFlag(value.Text)
         : null;
 
-    private string With(string value) => $"--{Name}={Words.FirstOrDefault(word => Meaning(word) == value, value)}";
+    private string AsFlag(string value) => $"--{Name}={Words.FirstOrDefault(word => ToKeyValue(word) == value, value)}";
 
     public static RoleFlag? Named(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
@@ -119,10 +119,10 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
             || (flag.Name.StartsWith(name, StringComparison.Ordinal) && Suggestions.IsSame(flag.Field.Key, name)));
 
     /// <summary>The key's value for a value of the flag.</summary>
-    public YamlScalar ValueOf(YamlScalar pasted) => pasted with { Text = Meaning(pasted.Text) };
+    public YamlScalar ValueOf(YamlScalar pasted) => pasted with { Text = ToKeyValue(pasted.Text) };
 
     /// <summary>Whether two values of the key differ at most in spelling.</summary>
-    public bool AreSame(YamlNode node, YamlNode other) => Plain(node).Equals(Plain(other));
+    public bool AreSame(YamlNode node, YamlNode other) => ParsedValue(node).Equals(ParsedValue(other));
 
     /// <summary>Why the key cannot take a value of the flag; null if it can.</summary>
     public string? Refusal(YamlScalar pasted)
@@ -132,26 +132,26 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
             Field.Shape.Check(ValueOf(pasted));
             return null;
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException error)
         {
-            return ReasonOf(wrong);
+            return ReasonOf(error);
         }
     }
 
     /// <summary>An error's message without its position.</summary>
-    public static string ReasonOf(ScenarioException wrong) => wrong.At is var (file, line, column)
-        ? wrong.Message.Replace($"{new SourcePosition(file, line, column)}: ", "")
-        : wrong.Message;
+    public static string ReasonOf(ScenarioException error) => error.At is var (file, line, column)
+        ? error.Message.Replace($"{new SourcePosition(file, line, column)}: ", "")
+        : error.Message;
 
     private static RoleFlag OfPipeline(string name, string? key = null) =>
-        new(name, ["pipeline", "switches"], Among(PipelineSwitches.Section.Fields, key ?? name));
+        new(name, ["pipeline", "switches"], FieldNamed(PipelineSwitches.Section.Fields, key ?? name));
 
     private static RoleFlag OfProtocol(string name, string? key = null) =>
-        new(name, ["protocol"], Among(ProtocolFormat.Single, key ?? name));
+        new(name, ["protocol"], FieldNamed(ProtocolFormat.Single, key ?? name));
 
-    private static Field Among(IEnumerable<Field> fields, string key) => fields.First(field => field.Key == key);
+    private static Field FieldNamed(IEnumerable<Field> fields, string key) => fields.First(field => field.Key == key);
 
-    private object Plain(YamlNode value) => Field.Shape switch
+    private object ParsedValue(YamlNode value) => Field.Shape switch
     {
         _ when IsBoolean && Scalars.Truth.Takes(value) => Scalars.Truth.Read(value),
         YamlShape<long> whole when whole.Takes(value) => whole.Read(value),

@@ -16,16 +16,16 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         if (rows.Any(RttPairs.NamesBothEnds)) return null;
         (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber) && !IsNumbering(row)).Select(NameColumns)];
         if (layouts.Length == 0) return null;
-        IGrouping<(int, int)?, (int, int)?> usual = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
+        IGrouping<(int, int)?, (int, int)?> common = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
         // A matrix can have a few such rows too: a title, or a row with a word on the diagonal.
-        if (usual.Key is not var (first, second) || 2 * usual.Count() <= layouts.Length) return null;
+        if (common.Key is not var (first, second) || 2 * common.Count() <= layouts.Length) return null;
         return new RttPairRows(rows, first, second).Table();
     }
 
     private RttPairs? Table()
     {
         if (HasMatrixHeader()) return null;
-        int header = Header();
+        int header = FindHeader();
         int[] numeric = NumericColumns(header);
         if (numeric.Length == 0 || rows.Skip(header + 1).Any(HasNumberForName)) return null;
         if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(0));
@@ -45,8 +45,8 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
 
     /// <summary>The columns of a row's first two names; null if it has fewer.</summary>
     private static (int, int)? NameColumns(IReadOnlyList<YamlScalar> row) =>
-        Enumerable.Range(0, row.Count).Where(column => IsName(row[column])).Take(2).ToArray() is [var number, var other]
-            ? (number, other)
+        Enumerable.Range(0, row.Count).Where(column => IsName(row[column])).Take(2).ToArray() is [var left, var right]
+            ? (left, right)
             : null;
 
     /// <summary>Whether a row is the header 0,1,2 of a data frame without column names, after any index.</summary>
@@ -61,7 +61,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         && IsName(row[second]) && row.Any(cell => cell.Text.Length > 0 && !IsName(cell));
 
     /// <summary>The first row of headings directly above a pair; -1 for none.</summary>
-    private int Header()
+    private int FindHeader()
     {
         HashSet<string> places =
             [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[first]), KeyOf(row[second])])];
@@ -89,8 +89,10 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     private bool HasNumberForName(IReadOnlyList<YamlScalar> row) =>
         row.Count > second && (IsNumber(row[first]) || IsNumber(row[second])) && !IsNumbering(row);
 
-    /// <summary>A matrix may label its rows twice, as by continent and city. But its regions also head other columns,
-    /// while the headings of pairs occur in no other column.</summary>
+    /// <summary>
+    /// Whether the table is a matrix with two labels per row, such as continent and city. A matrix's headings also
+    /// occur in other columns, as row labels, while those of a table of pairs do not.
+    /// </summary>
     private bool HasMatrixHeader()
     {
         ILookup<string, int> columnsOf = rows.SelectMany(row => row.Index()).Where(cell => IsName(cell.Item))

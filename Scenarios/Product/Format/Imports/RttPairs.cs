@@ -3,7 +3,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Where a table with one pair of regions per row has its header, names and times.</summary>
+/// <summary>
+/// The layout of a table of round-trip times (RTT) with one pair of regions per row, such as <c>from,to,ms</c>.
+/// </summary>
 /// <param name="Header">The row of the headings; -1 if the table has none.</param>
 /// <param name="From">The column of the source.</param>
 /// <param name="To">The column of the destination.</param>
@@ -11,26 +13,27 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record RttPairs(int Header, int From, int To, int Time)
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
-    private const string Place = @"([ _-]?(region|city|location|name|zone|id))?\z";
-    private const string Spread = @"p_?[0-9]|min|max|dev|loss|th\b";
-    private const string Tally = @"count(?![a-z])|cnt|samples|pings\z|stamp";
-    private const string Duration = "rtt|latency|ping|delay|ms|milli|sec", Timing = Duration + "|time";
+    private const string PlaceSuffix = @"([ _-]?(region|city|location|name|zone|id))?\z";
+    private const string SpreadWords = @"p_?[0-9]|min|max|dev|loss|th\b";
+    private const string CountWords = @"count(?![a-z])|cnt|samples|pings\z|stamp";
+    private const string DurationWords = "rtt|latency|ping|delay|ms|milli|sec", TimingWords = DurationWords + "|time";
 
     private static readonly Regex Source =
-        new($"^((from|source|src|origin|sending|sender)({Place})|region\\z)", AnyCase);
+        new($"^((from|source|src|origin|sending|sender)({PlaceSuffix})|region\\z)", AnyCase);
     private static readonly Regex Destination =
-        new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){Place}", AnyCase);
+        new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){PlaceSuffix}", AnyCase);
 
     /// <summary>Header patterns for the typical RTT column, in order of preference. A "time" may be that of the
     /// measurement.</summary>
     private static readonly Regex[] Typical =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
-        new($"^(?!.*({Spread}|{Tally})).*({Duration})", AnyCase), new($"^(?!.*({Spread}|{Tally})).*time", AnyCase),
+        new($"^(?!.*({SpreadWords}|{CountWords})).*({DurationWords})", AnyCase),
+        new($"^(?!.*({SpreadWords}|{CountWords})).*time", AnyCase),
     ];
 
     /// <summary>The heading of a standard deviation or a count, whatever other words it has.</summary>
-    private static readonly Regex NoTime = new(
+    private static readonly Regex DeviationOrCount = new(
         @"(?<![a-z])std|std(?![a-z])|^(n|num|number)[ _-]|(^|[ _-])(n|num|count|cnt)\z|(sent|received|lost)\z",
         AnyCase);
 
@@ -40,12 +43,12 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         AnyCase);
 
     /// <summary>A heading that names the RTT and then remarks on it, as in "rtt_ms (timeout 2000)".</summary>
-    private static readonly Regex Remarked = new(
+    private static readonly Regex RttWithRemark = new(
         @"(rtt|latency|ping|delay|round[ _-]?trip|^ms).*([(\[,]|(?<![a-z])(with|without|incl|excl|no)(?![a-z]))",
         AnyCase);
 
     /// <summary>A heading such as "pings", which means times only if no other does.</summary>
-    private static readonly Regex Doubtful = new($"^(?!.*({Spread})).*({Timing})", AnyCase);
+    private static readonly Regex Doubtful = new($"^(?!.*({SpreadWords})).*({TimingWords})", AnyCase);
 
     public static bool NamesBothEnds(IReadOnlyList<YamlScalar> row) =>
         IndexOf(row, Source) >= 0 && IndexOf(row, Destination) >= 0;
@@ -58,9 +61,9 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         if (from < 0 || to < 0 || from == to) return null;
         int[] others = [.. WithoutOtherQuantities(Enumerable.Range(0, names.Count).Except([from, to]), names)];
         if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
-        int[] filled = others.Any(HasDigits) ? Array.FindAll(others, HasDigits) : others;
-        int? time = Exact(others.Where(IsNumeric), names) ?? BestOf(filled, names, [.. Typical, Doubtful]);
-        return new(header, from, to, time ?? MayBeTimes(filled, names).DefaultIfEmpty(filled[0]).First());
+        int[] withDigits = others.Any(HasDigits) ? Array.FindAll(others, HasDigits) : others;
+        int? time = NamedRtt(others.Where(IsNumeric), names) ?? BestOf(withDigits, names, [.. Typical, Doubtful]);
+        return new(header, from, to, time ?? MayBeTimes(withDigits, names).DefaultIfEmpty(withDigits[0]).First());
 
         bool IsNumeric(int column) => Cells(column).Select(RttTable.IsNumber).Distinct().ToArray() is [true];
 
@@ -74,22 +77,22 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         columns.Where(column => !IsOtherQuantity(names[column].Text));
 
     private static bool IsOtherQuantity(string heading) =>
-        OtherQuantity.Match(heading) is { Success: true } word && !Remarked.IsMatch(heading[..word.Index]);
+        OtherQuantity.Match(heading) is { Success: true } word && !RttWithRemark.IsMatch(heading[..word.Index]);
 
     /// <summary>The one of the numeric columns whose heading names a typical RTT; null for none.</summary>
     public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) =>
-        Exact(columns, names) ?? BestOf(columns, names, Typical);
+        NamedRtt(columns, names) ?? BestOf(columns, names, Typical);
 
     /// <summary>Whether one of two headings says that the destination comes first.</summary>
     public static bool AreReversed(YamlScalar first, YamlScalar second) =>
         Destination.IsMatch(first.Text) || Source.IsMatch(second.Text);
 
-    private static int? Exact(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) => columns
+    private static int? NamedRtt(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) => columns
         .Where(column => names[column].Text.Equals("rtt", StringComparison.OrdinalIgnoreCase))
         .Select(int? (column) => column).FirstOrDefault();
 
     private static IEnumerable<int> MayBeTimes(int[] columns, IReadOnlyList<YamlScalar> names) =>
-        columns.Where(column => !NoTime.IsMatch(names[column].Text));
+        columns.Where(column => !DeviationOrCount.IsMatch(names[column].Text));
 
     /// <summary>The first of the columns whose heading matches the earliest pattern; null for none.</summary>
     private static int? BestOf(int[] columns, IReadOnlyList<YamlScalar> names, Regex[] patterns)

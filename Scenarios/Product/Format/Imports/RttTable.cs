@@ -15,17 +15,18 @@ internal sealed class RttTable
 {
     private const int MaxRegions = 1_000;
     private const long Millisecond = 1_000_000;
-    private const long Longest = 1_000_000 * Millisecond;
+    private const long MaxRtt = 1_000_000 * Millisecond;
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
-    private static readonly Regex FromBelow = new(@"^\W*(to|dest\w*|dst|target)\W+(from|source|src)\b", AnyCase);
+    /// <summary>Matches a corner cell such as <c>to\from</c>, which says that the columns are the sources.</summary>
+    private static readonly Regex TransposedCorner = new(@"^\W*(to|dest\w*|dst|target)\W+(from|source|src)\b", AnyCase);
 
     /// <summary>Labels of summary rows and columns.</summary>
     private static readonly Regex Summary =
         new(@"^(average|avg|mean|median|total|sum|min|max|minimum|maximum|stdev|mittelwert|durchschnitt)\b", AnyCase);
 
-    private static readonly Regex Nothing = new(@"^([-–—x*?\\/.]*|#?n/?a|nan|null|none|self|same|local)\z", AnyCase);
-    private static readonly Regex Cell = new(@"^([-+0-9.,'_ ]+(?:[eE][-+]?[0-9]+)?) *([a-zµμ]*)\z", AnyCase);
+    private static readonly Regex NoValue = new(@"^([-–—x*?\\/.]*|#?n/?a|nan|null|none|self|same|local)\z", AnyCase);
+    private static readonly Regex NumberWithUnit = new(@"^([-+0-9.,'_ ]+(?:[eE][-+]?[0-9]+)?) *([a-zµμ]*)\z", AnyCase);
 
     private static readonly Regex Unit = new(
         @"[(\[_](?<unit>ms|s|µs|μs)[)\]]?\z"
@@ -37,26 +38,26 @@ internal sealed class RttTable
 
     private readonly InputFile file;
     private readonly TableText sheet;
-    private readonly DecimalSign sign;
+    private readonly DecimalSign decimalSign;
     private readonly long unit;
     private readonly bool isOneWay;
     private readonly List<string> notes = [];
     private readonly List<YamlScalar> regions = [];
-    private readonly Dictionary<string, int> known = [];
+    private readonly Dictionary<string, int> regionIndices = [];
     private readonly Dictionary<(int From, int To), List<long>> times = [];
 
     public RttTable(InputFile file)
     {
         this.file = file;
         sheet = TableText.Read(file);
-        sign = TableText.SignIn(sheet.Rows.SelectMany(row => row));
+        decimalSign = TableText.SignIn(sheet.Rows.SelectMany(row => row));
         // Default to a decimal point unless semicolons separate the cells.
-        if (sign == DecimalSign.Unknown && sheet.Separator is not ";") sign = DecimalSign.Point;
+        if (decimalSign == DecimalSign.Unknown && sheet.Separator is not ";") decimalSign = DecimalSign.Point;
         string[] words = [.. sheet.Rows.Take(3).SelectMany(row => row).Select(cell => cell.Text)];
-        unit = words.Select(UnitIn).FirstOrDefault(size => size > 0, Millisecond);
+        unit = words.Select(UnitIn).FirstOrDefault(scale => scale > 0, Millisecond);
         isOneWay = words.Any(word => Regex.IsMatch(word, "(?<![a-z])(one[ _-]?way|owd)(?![a-z])", AnyCase));
-        string read = unit > Millisecond ? "seconds" : "microseconds";
-        if (unit != Millisecond) notes.Add($"{file.Name}: times are read as {read}, as its header says");
+        string unitName = unit > Millisecond ? "seconds" : "microseconds";
+        if (unit != Millisecond) notes.Add($"{file.Name}: times are read as {unitName}, as its header says");
         if (isOneWay) notes.Add(
             $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
@@ -75,15 +76,16 @@ internal sealed class RttTable
             throw sheet.Rows[0][0].At.Error("the header is missing; the first line must have the regions, as in "
                 + "'from\\to_rtt_ms,frankfurt,tokyo', or be 'from,to,ms' with a pair in each line below");
         List<IReadOnlyList<long>> rows = [];
-        (int mirrored, int within, long longest) = (0, 0, 0);
+        (int mirrored, int assumed, long longest) = (0, 0, 0);
         for (int from = 0; from < regions.Count; from++)
         {
             long[] delays = new long[regions.Count];
             for (int to = 0; to < regions.Count; to++)
             {
-                long? own = Time(from, to), time = own ?? (from == to ? Millisecond : Time(to, from));
-                if (own is null && from == to) within++;
-                else if (own is null && time is not null) mirrored++;
+                long? measured = MedianTime(from, to);
+                long? time = measured ?? (from == to ? Millisecond : MedianTime(to, from));
+                if (measured is null && from == to) assumed++;
+                else if (measured is null && time is not null) mirrored++;
                 if (from != to) longest = Math.Max(longest, time ?? 0);
                 delays[to] = time / 2 ?? NetworkSpec.Unmeasured;
             }
@@ -96,7 +98,7 @@ internal sealed class RttTable
             + "several times; the median is used (of two, the greater)");
         if (mirrored > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {mirrored} of its times are given in ")
             + "one direction only, and are used for both");
-        if (within > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {within} of its regions have no ")
+        if (assumed > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {assumed} of its regions have no ")
             + "intra-region time; 1 ms is assumed");
         if (times.Keys.Any(pair => pair.From != pair.To) && longest < Millisecond) notes.Add(
             $"{file.Name}: all times between regions are below 1 ms; if they are in seconds, append 's' to them");
@@ -107,7 +109,7 @@ internal sealed class RttTable
     }
 
     /// <summary>The median time listed for a pair of regions; null if there is none.</summary>
-    private long? Time(int from, int to)
+    private long? MedianTime(int from, int to)
     {
         if (!times.TryGetValue((from, to), out List<long>? all)) return null;
         all.Sort();
@@ -116,23 +118,23 @@ internal sealed class RttTable
 
     private void ReadTables()
     {
-        if (RttPairRows.Find(sheet.Rows) is { } whole)
+        if (RttPairRows.Find(sheet.Rows) is { } onlyTable)
         {
-            ReadPairs(whole);
+            ReadPairs(onlyTable);
             return;
         }
 
         for (int row = 0; row < sheet.Rows.Count;)
-            row = RttPairs.ByHeadings(sheet.Rows, row) is { } pairs ? ReadPairs(pairs) : GridFrom(row) ?? row + 1;
+            row = RttPairs.ByHeadings(sheet.Rows, row) is { } pairs ? ReadPairs(pairs) : TryReadMatrix(row) ?? row + 1;
     }
 
     /// <summary>Reads one table of region pairs and returns the next unread row.</summary>
     private int ReadPairs(RttPairs table)
     {
-        (int header, int from, int to, int value) = table;
+        (int header, int from, int to, int timeColumn) = table;
         IReadOnlyList<YamlScalar>? names = header < 0 ? null : sheet.Rows[header];
-        long size = names is not null && UnitIn(names[value].Text) is > 0 and var own ? own : unit;
-        if (names is not null) NoteChoice(names[value], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
+        long scale = names is not null && UnitIn(names[timeColumn].Text) is > 0 and var columnUnit ? columnUnit : unit;
+        if (names is not null) NoteChoice(names[timeColumn], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
         int row = header + 1;
         for (; row < sheet.Rows.Count; row++)
         {
@@ -142,18 +144,19 @@ internal sealed class RttTable
             if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
                 continue;
             if (names is not null) RejectWider(cells, names.Count);
-            if (value >= cells.Count || RepeatsHeader(cells)) continue;
-            if (Nanoseconds(cells[value], size) is { } time) Add(Region(cells[from]), Region(cells[to]), time);
+            if (timeColumn >= cells.Count || RepeatsHeader(cells)) continue;
+            if (Nanoseconds(cells[timeColumn], scale) is { } time)
+                Add(RegisterRegion(cells[from]), RegisterRegion(cells[to]), time);
         }
 
         return row;
 
-        // Joined files do so.
+        // Concatenated files repeat their header.
         bool RepeatsHeader(IReadOnlyList<YamlScalar> cells) =>
             names is not null && cells.Select(cell => cell.Text).SequenceEqual(names.Select(name => name.Text));
     }
 
-    /// <summary>No list of headings is complete, so a choice among several numbers is always told.</summary>
+    /// <summary>Notes which column is read if rows have several numbers, since the heading may be misjudged.</summary>
     private void NoteChoice(YamlScalar heading, IReadOnlyList<YamlScalar> firstPair)
     {
         string note = $"{file.Name}: its rows have several numbers; the times are read from '{heading.Text}'";
@@ -161,26 +164,26 @@ internal sealed class RttTable
     }
 
     /// <summary>
-    /// Reads a matrix whose header is this row. Null unless one of the next rows is labelled with one of its column
-    /// names, or it is a group of a larger matrix's columns.
+    /// Reads the matrix that has this row as its header. Returns null if the row is no header: none of the next rows is
+    /// labelled with one of its names, and it does not continue the columns of a larger matrix.
     /// </summary>
     /// <returns>The next unread row.</returns>
-    private int? GridFrom(int header)
+    private int? TryReadMatrix(int header)
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
         if (names.Count < 2 || names.All(name => name.Text.Length == 0 || IsNumber(name))) return null;
         HashSet<string> columns = [.. names.Select(KeyOf)];
-        for (int first = 0; first < names.Count; first++)
+        for (int labelColumn = 0; labelColumn < names.Count; labelColumn++)
         {
-            if (sheet.Rows.Skip(header + 1).Take(3).Any(row => row.Count > first && row[first].Text.Length > 0
-                && columns.Contains(KeyOf(row[first]))
-                && KeyOf(row[first]) != KeyOf(names[first])))
-                return Grid(header, first, columns);
+            if (sheet.Rows.Skip(header + 1).Take(3).Any(row => row.Count > labelColumn
+                && row[labelColumn].Text.Length > 0 && columns.Contains(KeyOf(row[labelColumn]))
+                && KeyOf(row[labelColumn]) != KeyOf(names[labelColumn])))
+                return ReadMatrix(header, labelColumn, columns);
         }
 
         bool isGroup = names.Skip(1).Any(name => Sources.Contains(KeyOf(name)) && !Summary.IsMatch(name.Text))
             && sheet.Rows.ElementAtOrDefault(header + 1) is { } next && HasTimes(next) && !HasTimes(names);
-        return isGroup ? Grid(header, 0, columns) : null;
+        return isGroup ? ReadMatrix(header, 0, columns) : null;
     }
 
     private static bool HasTimes(IReadOnlyList<YamlScalar> row) =>
@@ -189,46 +192,49 @@ internal sealed class RttTable
 
     /// <summary>Reads one matrix and returns the next unread row.</summary>
     /// <param name="header">The row of the header.</param>
-    /// <param name="first">The column with the names of rows.</param>
+    /// <param name="labelColumn">The column with the names of rows.</param>
     /// <param name="columns">The names in the header.</param>
-    private int Grid(int header, int first, HashSet<string> columns)
+    private int ReadMatrix(int header, int labelColumn, HashSet<string> columns)
     {
         IReadOnlyList<YamlScalar> names = sheet.Rows[header];
         int end = header + 1;
-        while (end < sheet.Rows.Count && !IsHeader(sheet.Rows[end], first) && !RepeatsCorner(sheet.Rows[end])) end++;
+        while (end < sheet.Rows.Count && !IsHeader(sheet.Rows[end], labelColumn) && !RepeatsCorner(sheet.Rows[end]))
+            end++;
         IReadOnlyList<YamlScalar>[] rows =
         [
-            .. sheet.Rows.Skip(header + 1).Take(end - header - 1).Where(row => row.Count > first
-                && (columns.Contains(KeyOf(row[first])) || BelongsToOtherGroup(row) || !IsRemark(row, names.Count))),
+            .. sheet.Rows.Skip(header + 1).Take(end - header - 1).Where(row => row.Count > labelColumn
+                && (columns.Contains(KeyOf(row[labelColumn])) || BelongsToOtherGroup(row)
+                    || !IsRemark(row, names.Count))),
         ];
-        HashSet<string> begun = [.. rows.Select(row => KeyOf(row[first]))];
+        HashSet<string> rowLabels = [.. rows.Select(row => KeyOf(row[labelColumn]))];
         // If the label column is not first, the columns were rearranged, so number the regions in row order.
-        if (first > 0 && begun.Contains(KeyOf(names[0]))) Array.ForEach(rows, row => Region(row[first]));
+        if (labelColumn > 0 && rowLabels.Contains(KeyOf(names[0])))
+            Array.ForEach(rows, row => RegisterRegion(row[labelColumn]));
         int[] to = [.. names.Select(_ => -1)];
         HashSet<int> seen = [];
         for (int i = 0; i < names.Count; i++)
         {
             // Skip row numbers left of the labels, and text-only columns.
-            bool isRegion = begun.Contains(KeyOf(names[i])) || (i > first && names[i].Text.Length > 0
+            bool isRegion = rowLabels.Contains(KeyOf(names[i])) || (i > labelColumn && names[i].Text.Length > 0
                 && !Summary.IsMatch(names[i].Text) && rows.Any(row => row.Count > i && IsNumber(row[i])));
-            if (i == first || !isRegion) continue;
-            to[i] = Region(names[i]);
+            if (i == labelColumn || !isRegion) continue;
+            to[i] = RegisterRegion(names[i]);
             if (!seen.Add(to[i])) throw names[i].At.Error($"region '{names[i].Text}' is listed twice");
         }
 
         seen.Clear();
-        bool isFromBelow = FromBelow.IsMatch(names[first].Text);
+        bool isTransposed = TransposedCorner.IsMatch(names[labelColumn].Text);
         foreach (IReadOnlyList<YamlScalar> row in rows)
         {
             RejectWider(row, names.Count);
-            int from = Region(row[first]);
-            if (!seen.Add(from)) throw row[first].At.Error($"region '{row[first].Text}' is listed twice");
+            int from = RegisterRegion(row[labelColumn]);
+            if (!seen.Add(from)) throw row[labelColumn].At.Error($"region '{row[labelColumn].Text}' is listed twice");
             for (int i = 0; i < Math.Min(row.Count, names.Count); i++)
             {
                 // Text on the diagonal means no measurement.
                 if (to[i] < 0 || (from == to[i] && !row[i].Text.Any(char.IsDigit))) continue;
                 if (Nanoseconds(row[i], unit) is not { } time) continue;
-                if (isFromBelow) Add(to[i], from, time);
+                if (isTransposed) Add(to[i], from, time);
                 else Add(from, to[i], time);
             }
         }
@@ -236,20 +242,20 @@ internal sealed class RttTable
         return end;
 
         // The last group may have a single column.
-        bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => first == 0 && row is [var corner, var only]
+        bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => labelColumn == 0 && row is [var corner, var only]
             && KeyOf(corner) == KeyOf(names[0]) && Sources.Contains(KeyOf(only));
 
         bool BelongsToOtherGroup(IReadOnlyList<YamlScalar> row) =>
-            first == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
+            labelColumn == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
     }
 
     public static string KeyOf(YamlScalar name) => NameIndex.KeyOf(name.Text);
 
     public static bool IsNumber(YamlScalar cell) =>
-        Numeral.IsPlain(cell.Text) || Cell.IsMatch(Keyboard.Typed(cell.Text));
+        Numeral.IsPlain(cell.Text) || NumberWithUnit.IsMatch(Keyboard.Typed(cell.Text));
 
     /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
-    public static bool IsPlaceholder(YamlScalar cell) => Nothing.IsMatch(cell.Text);
+    public static bool IsPlaceholder(YamlScalar cell) => NoValue.IsMatch(cell.Text);
 
     private static void RejectWider(IReadOnlyList<YamlScalar> row, int width)
     {
@@ -263,18 +269,19 @@ internal sealed class RttTable
         row.Count(cell => cell.Text.Length > 0) < width || Summary.IsMatch(row[0].Text);
 
     /// <summary>Whether a row starts another table: it has names and no numbers.</summary>
-    private static bool IsHeader(IReadOnlyList<YamlScalar> row, int first) => row.Count > 2
-        && row.Where((_, i) => i != first).All(cell => !IsNumber(cell) && !IsPlaceholder(cell));
+    private static bool IsHeader(IReadOnlyList<YamlScalar> row, int labelColumn) => row.Count > 2
+        && row.Where((_, i) => i != labelColumn).All(cell => !IsNumber(cell) && !IsPlaceholder(cell));
 
-    private int Region(YamlScalar name)
+    /// <summary>The index of a region, which is added if it is new.</summary>
+    private int RegisterRegion(YamlScalar name)
     {
         string key = KeyOf(name);
-        if (known.TryGetValue(key, out int index)) return index;
+        if (regionIndices.TryGetValue(key, out int index)) return index;
         if (name.Text.Length == 0) throw name.At.Error("a region has no name");
         Scalars.Label.Read(name);
         if (regions.Count == MaxRegions)
             throw name.At.Error("this is the 1,001st region; a matrix has 1,000 at most");
-        known.Add(key, regions.Count);
+        regionIndices.Add(key, regions.Count);
         regions.Add(name);
         return regions.Count - 1;
     }
@@ -286,23 +293,23 @@ internal sealed class RttTable
     }
 
     /// <summary>Parses a cell's time; null for a placeholder such as "n/a".</summary>
-    private long? Nanoseconds(YamlScalar cell, long usual)
+    private long? Nanoseconds(YamlScalar cell, long defaultUnit)
     {
-        (string number, long size) = (cell.Text, usual);
+        (string number, long scale) = (cell.Text, defaultUnit);
         if (!Numeral.IsPlain(number))
         {
-            if (Nothing.IsMatch(number)) return null;
-            if (Cell.Match(Keyboard.Typed(number)) is not { Success: true, Groups: var parts })
+            if (NoValue.IsMatch(number)) return null;
+            if (NumberWithUnit.Match(Keyboard.Typed(number)) is not { Success: true, Groups: var parts })
                 throw cell.At.Error($"'{cell.Text}' is not a number; write for instance 0.25");
             number = parts[1].Value.Trim();
-            if (parts[2].Length > 0) size = SizeOf(parts[2].Value);
-            if (size == 0) throw cell.At.Error($"'{parts[2]}' is not a unit for round-trip times; write ms");
+            if (parts[2].Length > 0) scale = NanosecondsPer(parts[2].Value);
+            if (scale == 0) throw cell.At.Error($"'{parts[2]}' is not a unit for round-trip times; write ms");
         }
 
         try
         {
-            long time = Quantity.Scaled(number, size, sign);
-            return time <= Longest ? time : throw new FormatException($"{cell.Text} is out of range; at most 1000 s");
+            long time = Quantity.Scaled(number, scale, decimalSign);
+            return time <= MaxRtt ? time : throw new FormatException($"{cell.Text} is out of range; at most 1000 s");
         }
         catch (FormatException e)
         {
@@ -311,9 +318,9 @@ internal sealed class RttTable
     }
 
     /// <summary>The unit that a title or a header names, in nanoseconds; 0 for none.</summary>
-    private static long UnitIn(string title) => SizeOf(Unit.Match(title).Groups["unit"].Value);
+    private static long UnitIn(string title) => NanosecondsPer(Unit.Match(title).Groups["unit"].Value);
 
-    private static long SizeOf(string name) => name.ToLowerInvariant() switch
+    private static long NanosecondsPer(string name) => name.ToLowerInvariant() switch
     {
         "ms" or "msec" or "millis" or "millisecond" or "milliseconds" => Millisecond,
         "s" or "sec" or "second" or "seconds" => 1_000 * Millisecond,

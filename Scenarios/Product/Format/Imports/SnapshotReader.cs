@@ -15,12 +15,12 @@ internal static class SnapshotReader
     private const ulong MaxViews = 1_000_000_000_000;
     private const ulong LongestEpoch = 100_000_000;
     private const ulong ShortestEpoch = 20;
-    private const ulong Year = 366 * 86_400;
+    private const ulong SecondsPerYear = 366 * 86_400;
 
     /// <summary>2200-01-01 in UNIX seconds.</summary>
     private const ulong LatestTime = 7_258_118_400;
 
-    private const string Fix = "save a new one with 'flow snapshot save'";
+    private const string Advice = "save a new one with 'flow snapshot save'";
 
     private static readonly JsonDocumentOptions Lenient =
         new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
@@ -37,7 +37,7 @@ internal static class SnapshotReader
 
     /// <summary>Parses a snapshot.</summary>
     /// <exception cref="ScenarioException">The file is damaged, too old or not a snapshot.</exception>
-    public static ProtocolSnapshot Read(InputFile file) => Parse(file, root => Snapshot(file.Name, root));
+    public static ProtocolSnapshot Read(InputFile file) => Parse(file, root => ReadSnapshot(file.Name, root));
 
     /// <summary>
     /// The participants of the current epoch, also from snapshots in the format from before mid-2024.
@@ -47,7 +47,7 @@ internal static class SnapshotReader
         Parse(file, CurrentMembers);
 
     /// <summary>A snapshot with only the fields that <see cref="Read(InputFile)"/> reads, members included.</summary>
-    public static byte[] StateExcerpt(InputFile file) => Excerpt(file, root => Snapshot(file.Name, root));
+    public static byte[] StateExcerpt(InputFile file) => Excerpt(file, root => ReadSnapshot(file.Name, root));
 
     /// <summary>A snapshot with only the fields that <see cref="Members"/> reads.</summary>
     public static byte[] MembersExcerpt(InputFile file) => Excerpt(file, CurrentMembers);
@@ -56,11 +56,12 @@ internal static class SnapshotReader
     /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
     public static SnapshotVersions Versions(string path) => Parse(
         InputFile.Read(path, path, problem => new ScenarioException(problem)),
-        root => SnapshotVersions.Of(root, Head(root), Snapshot(path, root), FromStore(Head(root).State, UpgradeIn)));
+        root => SnapshotVersions.Of(root, NewestBlock(root), ReadSnapshot(path, root),
+            FromStore(NewestBlock(root).State, UpgradeIn)));
 
     private static (ulong, IReadOnlyList<SnapshotMember>) CurrentMembers(SnapshotJson root)
     {
-        SnapshotJson? epochs = IsLegacy(root) ? null : EpochsOf(Head(root).State);
+        SnapshotJson? epochs = IsLegacy(root) ? null : EpochsOf(NewestBlock(root).State);
         SnapshotJson setup = epochs?["CurrentEpochSetup"] ?? root["Epochs"]["Current"];
         IReadOnlyList<SnapshotMember> members = epochs is { } entry
             ? MembersOf(setup.Items("Participants"), entry["CurrentEpoch"].Items("ActiveIdentities"))
@@ -89,18 +90,18 @@ internal static class SnapshotReader
             using JsonDocument inner = JsonDocument.Parse(Bytes(wrapped), Lenient);
             return read(new SnapshotJson(inner.RootElement, ""));
         }
-        catch (JsonException wrong)
+        catch (JsonException error)
         {
             throw IsSnapshot(file)
                 ? new ScenarioException(FormattableString.Invariant(
-                    $"{file.Name}: the snapshot is truncated or not valid JSON at line {wrong.LineNumber + 1}, ")
-                    + FormattableString.Invariant($"column {wrong.BytePositionInLine + 1}; {Fix}"))
+                    $"{file.Name}: the snapshot is truncated or not valid JSON at line {error.LineNumber + 1}, ")
+                    + FormattableString.Invariant($"column {error.BytePositionInLine + 1}; {Advice}"))
                 : NoSnapshot(file);
         }
         // System.Text.Json reports an escaped lone surrogate as an invalid operation.
-        catch (Exception wrong) when (wrong is FormatException or InvalidOperationException)
+        catch (Exception error) when (error is FormatException or InvalidOperationException)
         {
-            throw new ScenarioException($"{file.Name}: invalid snapshot: {InputFile.OneLine(wrong.Message)}; {Fix}");
+            throw new ScenarioException($"{file.Name}: invalid snapshot: {InputFile.OneLine(error.Message)}; {Advice}");
         }
     }
 
@@ -111,17 +112,17 @@ internal static class SnapshotReader
         && (segment.Value.ValueKind == JsonValueKind.Array || segment.Find("ProtocolStateEntries") is null)
         && root.Find("Epochs") is not null;
 
-    private static ProtocolSnapshot Snapshot(string file, SnapshotJson root)
+    private static ProtocolSnapshot ReadSnapshot(string file, SnapshotJson root)
     {
         if (IsLegacy(root))
         {
             string dated = root.Find("Head")?.Find("Timestamp") is { } time ? FormattableString.Invariant(
                 $" (its newest block is dated {DateTime.UnixEpoch.AddSeconds(SecondsOf(time)):yyyy-MM-dd})") : "";
             throw new ScenarioException($"{file}: the snapshot is too old{dated}: it has flow-go's format from before "
-                + $"mid-2024, without ProtocolStateEntries. It works only as a node list; {Fix}");
+                + $"mid-2024, without ProtocolStateEntries. It works only as a node list; {Advice}");
         }
 
-        (SnapshotJson header, SnapshotJson state) = Head(root);
+        (SnapshotJson header, SnapshotJson state) = NewestBlock(root);
         SnapshotJson epochs = EpochsOf(state);
         SnapshotJson setup = epochs["CurrentEpochSetup"];
         SnapshotEpoch epoch = EpochOf(setup);
@@ -132,9 +133,9 @@ internal static class SnapshotReader
             : epochs.Find("NextEpochSetup") is not null ? SnapshotPhase.Setup
             : SnapshotPhase.Staking;
         (ulong? threshold, ulong? extension) = ParametersOf(state, root.Find("Params"));
-        ulong final = extensions.Length > 0 ? extensions[^1] : epoch.Timing.FinalView.Value;
+        ulong finalView = extensions.Length > 0 ? extensions[^1] : epoch.Timing.FinalView.Value;
         string? chain = (header.Find("ChainID") ?? root.Find("Params")?.Find("ChainID"))?.Text();
-        return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, final),
+        return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, finalView),
             SecondsOf(header["Timestamp"]), epoch, phase)
         {
             // Restricted to safe characters, since the runbook prints the ID in a shell command.
@@ -155,7 +156,7 @@ internal static class SnapshotReader
     /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
     /// <remarks>Also accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested
     /// header.</remarks>
-    private static (SnapshotJson Header, SnapshotJson State) Head(SnapshotJson root)
+    private static (SnapshotJson Header, SnapshotJson State) NewestBlock(SnapshotJson root)
     {
         SnapshotJson segment = root["SealingSegment"];
         SnapshotJson[] blocks = [.. segment.Items("Blocks").Select(item => item.Find("Block") ?? item)];
@@ -172,32 +173,33 @@ internal static class SnapshotReader
 
     private static SnapshotEpoch EpochOf(SnapshotJson setup)
     {
-        ulong first = setup["FirstView"].Whole(0, MaxViews);
-        ulong final = setup["FinalView"].Whole(first + ShortestEpoch - 1, first + LongestEpoch - 1);
-        ulong phase1 = setup["DKGPhase1FinalView"].Whole(first + 1, final - 1);
-        ulong phase = setup["DKGPhase2FinalView"].Whole(phase1 + 1, final) - phase1;
+        ulong firstView = setup["FirstView"].Whole(0, MaxViews);
+        ulong finalView = setup["FinalView"].Whole(firstView + ShortestEpoch - 1, firstView + LongestEpoch - 1);
+        ulong phase1End = setup["DKGPhase1FinalView"].Whole(firstView + 1, finalView - 1);
+        ulong phaseLength = setup["DKGPhase2FinalView"].Whole(phase1End + 1, finalView) - phase1End;
         // The target view time must be at least a millisecond.
-        ulong duration = setup["TargetDuration"].Whole((final - first) / 1000 + 1, Year);
+        ulong duration = setup["TargetDuration"].Whole((finalView - firstView) / 1000 + 1, SecondsPerYear);
         // The EpochSetup event lacks the end of the staking phase. Derive it, as DKG phases have equal lengths.
-        return new SnapshotEpoch(setup["Counter"].Whole(0, MaxViews), new EpochTiming(new View(first), new View(final),
-                duration, setup["TargetEndTime"].Whole(0, LatestTime)),
-            phase1 - ulong.Min(phase, phase1 - first), phase);
+        return new SnapshotEpoch(setup["Counter"].Whole(0, MaxViews),
+            new EpochTiming(
+                new View(firstView), new View(finalView), duration, setup["TargetEndTime"].Whole(0, LatestTime)),
+            phase1End - ulong.Min(phaseLength, phase1End - firstView), phaseLength);
     }
 
     private static (ulong[] FinalViews, ulong? LastLength) ExtensionsOf(SnapshotJson current, SnapshotEpoch epoch)
     {
-        List<ulong> finals = [];
-        (ulong final, ulong? length) = (epoch.Timing.FinalView.Value, null);
+        List<ulong> finalViews = [];
+        (ulong finalView, ulong? length) = (epoch.Timing.FinalView.Value, null);
         foreach (SnapshotJson extension in current.Items("EpochExtensions"))
         {
-            if (extension["FirstView"].Whole(0, 2 * MaxViews) != final + 1)
-                throw extension["FirstView"].Invalid(FormattableString.Invariant($"{final + 1}, the next view"));
-            length = extension["FinalView"].Whole(final + 1, final + LongestEpoch) - final;
-            finals.Add(final += length.Value);
+            if (extension["FirstView"].Whole(0, 2 * MaxViews) != finalView + 1)
+                throw extension["FirstView"].Invalid(FormattableString.Invariant($"{finalView + 1}, the next view"));
+            length = extension["FinalView"].Whole(finalView + 1, finalView + LongestEpoch) - finalView;
+            finalViews.Add(finalView += length.Value);
         }
 
-        return (final - epoch.Timing.FinalView.Value) * epoch.Timing.TargetViewTimeSeconds <= 10 * Year
-            ? ([.. finals], length)
+        return (finalView - epoch.Timing.FinalView.Value) * epoch.Timing.TargetViewTimeSeconds <= 10 * SecondsPerYear
+            ? ([.. finalViews], length)
             : throw new FormatException("the epoch's extensions last more than ten years");
     }
 
@@ -205,14 +207,14 @@ internal static class SnapshotReader
     /// Reads the safety threshold and the extension length. In 2024 flow-go renamed the threshold and moved it from
     /// <c>Params</c> to the key-value store.
     /// </summary>
-    private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? older)
+    private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? legacyParameters)
     {
         Dictionary<string, ulong> store = FromStore(state, data => KvStoreData.Integers(data)) ?? [];
         return (Views("FinalizationSafetyThreshold") ?? Views("EpochCommitSafetyThreshold"),
             Views("EpochExtensionViewCount"));
 
         ulong? Views(string name) => !store.TryGetValue(name, out ulong views)
-            ? older?.Find(name)?.Whole(1, LongestEpoch)
+            ? legacyParameters?.Find(name)?.Whole(1, LongestEpoch)
             : views is >= 1 and <= LongestEpoch ? views
             : throw new FormatException(FormattableString.Invariant(
                 $"{name} in KVStore.Data must be from 1 to {LongestEpoch}, but is {views}"));
@@ -238,15 +240,15 @@ internal static class SnapshotReader
         {
             return decode(bytes);
         }
-        catch (FormatException wrong)
+        catch (FormatException error)
         {
-            throw new FormatException($"KVStore.Data is not valid MessagePack: {wrong.Message}", wrong);
+            throw new FormatException($"KVStore.Data is not valid MessagePack: {error.Message}", error);
         }
     }
 
-    private static List<SnapshotMember> MembersOf(SnapshotJson[] participants, SnapshotJson[] dynamic)
+    private static List<SnapshotMember> MembersOf(SnapshotJson[] participants, SnapshotJson[] identities)
     {
-        HashSet<string> ejected = new(dynamic.Where(node => node.Find("Ejected")?.Flag() == true)
+        HashSet<string> ejected = new(identities.Where(node => node.Find("Ejected")?.Flag() == true)
             .Select(node => node["NodeID"].Text()));
         HashSet<string> seen = [];
         List<SnapshotMember> members = [];

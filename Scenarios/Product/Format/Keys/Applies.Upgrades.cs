@@ -77,7 +77,7 @@ internal static partial class Applies
         || use.AnyValue<BeaconKnowledge>(known => known == BeaconKnowledge.ProtocolState)
         || use.Run.Governance.OfType<ContractCall.SetBoundary>().Skip(1).Any() || use.Spec.Upgrade!.Specified.Count > 0;
 
-    private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.Respond || RolesFormat.All.Any(role =>
+    private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.MayRespond || RolesFormat.All.Any(role =>
         use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)
         && use.Spec.Upgrade?.Operators.Downtimes.Any(downtime => downtime.Role == role) != true);
 

@@ -4,12 +4,14 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The conditions under which keys take effect. This part has those of consensus, the network and epochs.
+/// <summary>
+/// The conditions under which keys take effect, by which planning warns about a key that does nothing. This file has
+/// those of consensus, the network and epochs.
 /// </summary>
 /// <remarks>A condition may be false only where its key can change neither a run nor the answer.</remarks>
 internal static partial class Applies
 {
-    /// <summary>No plan rules out an effect, or planning refuses the key where it would have none.</summary>
+    /// <summary>For a key that may always have an effect, or that planning rejects where it has none.</summary>
     public static readonly KeyCondition Always = new(onlyIf: null);
 
     /// <summary>For a timeout. Metrics read the set's other parameters even if every image overrides them.</summary>

@@ -7,7 +7,7 @@ internal static class KeyHints
 {
     private const string CrashEvery = "crash-every";
 
-    private static string Counts =>
+    private static string CountKeyList =>
         Analysis.Report.Strings.Joined(CountKey.All.Select(countKey => $"'{countKey.Key}'"), "or");
 
     /// <summary>
@@ -20,7 +20,7 @@ internal static class KeyHints
         YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
             .LastOrDefault(mapping => (mapping.At.Line, mapping.At.Column).CompareTo((line, column)) <= 0);
         return KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
-            (above, key) => scenario is null || StudyConflicts.Allows(scenario, above, key)) is { } home
+            (parentKey, key) => scenario is null || StudyConflicts.Allows(scenario, parentKey, key)) is { } home
             ? wrong.Reworded($"{unknown.Said}; it belongs {home}"
                 + (unknown.Near is { } near ? $" (or did you mean '{near}'?)" : ""))
             : wrong;
@@ -30,20 +30,21 @@ internal static class KeyHints
     public static string? InSweep(string key)
     {
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
-        if (CountKey.MeantBy(key) is { } count) return OfCount(count, key);
-        if (key is "nodes") return $"name the count of a role: {Counts}";
+        if (CountKey.MeantBy(key) is { } count) return HintForCount(count, key);
+        if (key is "nodes") return $"name the count of a role: {CountKeyList}";
         if (key is "delay" or "latency" or "network.delay" or "network.latency" or "network-delay")
             return "vary 'faults.slow-link.extra' for all links, or 'network.extra-rtt.REGION' for one region";
         if (key is "offline" or "offline-share" or "offline-nodes")
             return "vary 'faults.crash.share' or 'faults.crash.count'";
         if (InputList.WhyShared(key) is { } reason) return reason;
-        if (Enclosing(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any()) return InList(key, list);
-        if (Enclosing(key) is { Refusal: { } whole } outer && !outer.Parts.Any())
-            return $"as for '{outer.Path}', {whole}";
-        if (InInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
+        if (EnclosingInput(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any())
+            return HintForListEntry(key, list);
+        if (EnclosingInput(key) is { Refusal: { } refusal } outer && !outer.Parts.Any())
+            return $"as for '{outer.Path}', {refusal}";
+        if (FindInInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
         if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
         key = key.Replace($"{ModelFormat.Parameters.Key}.", "");
-        if (IsQuestionKey(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
+        if (IsNonInputKey(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
         InputPath[] meant = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
             || input.Field.Synonyms.Contains(key))
@@ -52,11 +53,11 @@ internal static class KeyHints
         IEnumerable<InputPath> longer = InputList.InStudies
             .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
         if (meant.Length > 0) return DidYouMean([.. meant.Where(path => path.IsCopy == meant[0].IsCopy), .. longer]);
-        return key.Length < 200 && key.Contains('.') ? OfPath(key.Split('.')) : null;
+        return key.Length < 200 && key.Contains('.') ? HintForPath(key.Split('.')) : null;
     }
 
-    /// <summary>Suggests the keys that a list's entry has in the place of a path's last word, or below it.</summary>
-    private static string InList(string path, InputPath list)
+    /// <summary>Suggests a key of a list's entry that replaces a path's last word, or ends with it.</summary>
+    private static string HintForListEntry(string path, InputPath list)
     {
         int dot = path.LastIndexOf('.') + 1;
         (string entry, string last) = (path[..dot], path[dot..]);
@@ -71,27 +72,28 @@ internal static class KeyHints
     }
 
     /// <summary>The key meant by a path that begins inside a script's entry, as <c>bugs.chance</c> does.</summary>
-    private static EntryKey? InInnerList(string path) => InputList.All
+    private static EntryKey? FindInInnerList(string path) => InputList.All
         .Where(list => list.IsScripted && list.Field.Shape.EntryForm?.Fields.Any(inner =>
             inner.Shape.EntryForm is not null && path.StartsWith($"{inner.Key}.", StringComparison.Ordinal)) is true)
         .Select(list => EntryPaths.FindByName($"{list.Path}.{path}")).OfType<EntryKey>().FirstOrDefault();
 
-    /// <summary>A study has a key 'verifiers', which such a guess may also mean.</summary>
-    private static string OfCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
+    /// <summary>Suggests a node count's key, and any study key of the written name, such as <c>verifiers</c>.</summary>
+    private static string HintForCount(CountKey count, string key) => DidYouMean([.. InputList.InStudies.Where(input =>
         input.Field == count.Field || input.Field.Key == key)]);
 
     /// <summary>The innermost input with which a path begins; null for none.</summary>
-    private static InputPath? Enclosing(string path) =>
+    private static InputPath? EnclosingInput(string path) =>
         InputList.All.LastOrDefault(input => path.StartsWith($"{input.Path}.", StringComparison.Ordinal));
 
     /// <summary>Whether a scenario has a key that holds no input.</summary>
-    private static bool IsQuestionKey(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
+    private static bool IsNonInputKey(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
         .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key))
         .Contains(key);
 
-    /// <summary>Suggests only a path that has every step of the written one, apart from slips. A shared last step does
-    /// not make two keys alike.</summary>
-    private static string OfPath(string[] steps)
+    /// <summary>
+    /// Suggests a path that has every step of the written one, apart from typos. A shared last step is not enough.
+    /// </summary>
+    private static string HintForPath(string[] steps)
     {
         InputPath[] alike = [.. InputList.All.Where(input => input.Refusal is null && Resembles(steps, input))
             .OrderBy(input => Suggestions.Distance(steps[^1], input.Field.Key))
@@ -105,10 +107,10 @@ internal static class KeyHints
 
     private static bool Resembles(string[] steps, InputPath input)
     {
-        string[] own = input.Path.Split('.');
-        return IsAmong(steps[^1], own[^1..]) && steps[..^1].All(step => IsAmong(step, own[..^1]));
+        string[] inputSteps = input.Path.Split('.');
+        return IsAmong(steps[^1], inputSteps[^1..]) && steps[..^1].All(step => IsAmong(step, inputSteps[..^1]));
 
-        // The name of another section is no slip.
+        // A step that names another section is no typo.
         static bool IsAmong(string step, string[] keys) => keys.Contains(step)
             || (Suggestions.Closest(step, keys) is not null
                 && !InputList.All.Any(other => other.Field.Key == step));
@@ -146,7 +148,7 @@ internal static class KeyHints
     public static string? InSet(YamlEntry entry)
     {
         if (entry.Key.Text is "nodes")
-            return $"all sets share a node list, as their runs are paired node by node; a set can give {Counts}";
+            return $"all sets share a node list, as their runs are paired node by node; a set can give {CountKeyList}";
         if (CountKey.MeantBy(entry.Key.Text) is { } count && count.Field.Shape.Takes(entry.Value))
             return $"did you mean '{count.Key}'?";
         return InLayer(entry);

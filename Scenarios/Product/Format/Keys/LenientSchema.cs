@@ -4,7 +4,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Extends a schema of the usual forms to everything that the parser accepts.</summary>
+/// <summary>
+/// Widens a JSON Schema of the usual spellings to everything that the parser accepts, so that editors flag no valid
+/// file.
+/// </summary>
 /// <remarks>
 /// The parser sees only text, so it reads <c>"7"</c> as a number and <c>2024</c> as a name, while a validator sees
 /// YAML's types. This class adds what follows from a type, and the <see cref="Spellings"/> that a shape declares. The
@@ -15,11 +18,11 @@ internal sealed class LenientSchema
     private const string Reference = "$ref", Definitions = "$defs", Name = "name";
     private const string NumberOrPercent = $"{Spellings.Number}(?: *%)?";
 
-    private readonly JsonObject usual;
+    private readonly JsonObject usualDefinitions;
     private readonly JsonObject definitions = [];
     private readonly Dictionary<string, string> namesByText = [];
 
-    private LenientSchema(JsonObject usual) => this.usual = usual;
+    private LenientSchema(JsonObject usualDefinitions) => this.usualDefinitions = usualDefinitions;
 
     /// <param name="document">The usual forms, with repeated parts in <c>$defs</c>.</param>
     public static JsonObject Widen(JsonObject document)
@@ -37,7 +40,7 @@ internal sealed class LenientSchema
         JsonObject[] forms =
         [
             .. FormsOf(json, key),
-            // A shape that declares the spellings of its words knows more of them than it offers.
+            // A declared pattern already covers the words, and more of them than the usual form offers.
             .. WordsOf(json) is [_, ..] words && !Array.Exists(declared, form => form["pattern"] is not null)
                 ? [Spelling(Spellings.Text(Spellings.Words(words)), key)]
                 : (JsonObject[])[],
@@ -51,11 +54,11 @@ internal sealed class LenientSchema
     /// <summary>The usual form, and the others that follow from its type.</summary>
     private JsonObject[] FormsOf(JsonObject schema, string key) => schema["type"]?.ToString() switch
     {
-        _ when schema[Reference] is not null => [Shared(schema)],
-        "integer" => [schema, Defined("whole-number", Spellings.Text($"{Spellings.Number}(?: ?[kKM])?"))],
+        _ when schema[Reference] is not null => [WidenReference(schema)],
+        "integer" => [schema, Define("whole-number", Spellings.Text($"{Spellings.Number}(?: ?[kKM])?"))],
         "number" when schema["minimum"]?.ToJsonString().StartsWith('-') is false =>
-            [schema, Defined("unsigned-number", Spellings.Text($"(?!-){NumberOrPercent}"))],
-        "number" => [schema, Defined("number", Spellings.Text(NumberOrPercent))],
+            [schema, Define("unsigned-number", Spellings.Text($"(?!-){NumberOrPercent}"))],
+        "number" => [schema, Define("number", Spellings.Text(NumberOrPercent))],
         "boolean" => [schema, Spelling(Spellings.Text(Spellings.Words(Scalars.TruthWords)), "truth")],
         "string" when schema["enum"] is null => TextForms(schema, schema["pattern"]?.ToString() ?? "", key),
         "array" when schema["items"] is JsonObject item => ListForms(schema, item, key),
@@ -68,7 +71,7 @@ internal sealed class LenientSchema
         JsonObject ascii = Without(schema), unicode = Without(schema);
         ascii["pattern"] = PortablePattern.ForAscii(pattern);
         unicode["pattern"] = PortablePattern.ForUnicode(pattern);
-        return [ascii, Defined($"{key}-unicode", unicode), .. TypedForms(pattern)];
+        return [ascii, Define($"{key}-unicode", unicode), .. TypedForms(pattern)];
     }
 
     private static string[] WordsOf(JsonObject schema) =>
@@ -103,7 +106,7 @@ internal sealed class LenientSchema
     {
         JsonObject item = written[Reference] is null ? written : CanonicalOf(written);
         bool isNamed = item["properties"]?[Name] is not null;
-        JsonObject unnamed = Defined($"{key}-entry", Widened(isNamed ? NameOptional(item) : written, key));
+        JsonObject unnamed = Define($"{key}-entry", Widened(isNamed ? NameOptional(item) : written, key));
         JsonObject entry = Requires(item, Name)
             ? new() { ["type"] = "object", ["required"] = new JsonArray(Name), ["allOf"] = Copies(unnamed) }
             : unnamed;
@@ -132,14 +135,14 @@ internal sealed class LenientSchema
 
     /// <summary>One of the other forms. Its own spellings apply too, unless it lists exact values.</summary>
     private JsonObject Spelling(JsonObject form, string key) =>
-        Defined($"{key}-also", form["enum"] is null ? Widened(form, key) : Without(form));
+        Define($"{key}-also", form["enum"] is null ? Widened(form, key) : Without(form));
 
-    private JsonObject CanonicalOf(JsonObject reference) => usual[NameIn(reference)]!.AsObject();
+    private JsonObject CanonicalOf(JsonObject reference) => usualDefinitions[NameIn(reference)]!.AsObject();
 
     private static string NameIn(JsonObject reference) => reference[Reference]!.ToString().Split('/')[^1];
 
     /// <summary>Refers to one of the usual definitions, which is extended at its first use.</summary>
-    private JsonObject Shared(JsonObject reference)
+    private JsonObject WidenReference(JsonObject reference)
     {
         string name = NameIn(reference);
         if (!definitions.ContainsKey(name)) definitions[name] = Widened(CanonicalOf(reference), name);
@@ -147,13 +150,13 @@ internal sealed class LenientSchema
     }
 
     /// <summary>Refers to a new definition, or to an equal one that exists.</summary>
-    private JsonObject Defined(string wanted, JsonObject schema)
+    private JsonObject Define(string wanted, JsonObject schema)
     {
         if (schema[Reference] is not null) return schema;
         string text = schema.ToJsonString();
         if (namesByText.TryGetValue(text, out string? name)) return ReferenceTo(name);
         name = wanted;
-        for (int i = 2; definitions.ContainsKey(name) || usual.ContainsKey(name); i++)
+        for (int i = 2; definitions.ContainsKey(name) || usualDefinitions.ContainsKey(name); i++)
             name = FormattableString.Invariant($"{wanted}-{i}");
         namesByText.Add(text, name);
         definitions.Add(name, schema);

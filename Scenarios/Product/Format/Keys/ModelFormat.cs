@@ -108,13 +108,13 @@ internal static class ProfileFormat
         foreach (ProfileCalibration calibration in calibrations)
         {
             if (sections.Find(ModelFormat.Processing.Key) is YamlMapping processing
-                && processing.Find(calibration.Constant.Text) is { } twice)
-                throw twice.At.Error(
+                && processing.Find(calibration.Constant.Text) is { } duplicate)
+                throw duplicate.At.Error(
                     $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
         }
 
         if (at.Or(AssumptionFormat.Assumed, []).SelectMany(assumption => assumption.Instead)
-            .FirstOrDefault(other => other.Study is not null) is { Study.At: var study })
+            .FirstOrDefault(variant => variant.Study is not null) is { Study.At: var study })
             throw study.Error("a profile has no 'upgrade-study'; move this assumption to the scenario");
         return new Profile(at.Get(Name), sections, calibrations, at.Or(AssumptionFormat.Assumed, []))
         {

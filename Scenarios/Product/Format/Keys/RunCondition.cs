@@ -35,7 +35,9 @@ internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)
         new([.. all.Select(need => need with { Holds = use => isExempt(use) || need.Holds(use) })]);
 }
 
-/// <summary>A written key in one of the runs that it reaches.</summary>
+/// <summary>
+/// A key that the user wrote, with one of the planned runs that it reaches. Conditions are tested on this.
+/// </summary>
 internal sealed record KeyUse(PlannedFacts Run, Field Field, YamlNode Value)
 {
     /// <summary>The index of the image that has the key; null outside images and a study's <c>change</c>.</summary>

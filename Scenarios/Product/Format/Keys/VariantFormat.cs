@@ -30,15 +30,15 @@ internal static class VariantFormat
             + "gets no verdict here. Default false.");
 
     /// <summary>The inputs that mean something else here than in a set.</summary>
-    private static readonly Field[] Own = [Faults, Liars, SetConfigFormat.InVariant, StudyFormat.InVariant];
+    private static readonly Field[] VariantOnlyKeys = [Faults, Liars, SetConfigFormat.InVariant, StudyFormat.InVariant];
 
     /// <summary>The other inputs, which override the scenario's key by key.</summary>
-    private static readonly Field[] Merged = [.. OverrideLayer.Inputs
+    private static readonly Field[] MergedKeys = [.. OverrideLayer.Inputs
         .Where(root => !OverrideLayer.IsReplacedWhole(root)).Select(OverrideLayer.HomeOf)
-        .ExceptBy(Own.Select(field => field.Key), field => field.Key)];
+        .ExceptBy(VariantOnlyKeys.Select(field => field.Key), field => field.Key)];
 
     public static readonly Section<ModelVariant> Section = new("a model variant",
-        [Name, Chance, .. Own, .. Merged, OverridesSets], Build)
+        [Name, Chance, .. VariantOnlyKeys, .. MergedKeys, OverridesSets], Build)
     {
         Others = new(OverrideLayer.OfVariant, OverrideLayer.EntryField, () => InputList.NamePattern)
         {
@@ -64,11 +64,11 @@ internal static class VariantFormat
 
     private static ModelVariant Build(SectionReader at)
     {
-        YamlMapping keys = at.Only(Merged).With(OverrideLayer.EntryEdits(at.Written));
+        YamlMapping keys = at.Only(MergedKeys).With(OverrideLayer.EntryEdits(at.Written));
         Section.Check(keys);
         if (KeyPath.Values(keys, "parameters.flags").FirstOrDefault() is { } line)
             throw line.At.Error($"only a scenario or set takes a command line; {InputList.Advice("flags")}");
-        ModelVariant other = new(at.Get(Name), keys, at.Or(Faults, []), at.Or(Liars, []))
+        ModelVariant variant = new(at.Get(Name), keys, at.Or(Faults, []), at.Or(Liars, []))
         {
             Study = at.Layer(StudyFormat.InVariant) is YamlMapping { Entries.Count: > 0 } study ? study : null,
             Additions = [.. new SectionReader(at.Written).Only([Faults, Liars, SetConfigFormat.InVariant]).Entries
@@ -77,8 +77,8 @@ internal static class VariantFormat
             Chance = at.Node(Chance) is { } chance ? (at.Get(Chance), chance.At) : null,
             OverridesSets = at.Or(OverridesSets, false),
         };
-        return other.Study is not null || other.Model.Entries.Count + other.Additions.Count > 0
-            ? other
+        return variant.Study is not null || variant.Model.Entries.Count + variant.Additions.Count > 0
+            ? variant
             : throw at.At.Error("this changes nothing; write for instance 'processing: { build: 50ms }', or remove "
                 + "it, as all sets also run in the base case");
     }

@@ -45,7 +45,7 @@ internal sealed record WrittenScenario(
     /// <summary>The model variants under <c>challenge</c>, in which the comparison of the sets is repeated.</summary>
     public required IReadOnlyList<YamlScalar> Challenge { get; init; }
 
-    /// <summary>Whether a permanent halt is an acceptable result; null if unspecified.</summary>
+    /// <summary>Whether a permanent halt is an acceptable result.</summary>
     public required bool MayHalt { get; init; }
 
     /// <summary>Whether <c>seeds</c> is a single number, which may have been meant as a count.</summary>
@@ -67,7 +67,7 @@ internal sealed record WrittenScenario(
     /// <summary>The time compression already applied; null for none.</summary>
     internal TimeCompression? Compression { get; init; }
 
-    /// <summary>The study that it is the printed expansion of; null for none.</summary>
+    /// <summary>The study that this scenario was printed from by <c>plan --expand</c>; null for none.</summary>
     internal WrittenExpansion? ExpandedFrom { get; init; }
 
     /// <summary>The scenario's source YAML.</summary>

@@ -5,13 +5,16 @@ using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What can happen in a set's runs under any seed. In doubt, a thing counts as possible.</summary>
+/// <summary>
+/// What can happen in a set's runs under any seed. The planner uses this to find keys that have no effect, so anything
+/// that it cannot rule out counts as possible.
+/// </summary>
 /// <param name="scenario">The scenario with the set's overrides.</param>
 /// <param name="spec">The run, with all candidates of its random selectors.</param>
 /// <param name="study">The set's <c>upgrade-study</c> in real time; null without one, and with orderings.</param>
 internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy? study)
 {
-    /// <summary>How many times its downtime an offline leader delays the chain's height.</summary>
+    /// <summary>An offline leader delays the chain by this multiple of its downtime.</summary>
     private const int HeightLag = 3;
 
     public Scenario Scenario => scenario;
@@ -57,7 +60,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
             SimDuration time = spec.Stop.Time - SimTime.Zero;
             if (study is not null && IsUneventful)
             {
-                // A study holds the target view time. Its run goes on until the chain has made up for the waves.
+                // A study keeps to the target view time, but its run continues until the chain has made up for the
+                // waves.
                 SimDuration lag = new(spec.Upgrade!.Operators.Downtime.Tail[^1]);
                 time += (lag + spec.Upgrade.StartUpAt(ulong.MaxValue)).Times(HeightLag);
                 return (ulong)(time.TotalSeconds / spec.Epochs[0].TargetViewTimeSeconds);
@@ -80,13 +84,16 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     private IEnumerable<Parameters> AllParameters =>
         spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters);
 
-    /// <summary>The consensus parameters that an image's key, or with null any other key, can become part of.
+    /// <summary>
+    /// The consensus parameters that a key of an image can affect; with a null image, those that any other key can.
     /// </summary>
     public IEnumerable<Parameters> ParametersWith(int? image) =>
         (image is { } ownImage ? spec.AgreedParameters.Append(spec.ParametersOf(ownImage)) : AllParameters)
             .SelectMany(spec.WithLiveExtremes);
 
-    /// <summary>Whether some node may have another value than a live one, from its flags or the protocol.</summary>
+    /// <summary>
+    /// Whether a live change may alter the value that some node has from its flags or the protocol state.
+    /// </summary>
     public bool DiffersFromFlags(LiveValue value)
     {
         if (value.IsThrottle)

@@ -52,7 +52,7 @@ public sealed record Scenario
     /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
     internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
 
-    /// <summary>Sentences on the pasted flags that matter, and are not simulated.</summary>
+    /// <summary>Warnings about pasted flags that affect real nodes but are not simulated.</summary>
     internal IReadOnlyList<string> IgnoredFlags { get; init; } = [];
 
     /// <inheritdoc cref="Analysis.Result.ScenarioResult.IdleKeys"/>
@@ -109,10 +109,12 @@ public sealed record Scenario
     /// </summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> Arms { get; init; } = [];
 
-    /// <summary>The study that it is the printed expansion of; null for none, or once its sets are others.</summary>
+    /// <summary>
+    /// The study that this scenario was printed from by <c>plan --expand</c>; null for none, or if its sets differ.
+    /// </summary>
     internal WrittenExpansion? ExpandedFrom { get; init; }
 
-    /// <summary>The arms by which its result is told: those of its study, or of the one that it expands.</summary>
+    /// <summary>The arms that reports name: those of the study that it was expanded from, or else its own.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> ReportedArms => ExpandedFrom?.Arms ?? Arms;
 
     /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
@@ -324,21 +326,25 @@ public sealed record Scenario
     /// <summary>The primary metrics and equivalence margins.</summary>
     internal Criteria Criteria
     {
-        get => Deciding(Arms.Count > 0 && field.Decides.Count == 0
+        get => WithExpectedValues(Arms.Count > 0 && field.Decides.Count == 0
             ? field with { Decides = DefaultDecides(HasRunbook, StudyDecides) }
             : field);
         init;
     } = Criteria.Default;
 
     /// <summary>Replaces primary metrics by their expected values, where the scenario has those.</summary>
-    private Criteria Deciding(Criteria written)
+    private Criteria WithExpectedValues(Criteria written)
     {
-        string[] names = [.. written.Decides.Select(name =>
-            name == SealingLost && HasRunbook ? WindowMetrics.Downtime.Name
-            : name == WindowMetrics.Halted.Name
-                && Sets.All(set => (set.Upgrade ?? Upgrade)?.CountsCriticalChunks == true) ? WindowMetrics.HaltRisk.Name
-            : name)];
+        string[] names = [.. written.Decides.Select(ExpectedValueOf)];
         return names.SequenceEqual(written.Decides) ? written : written with { Decides = [.. names.Distinct()] };
+
+        string ExpectedValueOf(string metric)
+        {
+            if (metric == SealingLost && HasRunbook) return WindowMetrics.Downtime.Name;
+            bool hasHaltRisk = metric == WindowMetrics.Halted.Name
+                && Sets.All(set => (set.Upgrade ?? Upgrade)?.CountsCriticalChunks == true);
+            return hasHaltRisk ? WindowMetrics.HaltRisk.Name : metric;
+        }
     }
 
     /// <summary>Whether operators follow the runbook in some set.</summary>
@@ -359,8 +365,8 @@ public sealed record Scenario
     private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
 
     /// <summary>The default primary metrics of a study.</summary>
-    internal static IReadOnlyList<string> DefaultDecides(bool hasRunbook, IReadOnlyList<string>? own) =>
-        hasRunbook ? [WindowMetrics.Downtime.Name] : own ?? WindowMetrics.Primary;
+    internal static IReadOnlyList<string> DefaultDecides(bool hasRunbook, IReadOnlyList<string>? studyDefaults) =>
+        hasRunbook ? [WindowMetrics.Downtime.Name] : studyDefaults ?? WindowMetrics.Primary;
 
     internal bool MeasuresLiveness => TestsLiveness || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)
         || NamedMetrics.Any(WindowMetrics.OfLiveness.Contains);

@@ -10,7 +10,7 @@ internal static class Selectors
         .Concat(OfBugs(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
 
     /// <summary>The selectors of what operators do in an upgrade.</summary>
-    public static IEnumerable<WrittenSelector> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : Written(
+    public static IEnumerable<WrittenSelector> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : NonNull(
     [
         .. upgrade.Initial.Select(entry => entry.Nodes),
         .. upgrade.Rollouts.Select(entry => entry.Nodes),
@@ -28,9 +28,9 @@ internal static class Selectors
         In(scenario).Any(selector => selector.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
     private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
-        Written(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
+        NonNull(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
 
-    private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => Written(
+    private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => NonNull(
     [
         .. scenario.Faults.SelectMany(OfFault),
         .. scenario.Liars.SelectMany(OfByzantine),
@@ -47,7 +47,7 @@ internal static class Selectors
     {
         WrittenFault.Link link => [link.From, link.To],
         WrittenFault.Partition partition => partition.Sides,
-        WrittenFault.AtNodes trouble => [trouble.Who],
+        WrittenFault.AtNodes nodeFault => [nodeFault.Who],
         _ => [],
     };
 
@@ -64,6 +64,6 @@ internal static class Selectors
         return all;
     }
 
-    private static IEnumerable<WrittenSelector> Written(IEnumerable<WrittenSelector?> all) =>
+    private static IEnumerable<WrittenSelector> NonNull(IEnumerable<WrittenSelector?> all) =>
         all.OfType<WrittenSelector>();
 }

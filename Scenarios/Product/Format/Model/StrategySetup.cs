@@ -3,7 +3,9 @@ using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Generates a correct upgrade plan for one strategy.</summary>
+/// <summary>
+/// Tells a study how to plan a correct upgrade under one strategy: its governance, images and activation.
+/// </summary>
 /// <param name="Name">The strategy's name in scenarios.</param>
 /// <param name="Complete">Fills an empty plan for a change.</param>
 internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)
@@ -11,7 +13,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     /// <summary>The protocol version that a study's new image brings.</summary>
     public const int NewProtocolVersion = 3;
 
-    private const string Announced = "20s";
+    private const string AnnouncedAt = "20s";
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
@@ -103,7 +105,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         Complete(new UpgradePlan(Name) { UsesNetworkReference = !HasActivation }, change);
 
     private static YamlNode[] Activation(string kind, int version, PlannedChange change) =>
-        [Mapping(("at", Announced), (kind, Mapping(("version", version), ("view", change.Activation))))];
+        [Mapping(("at", AnnouncedAt), (kind, Mapping(("version", version), ("view", change.Activation))))];
 
     /// <summary>
     /// The governance actions that set a version boundary. They shorten mainnet's freeze period of 1,000 blocks to fit
@@ -112,7 +114,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     private static YamlNode[] Boundary(PlannedChange change, string? maximum = null) =>
     [
         Mapping(("at", "1s"), ("freeze-period", 10)),
-        Mapping(("at", Announced), ("version-boundary", Mapping(
+        Mapping(("at", AnnouncedAt), ("version-boundary", Mapping(
             ("height", change.Activation), ("version", change.Version), (MaxVersionFormat.OfBoundary.Key, maximum)))),
     ];
 }

@@ -41,12 +41,12 @@ internal sealed record UpgradePlan(string Strategy)
     /// <summary>The keys of <c>drain</c>; null for none.</summary>
     public YamlMapping? Drain { get; init; }
 
-    private YamlMapping More { get; init; } = Mapping();
+    private YamlMapping ExtraKeys { get; init; } = Mapping();
 
     public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
 
     /// <summary>The plan with a further key of <c>upgrade</c>.</summary>
-    public UpgradePlan With(string key, object? value) => this with { More = More.With(key, value) };
+    public UpgradePlan With(string key, object? value) => this with { ExtraKeys = ExtraKeys.With(key, value) };
 
     /// <summary>The plan with a bug in the new images, which affects a share of chunks.</summary>
     public UpgradePlan WithBug(string name, double share, params IReadOnlyList<(string, object?)> keys) =>
@@ -57,13 +57,13 @@ internal sealed record UpgradePlan(string Strategy)
         Mapping(("name", name), ("version", version)).With(isNew ? New : Old);
 
     /// <summary>The <c>upgrade</c> section's YAML, given the images and the released one's name.</summary>
-    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> time) =>
+    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> formatTime) =>
         Mapping(("strategy", Mapping(("name", Strategy)).With(Options)), ("images", images),
             ("releases", Governance.Count > 0 || ActivatesItself
-                ? List(Mapping(("image", released), ("at", time(ReleaseAt))))
+                ? List(Mapping(("image", released), ("at", formatTime(ReleaseAt))))
                 : null),
             ("reference", UsesNetworkReference ? "network" : null),
-            ("rollouts", Rollouts.Select(rollout => rollout.Written(time)))).With(More).With("drain", Drain);
+            ("rollouts", Rollouts.Select(rollout => rollout.Written(formatTime)))).With(ExtraKeys).With("drain", Drain);
 }
 
 /// <summary>An entry of <c>rollouts</c>. Shares are in millionths.</summary>
@@ -102,9 +102,9 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
         : RolloutFormat.ImpliesCatchUp(MaxOffline is not null, Gate) ? RolloutFormat.Started
         : null;
 
-    public YamlMapping Written(Func<SimDuration, string> time)
+    public YamlMapping Written(Func<SimDuration, string> formatTime)
     {
-        string? Time(SimDuration? length) => length is { } knownLength ? time(knownLength) : null;
+        string? Time(SimDuration? length) => length is { } knownLength ? formatTime(knownLength) : null;
         string? Share(long? share) => share is { } knownShare ? Scalars.Percent.TextOf(knownShare) : null;
         YamlMapping WaveOf(Wave wave) => Mapping(wave switch
         {
@@ -112,9 +112,9 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
             Wave.Share share => ("share", Share(share.PerMillion)),
             Wave.Rest => ("rest", true),
             _ => throw new ArgumentOutOfRangeException(nameof(wave)),
-        }, ("soak", wave.Soak > SimDuration.Zero ? time(wave.Soak) : null));
+        }, ("soak", wave.Soak > SimDuration.Zero ? formatTime(wave.Soak) : null));
 
-        return Mapping(("image", Image), ("of", Nodes), ("from", time(From)), ("not-before-height", NotBefore),
+        return Mapping(("image", Image), ("of", Nodes), ("from", formatTime(From)), ("not-before-height", NotBefore),
             ("after-previous", AwaitsPrevious ? true : null), ("window", Time(Window)), ("procedure", Procedure),
             (RolloutFormat.AddSwapDelay.Key, AddsSwapDelay ? true : null),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)),

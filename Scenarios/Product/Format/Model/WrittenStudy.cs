@@ -71,7 +71,10 @@ internal sealed record WrittenStudy(
     /// <summary>The user's procedure, if it replaces the waves of another strategy.</summary>
     public WrittenProcedure? OwnWaves => Strategies.Any(setup => setup.RollsOutExecution) ? Procedure.Own : null;
 
-    /// <summary>Whether those restarts follow <c>verifier-restarts</c>, and not a drain or procedure.</summary>
+    /// <summary>
+    /// Whether operators restart verification nodes at the times of <c>verifier-restarts</c>, rather than by a drain or
+    /// a user's procedure.
+    /// </summary>
     public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.IsByOperator)
         && Procedure is { Drain: null, Own: null } && Strategies.Contains(StrategySetup.Hcu);
 
@@ -93,7 +96,9 @@ internal sealed record WrittenStudy(
     /// <summary>Whether any strategy upgrades execution nodes one by one.</summary>
     public bool GoesOneByOne => Rollout.IsOneByOne && HasWavesOf(Role.Execution);
 
-    /// <summary>Whether verification nodes have their waves before or after those of such execution nodes.</summary>
+    /// <summary>
+    /// Whether execution nodes go one by one, and all verification nodes are upgraded before or after them.
+    /// </summary>
     public bool OrdersVerifiers =>
         GoesOneByOne && Rollout.Order != VerifierOrder.Alongside && HasWavesOf(Role.Verification);
 
@@ -108,8 +113,10 @@ internal sealed record WrittenStudy(
     public bool ChangesResults => (Change.ChunksAffected > 0 || Change.ChangesSystemChunk)
         && Rollout.Roles.Listed.Any(role => role is not (Role.Consensus or Role.Collection));
 
-    /// <summary>Whether the new image has the release's execution rules. Rules that no execution node gets, and that
-    /// change no result, would count as an upgrade that never took effect.</summary>
+    /// <summary>
+    /// Whether the new image has the release's execution rules. They are left out if they change no result and reach no
+    /// execution node, since they would count as an upgrade that never took effect.
+    /// </summary>
     public bool ShipsRules => ChangesResults || Rollout.Roles.Listed.Contains(Role.Execution);
 
     /// <summary>The share of chunks whose result changes on some node, in millionths.</summary>
@@ -162,7 +169,9 @@ internal sealed record StudyRollout(
     /// </summary>
     public bool IsOneByOne { get; init; }
 
-    /// <summary>How many execution nodes the first of those waves have, and where that is written; null for one each.
+    /// <summary>
+    /// With <see cref="IsOneByOne"/>: how many execution nodes each of the first waves has, and where that is written.
+    /// Null if each wave has one.
     /// </summary>
     public (IReadOnlyList<long> Sizes, SourcePosition At)? Together { get; init; }
 
@@ -188,8 +197,10 @@ internal sealed record StudyRollout(
     /// for it.</summary>
     public bool IsWaitWritten { get; init; }
 
-    /// <summary>Whether execution nodes that load their state at a start are waited for, as neither <c>over</c> nor
-    /// <c>wait-for</c> says otherwise.</summary>
+    /// <summary>
+    /// Whether the rollout waits for restarted execution nodes to load their state, which it does unless <c>over</c> or
+    /// <c>wait-for</c> says otherwise.
+    /// </summary>
     public bool LeavesTimeToLoad { get; init; }
 
     /// <summary>Whether the study asks if the network stays live: it has a phase, or late operators.</summary>

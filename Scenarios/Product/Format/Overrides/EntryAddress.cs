@@ -2,8 +2,11 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Picks an entry of any list: by name, kind or number, or by nothing if it is alone. A number after a name or
-/// kind counts the entries that have it.</summary>
+/// <summary>
+/// The part of a path that picks a list's entry: a name (<c>v2</c> in <c>images.v2.schema</c>), a kind (<c>crash</c> in
+/// <c>faults.crash.share</c>), a number (<c>2</c> in <c>rollouts.2.from</c>), or nothing if the entry is alone. A
+/// number after a name or kind counts only such entries: <c>crash.2</c> is the second crash.
+/// </summary>
 /// <param name="Kind">The key that gives the entry its kind, such as <c>crash</c>; null for any entry.</param>
 /// <param name="Text">A name, a number from 1, both with a dot between them, or nothing.</param>
 internal sealed record EntryAddress(Field? Kind, string Text = "")
@@ -24,7 +27,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
         if (Named(Text) is [_, ..] named) return named;
         int dot = Text.LastIndexOf('.');
         if (NumberOf(Text[(dot + 1)..]) is not (> 0 and var number)) return [];
-        int[] counted = dot >= 0 ? Named(Text[..dot]) : Counted(items);
+        int[] counted = dot >= 0 ? Named(Text[..dot]) : NumberedEntries(items);
         return [.. counted.Skip(number - 1).Take(1).Intersect(all)];
 
         int[] Named(string name) => [.. all.Where(index =>
@@ -37,7 +40,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
     /// <summary>The simplest address of one entry of this kind.</summary>
     public EntryAddress Resolve(IReadOnlyList<YamlNode> items, int index)
     {
-        string number = FormattableString.Invariant($"{Array.IndexOf(Counted(items), index) + 1}");
+        string number = FormattableString.Invariant($"{Array.IndexOf(NumberedEntries(items), index) + 1}");
         return NamesOf(items[index]).Prepend("").Select(text => this with { Text = text })
             .FirstOrDefault(address => address.In(items) is [_], this with { Text = number });
     }
@@ -46,7 +49,7 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
     public bool IsLike(EntryAddress other) => this is (null, "") || other is (null, "")
         || (Kind == other.Kind && (Text is "" ? "1" : Text) == (other.Text is "" ? "1" : other.Text));
 
-    private int[] Counted(IReadOnlyList<YamlNode> items) =>
+    private int[] NumberedEntries(IReadOnlyList<YamlNode> items) =>
         Kind is null ? [.. Enumerable.Range(0, items.Count)] : OfKind(items);
 
     /// <summary>An entry's names, both as results spell them and as written.</summary>

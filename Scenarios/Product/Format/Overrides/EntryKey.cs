@@ -3,7 +3,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A key on the way to a value.</summary>
+/// <summary>One key in the path of an <see cref="EntryKey"/>.</summary>
 /// <param name="Entry">The entry in which the path continues, if the key holds a list; otherwise null.</param>
 internal sealed record EntryStep(Field Field, EntryAddress? Entry = null)
 {
@@ -21,9 +21,8 @@ internal sealed class EntryKey(EntryStep[] steps)
 {
     private const string Count = "count", Share = "share";
 
-    /// <summary>The keys under which an entry says what happens to a network, and not what its operators choose.
-    /// </summary>
-    private static readonly string[] Happenings =
+    /// <summary>The keys whose entries describe what happens to a network, rather than what operators choose.</summary>
+    private static readonly string[] EnvironmentKeys =
         ["faults", "liars", "workload", "bugs", "behaviours", "mistakes", "initial", "processing", "never", "wrong"];
 
     public EntryStep[] Steps => steps;
@@ -33,15 +32,15 @@ internal sealed class EntryKey(EntryStep[] steps)
     public Field Leaf => steps[^1].Field;
 
     /// <summary>The outermost list.</summary>
-    public InputPath List => field ??= new([.. steps[..(Outermost + 1)].Select(step => step.Field)]);
+    public InputPath List => field ??= new([.. steps[..(ListDepth + 1)].Select(step => step.Field)]);
 
     /// <summary>The kind of that list's entry; null if the path does not tell.</summary>
-    public Field? Kind => steps[Outermost].Entry!.Kind ?? steps[Outermost].Field.Shape.EntryForm!.Kinds
-        .Select(entry => entry.Kind).FirstOrDefault(kind => kind == steps[Outermost + 1].Field);
+    public Field? Kind => steps[ListDepth].Entry!.Kind ?? steps[ListDepth].Field.Shape.EntryForm!.Kinds
+        .Select(entry => entry.Kind).FirstOrDefault(kind => kind == steps[ListDepth + 1].Field);
 
     public bool IsFault => InjectedFaults.Lists.Contains(Root);
 
-    public bool IsHappening => steps.Any(step => Happenings.Contains(step.Field.Key));
+    public bool IsHappening => steps.Any(step => EnvironmentKeys.Contains(step.Field.Key));
 
     /// <summary>Whether it is the count or share of a node selector.</summary>
     public bool IsSize => Leaf.Key is Count or Share && steps[^2].IsSelector;
@@ -54,32 +53,34 @@ internal sealed class EntryKey(EntryStep[] steps)
     public string Label =>
         Analysis.Report.MetricFormatter.Capitalized(steps[0].Entry is { Kind: { } kind, Text: var number }
         ? LabelOf(kind) + (number is "" ? "" : $" of entry {number}")
-        : AdoptionLabel ?? string.Join('.', WordsFrom(Outermost)));
+        : AdoptionLabel ?? string.Join('.', WordsFrom(ListDepth)));
 
-    /// <summary>Null unless it says how many nodes take a live change or a rollout.</summary>
+    /// <summary>The label if the key says how many nodes take a live change or a rollout; otherwise null.</summary>
     private string? AdoptionLabel
     {
         get
         {
-            if (!IsSize || steps[Outermost..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
+            if (!IsSize || steps[ListDepth..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
                 return null;
             if (list.Entry!.Text is "") return Root == SetConfigFormat.InSet ? "adoption" : "rollout size";
             return $"{(Root == SetConfigFormat.InSet ? "adoption of change" : "size of rollout")} {list.Entry.Text}";
         }
     }
 
-    private int Outermost => Array.FindIndex(steps, step => step.Entry is not null);
+    private int ListDepth => Array.FindIndex(steps, step => step.Entry is not null);
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
     public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps)
-        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } theirs)
-            || ownAddress.IsLike(theirs));
+        .All(pair => (pair.First.Entry, pair.Second.Entry) is not ({ } ownAddress, { } otherAddress)
+            || ownAddress.IsLike(otherAddress));
 
     /// <summary>Whether one is the count and the other the share of the same selector.</summary>
     public bool IsOtherSize(string name) =>
         IsSize && InputList.FindByName(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
 
-    /// <summary>Whether they overlap if they are of the same entries.</summary>
+    /// <summary>
+    /// Whether both paths have the same keys, whichever entries they pick. Count and share are one key.
+    /// </summary>
     public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
         || (IsSize && other.IsSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
 
@@ -88,10 +89,10 @@ internal sealed class EntryKey(EntryStep[] steps)
         steps[0].Entry!.OfKind(steps[0].ItemsIn(keys)).Select(index => ForEntry(0, steps[0].ItemsIn(keys), index));
 
     /// <summary>The value in a layer's own list; null if that lacks the key, or a single such entry.</summary>
-    public YamlNode? ValueIn(YamlMapping keys) => steps[..^1].Aggregate((YamlMapping?)keys, Into)?.Find(Leaf.Key);
+    public YamlNode? ValueIn(YamlMapping keys) => steps[..^1].Aggregate((YamlMapping?)keys, Descend)?.Find(Leaf.Key);
 
     /// <summary>The outermost list's entry; null as for <see cref="ValueIn"/>.</summary>
-    public YamlMapping? EntryIn(YamlMapping keys) => steps[..(Outermost + 1)].Aggregate((YamlMapping?)keys, Into);
+    public YamlMapping? EntryIn(YamlMapping keys) => steps[..(ListDepth + 1)].Aggregate((YamlMapping?)keys, Descend);
 
     /// <summary>For each step, the index of its entry in a layer; null where the step has no list.</summary>
     /// <param name="owner">Whose list it is, for messages.</param>
@@ -103,8 +104,8 @@ internal sealed class EntryKey(EntryStep[] steps)
         foreach ((int depth, EntryStep step) in steps.Index())
         {
             if (step.Entry?.In(step.ItemsIn(section)) is { } found)
-                places[depth] = found is [var only] ? only : throw at.Error(Missing(depth, section, owner));
-            section = Into(section, step);
+                places[depth] = found is [var only] ? only : throw at.Error(MissingEntryMessage(depth, section, owner));
+            section = Descend(section, step);
         }
 
         return places;
@@ -113,22 +114,22 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>A layer with another value in its own list. A share replaces a count, and the reverse.</summary>
     public YamlMapping Put(YamlMapping keys, YamlNode value, int?[] places)
     {
-        return From(0, keys);
+        return PutFrom(0, keys);
 
-        YamlMapping From(int depth, YamlMapping section)
+        YamlMapping PutFrom(int depth, YamlMapping section)
         {
             string key = steps[depth].Field.Key;
             if (depth == steps.Length - 1)
                 return !IsSize ? section.With(key, value)
                     : section.With(key, value).With(key is Count ? Share : Count, null) with { At = value.At };
             if (places[depth] is not { } place)
-                return section.With(key, From(depth + 1, section.Find(key) as YamlMapping ?? new(value.At, [])));
+                return section.With(key, PutFrom(depth + 1, section.Find(key) as YamlMapping ?? new(value.At, [])));
             return section.With(key, new YamlList(section.Find(key)!.At, [.. steps[depth].ItemsIn(section)
-                .Select((item, index) => index == place ? From(depth + 1, (YamlMapping)item) : item)]));
+                .Select((item, index) => index == place ? PutFrom(depth + 1, (YamlMapping)item) : item)]));
         }
     }
 
-    private static YamlMapping? Into(YamlMapping? keys, EntryStep step)
+    private static YamlMapping? Descend(YamlMapping? keys, EntryStep step)
     {
         if (step.Entry is not { } address) return keys?.Find(step.Field.Key) as YamlMapping;
         IReadOnlyList<YamlNode> items = step.ItemsIn(keys);
@@ -143,7 +144,7 @@ internal sealed class EntryKey(EntryStep[] steps)
             (Field key, EntryAddress? entry) = steps[depth];
             EntryAddress? above = depth > 0 ? steps[depth - 1].Entry : null;
             if (above?.Kind != key) yield return key.Key;
-            // The number of a partition's side would read as that of the partition.
+            // Write the implied 1, or the number of a partition's side would read as the partition's own number.
             else if (above.Text is "" && entry is { Text: not "" }) yield return "1";
             if (entry?.Kind is { } kind) yield return kind.Key;
             if (entry is { Text: not "" }) yield return entry.Text;
@@ -157,18 +158,18 @@ internal sealed class EntryKey(EntryStep[] steps)
         new([.. steps.Select((step, i) => i == depth
             ? step with { Entry = step.Entry!.Resolve(items, index) } : step)]);
 
-    private string Missing(int depth, YamlMapping? section, string owner)
+    private string MissingEntryMessage(int depth, YamlMapping? section, string owner)
     {
         (string list, EntryAddress address) = (steps[depth].Field.Key, steps[depth].Entry!);
         IReadOnlyList<YamlNode> items = steps[depth].ItemsIn(section);
-        int[] found = address.In(items), offered = found is [] ? address.OfKind(items) : found;
+        int[] found = address.In(items), suggested = found is [] ? address.OfKind(items) : found;
         string start = $"'{Path}' changes an entry of '{list}', and {owner} has";
-        if (offered is [])
+        if (suggested is [])
             return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{Example(depth)}";
-        string has = address.Kind is not null ? Invariant($"{offered.Length} with '{address.Kind.Key}'")
+        string has = address.Kind is not null ? Invariant($"{suggested.Length} with '{address.Kind.Key}'")
             : found is [] ? $"no entry '{address.Text}' there"
             : Invariant($"{found.Length} that match");
-        return $"{start} {has}; write " + string.Join(" or ", offered.Take(3)
+        return $"{start} {has}; write " + string.Join(" or ", suggested.Take(3)
             .Select(index => Invariant($"'{ForEntry(depth, items, index).Path}' for line {items[index].At.Line}")));
     }
 

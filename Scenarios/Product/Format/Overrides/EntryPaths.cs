@@ -2,7 +2,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Parses and lists the paths of <see cref="EntryKey"/>s, by the schema alone.</summary>
+/// <summary>
+/// Parses and lists the paths of keys inside list entries, such as <c>faults.crash.2.share</c>. It uses only the
+/// schema, so it does not know whether a scenario has such an entry.
+/// </summary>
 internal static class EntryPaths
 {
     private const int MaxWords = 20;
@@ -23,7 +26,10 @@ internal static class EntryPaths
                 (list, dot) => list.Path[..(dot.Index + 1)]).Distinct(),
     ];
 
-    /// <summary>The key with a path, or with its end from the list or the kind of fault on; null for none.</summary>
+    /// <summary>
+    /// The key with this path, which may also begin at its list or its kind of fault, as in <c>crash.share</c>; null
+    /// for none.
+    /// </summary>
     public static EntryKey? FindByName(string name)
     {
         if (name.Split('.') is not { Length: > 1 and <= MaxWords } words || words.Contains("")) return null;

@@ -46,11 +46,11 @@ internal sealed record InjectedFaults(
             .Append(text.Source).Any(keys => keys?.Find(key) is { } node && !IsOff(node)) ? key : null;
     }
 
-    /// <summary>A scenario with these instead of its own.</summary>
+    /// <summary>A scenario's keys with these faults, Byzantine nodes and outages instead of its own.</summary>
     public YamlMapping Into(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
         .Aggregate(scenario, (all, field) => all.With(field.Key, Keys.Find(field.Key)));
 
-    /// <summary>The same for a set, which must also say what it lacks.</summary>
+    /// <summary>The same for a set, which gets <c>none</c> for what it lacks, so that it inherits nothing.</summary>
     public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
         set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
 

@@ -19,11 +19,11 @@ internal static class InputList
     ];
 
     /// <summary>The parsed paths of entries, as planning asks for each many times.</summary>
-    private static readonly ConcurrentDictionary<string, InputPath> Parsed = new();
+    private static readonly ConcurrentDictionary<string, InputPath> EntryPathCache = new();
 
     /// <summary>Every input with a fixed path, each section before its keys.</summary>
     public static IReadOnlyList<InputPath> All => field ??=
-        [.. OverrideLayer.Inputs.SelectMany(root => From([root])), .. EntryPaths.OfTroubles.Select(InputPath.Of)];
+        [.. OverrideLayer.Inputs.SelectMany(root => Below([root])), .. EntryPaths.OfTroubles.Select(InputPath.Of)];
 
     /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
     public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(path => !path.IsScripted)];
@@ -43,8 +43,7 @@ internal static class InputList
     private static OrderedDictionary<string, InputPath> Endings => field ??= new(
         All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
             .GroupBy(entry => entry.Name, entry => entry.Input)
-            .Select(
-                same => (Name: same.Key, Meant: same.GroupBy(path => path.IsCopy).MinBy(kind => kind.Key)!.ToArray()))
+            .Select(same => (Name: same.Key, Meant: PreferOriginals(same)))
             .Where(entry => entry.Meant.Length == 1 && !HasOtherMeaning(entry.Name, entry.Meant[0]))
             .Select(entry => KeyValuePair.Create(entry.Name, entry.Meant[0])));
 
@@ -83,12 +82,16 @@ internal static class InputList
         .Select(entry => $"all sets share '{entry.Path}', as {entry.Because}; write a scenario for each value")
         .FirstOrDefault();
 
-    private static IEnumerable<InputPath> From(Field[] chain) => chain[^1].Shape.Forms
-        .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
-        .SelectMany(inner => From([.. chain, inner])).Prepend(new InputPath(chain));
+    /// <summary>The inputs that are no copies, or else all of them.</summary>
+    private static InputPath[] PreferOriginals(IEnumerable<InputPath> inputs) =>
+        [.. inputs.GroupBy(input => input.IsCopy).MinBy(kind => kind.Key)!];
 
-    private static InputPath? FindEntry(string name) => Parsed.GetValueOrDefault(name)
-        ?? (EntryPaths.FindByName(name) is { } key ? Parsed.GetOrAdd(name, InputPath.Of(key)) : null);
+    private static IEnumerable<InputPath> Below(Field[] chain) => chain[^1].Shape.Forms
+        .Where(_ => !OverrideLayer.IsReplacedWhole(chain[0])).SelectMany(form => form.Fields)
+        .SelectMany(inner => Below([.. chain, inner])).Prepend(new InputPath(chain));
+
+    private static InputPath? FindEntry(string name) => EntryPathCache.GetValueOrDefault(name)
+        ?? (EntryPaths.FindByName(name) is { } key ? EntryPathCache.GetOrAdd(name, InputPath.Of(key)) : null);
 
     /// <summary>The row of a table whose keys the user chooses, such as a region's <c>extra-rtt</c>.</summary>
     private static InputPath? FindRow(string name)
@@ -99,7 +102,10 @@ internal static class InputList
         return table?.Row(name[(dot + 1)..]);
     }
 
-    /// <summary>Whether users could mean something else by a word: <c>timeout</c> is no message size to them.</summary>
+    /// <summary>
+    /// Whether users could mean another input by a path's ending. For example, <c>timeout</c> ends the path of a
+    /// message size, but users would mean the view timeout.
+    /// </summary>
     private static bool HasOtherMeaning(string name, InputPath input)
     {
         if (Declared.ContainsKey(name)) return true;

@@ -3,7 +3,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>A key that a set can override, addressed by its path. Its <see cref="Field"/> says how it varies.</summary>
+/// <summary>
+/// An input that sets and sweeps can vary, addressed by its path, such as <c>epoch.views</c>. It finds and replaces the
+/// input's value in a layer, which is the YAML mapping of a profile, scenario, variant or set.
+/// </summary>
 /// <param name="chain">The enclosing sections' keys, and then its own.</param>
 internal sealed class InputPath(Field[] chain)
 {
@@ -33,7 +36,7 @@ internal sealed class InputPath(Field[] chain)
         .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag]);
 
     public string Label =>
-        Field.Label ?? (IsBare ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
+        Field.Label ?? (UsesOwnKey ? Field.Key : Analysis.Report.MetricFormatter.Capitalized(string.Join(": ",
         chain.Skip(Root.Key is "processing" or "outages" ? 0 : 1)
             .Select(candidate => candidate.Key.Replace('-', ' ')))));
 
@@ -43,7 +46,8 @@ internal sealed class InputPath(Field[] chain)
 
     public bool IsParameter => OverrideLayer.HomeOf(Root) == ModelFormat.Parameters;
 
-    /// <summary>Whether it repeats another input for a release or a scripted upgrade, and leaves that its short name.
+    /// <summary>
+    /// Whether it repeats another input inside a release or a scripted upgrade. The original then keeps the short name.
     /// </summary>
     public bool IsCopy =>
         IsScripted || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
@@ -51,7 +55,9 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Whether it belongs to the network, the outages, the faults, or any list's entry.</summary>
     public bool IsExternal => Entry is not null || OverrideLayer.Environment.Contains(Root);
 
-    /// <summary>Whether it is something that a network meets, so that its values are no rivals.</summary>
+    /// <summary>
+    /// Whether it describes the network's environment rather than a choice, so that its values are not ranked.
+    /// </summary>
     public bool IsEnvironment => Entry?.IsHappening ?? (IsExternal || Root == ModelFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
@@ -93,11 +99,14 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Whether the input is one of a set's consensus rules, which depend on each other.</summary>
     public bool IsRule => Root == RulesFormat.Key && RulesFormat.All.Fields().Contains(Field);
 
-    /// <summary>Whether it is usually called by its own key, as flow-go's flags are. <c>leaders</c> is the rule.
+    /// <summary>
+    /// Whether its usual name is its last key alone, as for flow-go's flags. <c>epoch.leaders</c> is the exception,
+    /// because <c>leaders</c> names the consensus rule.
     /// </summary>
-    private bool IsBare => chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
+    private bool UsesOwnKey => chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
 
-    private string?[] ShortNames => IsScripted ? [] : [IsBare || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
+    private string?[] ShortNames =>
+        IsScripted ? [] : [UsesOwnKey || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
 
     /// <inheritdoc cref="InputList.FindByName"/>
     public static InputPath? FindByName(string name) => InputList.FindByName(name);
@@ -139,12 +148,12 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Whether a value of either input would replace that of the other. Rules complete each other.</summary>
     public bool Overlaps(InputPath other)
     {
-        if ((Entry, other.Entry) is ({ } ownKey, { } theirs)) return ownKey.Overlaps(theirs);
-        if (IsTarget(this) && IsTarget(other)) return true;
+        if ((Entry, other.Entry) is ({ } ownKey, { } otherKey)) return ownKey.Overlaps(otherKey);
+        if (IsEpochTarget(this) && IsEpochTarget(other)) return true;
         (InputPath outer, InputPath inner) = Path.Length <= other.Path.Length ? (this, other) : (other, this);
         return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsRule);
 
-        static bool IsTarget(InputPath inputPath) =>
+        static bool IsEpochTarget(InputPath inputPath) =>
             inputPath.Path is "epoch.target-view-time" or "epoch.target-duration";
     }
 
@@ -152,16 +161,26 @@ internal sealed class InputPath(Field[] chain)
     public YamlNode? WrittenIn(YamlMapping keys) =>
         chain.Aggregate((YamlNode?)keys, (node, field) => (node as YamlMapping)?.Find(field.Key));
 
-    /// <summary>The value that a layer writes, or what it writes in the place of the enclosing section. A penalty
-    /// does not conflict with another leader rule, which ignores it.</summary>
-    public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Walk(keys, _ => null).Node;
+    /// <summary>
+    /// The value that a layer writes for this input, or the word that it writes instead of an enclosing section. A rule
+    /// has only its own value, since a penalty does not conflict with a leader rule that ignores it.
+    /// </summary>
+    public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Descend(keys, _ => null).Node;
 
     /// <summary>The effective value: <c>none</c> if its section is off, and null without a declared default.</summary>
-    public YamlNode? ValueIn(YamlMapping keys) => Walk(keys, field => field.Default is not { } text ? EntryValueIn(keys)
-        : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(field.Key, [], text))
-        : Yaml.Word(text)) is (var node, true) ? node : Yaml.Word(Field.None);
+    public YamlNode? ValueIn(YamlMapping keys)
+    {
+        (YamlNode? node, bool isReached) = Descend(keys, DefaultOf);
+        return isReached ? node : Yaml.Word(Field.None);
 
-    /// <summary>The effective value if it can be scaled; otherwise as <see cref="ValueIn"/> without one.</summary>
+        YamlNode? DefaultOf(Field field) => field.Default is not { } text ? EntryValueIn(keys)
+            : text[0] is '{' or '[' ? YamlText.Parse(new InputFile(field.Key, [], text))
+            : Yaml.Word(text);
+    }
+
+    /// <summary>
+    /// Like <see cref="ValueIn"/>, but <c>every: upgrade</c> reads as <c>none</c>, as it cannot be scaled.
+    /// </summary>
     public YamlNode? QuantityIn(YamlMapping keys) =>
         ValueIn(keys) is var value && RestartFormat.IsOncePerUpgrade(value) ? Yaml.Word(Field.None) : value;
 
@@ -190,7 +209,7 @@ internal sealed class InputPath(Field[] chain)
             : keys with { Entries = [.. keys.Entries.Where(entry => !Entry.IsOtherSize(entry.Key.Text))] };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
-        ?? (Entry is { IsFault: false, Leaf.Default: { } usual } ? Yaml.Word(usual) : null);
+        ?? (Entry is { IsFault: false, Leaf.Default: { } defaultText } ? Yaml.Word(defaultText) : null);
 
     private string? WhyNoSingleValue()
     {
@@ -204,14 +223,17 @@ internal sealed class InputPath(Field[] chain)
         return "it is a list or table; write one of 'sets' for each value";
     }
 
-    private (YamlNode? Node, bool IsOwn) Walk(YamlNode? node, Func<Field, YamlNode?> otherwise)
+    /// <summary>
+    /// Follows the path down. It stops early where a word such as <c>none</c> turns an enclosing section off.
+    /// </summary>
+    private (YamlNode? Node, bool IsReached) Descend(YamlNode? node, Func<Field, YamlNode?> whenMissing)
     {
         foreach (Field field in chain)
         {
-            node = (node as YamlMapping)?.Find(field.Key) is { SaysNothing: false } yaml ? yaml : otherwise(field);
-            if (field != Field && node is YamlScalar word
-                && !(field.OnWord is { } on && Suggestions.IsSame(word.Text, on)))
-                return (node, false);
+            node = (node as YamlMapping)?.Find(field.Key) is { SaysNothing: false } yaml ? yaml : whenMissing(field);
+            if (field == Field || node is not YamlScalar word) continue;
+            bool turnsSectionOn = field.OnWord is { } onWord && Suggestions.IsSame(word.Text, onWord);
+            if (!turnsSectionOn) return (node, false);
         }
 
         return (node, true);

@@ -9,11 +9,11 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="variants">In ascending precedence.</param>
 internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> variants)
 {
-    private YamlMapping Own => field ??= set?.Sections ?? Yaml.Mapping();
+    private YamlMapping SetLayer => field ??= set?.Sections ?? Yaml.Mapping();
 
-    private YamlMapping[] InOrder => field ??=
+    private YamlMapping[] LayersInOrder => field ??=
     [
-        .. variants.Where(variant => !variant.OverridesSets).Select(variant => variant.Model), Own,
+        .. variants.Where(variant => !variant.OverridesSets).Select(variant => variant.Model), SetLayer,
         .. variants.Where(variant => variant.OverridesSets).Select(variant => variant.Model),
     ];
 
@@ -26,16 +26,16 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     public static bool SelectsNobody(YamlNode? selector) => selector is YamlMapping keys
         && (keys.Find("count") ?? keys.Find("share")) is { } size && SweepFactors.NumberOf(size) == 0;
 
-    public bool Change(Field root) => InOrder.SelectMany(In).Any(edit => edit.Key.Root == root);
+    public bool Change(Field root) => LayersInOrder.SelectMany(In).Any(edit => edit.Key.Root == root);
 
     /// <summary>A top-level list of the set or else of the scenario, with all changes; null if neither has it.
     /// </summary>
-    public YamlNode? Find(Field list, WrittenScenario text) =>
-        Find(new InputPath([list]), text.Source ?? Yaml.Mapping());
+    public YamlNode? Find(Field list, WrittenScenario scenario) =>
+        Find(new InputPath([list]), scenario.Source ?? Yaml.Mapping());
 
     /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
     /// <param name="inherited">The keys of all layers but the set.</param>
-    public YamlMapping InSections(YamlMapping inherited) => InOrder.SelectMany(In).Select(edit => edit.Key.List)
+    public YamlMapping InSections(YamlMapping inherited) => LayersInOrder.SelectMany(In).Select(edit => edit.Key.List)
         .Where(list => list.Depth > 1).DistinctBy(list => list.Path)
         .Aggregate(Yaml.Mapping(), (all, list) => list.Put(all, Find(list, inherited)));
 
@@ -43,10 +43,10 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     {
         bool IsIn(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
         (YamlMapping keys, string owner) =
-            IsIn(Own) ? (Own, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
+            IsIn(SetLayer) ? (SetLayer, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
         Edit[] edits =
         [
-            .. from layer in InOrder.Skip(Array.FindLastIndex(InOrder, IsIn))
+            .. from layer in LayersInOrder.Skip(Array.FindLastIndex(LayersInOrder, IsIn))
                from edit in In(layer)
                where edit.Key.List.Path == list.Path
                select new Edit(edit.Key, edit.Value, edit.Key.PlacesIn(keys, edit.Value.At, owner)),
@@ -56,19 +56,23 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         return list.WrittenIn(WithoutEmpty(edited, edits));
     }
 
-    /// <summary>Other checks compare paths without their lists, and would miss that one value replaces the other.
+    /// <summary>
+    /// Rejects two paths that lead to one value, such as an entry's name and its number. Other checks would miss this,
+    /// as they compare paths without looking at the lists.
     /// </summary>
     private static void RejectTwoPaths(Edit[] edits)
     {
         foreach ((int index, Edit edit) in edits.Index())
         {
-            if (edits.Take(index).FirstOrDefault(edit.Hides) is { } other)
+            if (edits.Take(index).FirstOrDefault(edit.Hides) is { } earlier)
                 throw edit.Value.At.Error(
-                    $"'{other.Key.Path}' and '{edit.Key.Path}' set the same value; address it in one way");
+                    $"'{earlier.Key.Path}' and '{edit.Key.Path}' set the same value; address it in one way");
         }
     }
 
-    /// <summary>A group's definition changes wherever the list repeats it, as a YAML alias does.</summary>
+    /// <summary>
+    /// Applies an edit. If it changes a node group's definition, all copies of that definition change too.
+    /// </summary>
     private static YamlMapping Applied(YamlMapping keys, Edit edit)
     {
         YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.Places);
@@ -114,7 +118,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         /// <summary>Whether both set one value by other addresses, or one replaces a list that the other addresses.
         /// </summary>
         public bool Hides(Edit other) => Key.HasKeysOf(other.Key)
-            && Places.Zip(other.Places).All(pair => pair is not ({ } own, { } theirs) || own == theirs)
+            && Places.Zip(other.Places).All(pair => pair is not ({ } index, { } otherIndex) || index == otherIndex)
             && (!Key.Overlaps(other.Key) || Places.OfType<int>().Count() != other.Places.OfType<int>().Count());
 
         /// <summary>The section or entry to which each step leads.</summary>

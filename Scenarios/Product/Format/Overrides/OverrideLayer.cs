@@ -2,8 +2,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The keys with which a set or a model variant overrides a scenario. Users may call an input by any of its
-/// names, and this class moves each value to the one place where the planner reads it.</summary>
+/// <summary>
+/// The keys with which a set or a model variant overrides a scenario. Users may call an input by any of its names, and
+/// this class moves each value to where the planner reads it: <c>KI: 0.06</c> becomes <c>constants: { KI: 0.06 }</c>.
+/// </summary>
 /// <remarks>A set has its parameters and node counts at the top, and a variant has them where a scenario does. An
 /// <see cref="EntryKey"/> stays at the top under its path, as the list that it changes is in another layer.</remarks>
 internal static class OverrideLayer
@@ -74,22 +76,22 @@ internal static class OverrideLayer
     /// <summary>A scenario whose sets, conditions and assumptions have each value in its place.</summary>
     public static YamlMapping NestedIn(YamlMapping scenario)
     {
-        YamlMapping nested = Each(Each(scenario, "sets", OfSet), "conditions", OfVariant);
-        return Each(nested, "assumed", assumption => Each(assumption, "instead", OfVariant));
+        YamlMapping nested = MapNamedEntries(MapNamedEntries(scenario, "sets", OfSet), "conditions", OfVariant);
+        return MapNamedEntries(nested, "assumed", assumption => MapNamedEntries(assumption, "instead", OfVariant));
     }
 
     /// <summary>A set with each value in its place. Unknown keys stay, for the reader to report.</summary>
     /// <exception cref="ScenarioException">An input has two values.</exception>
     public static YamlMapping OfSet(YamlMapping written) =>
-        Nested(Opened(Opened(written, Parameters, ""), Nodes, $"{Nodes}."), SetFormat.Section, isSet: true);
+        Relocated(Flattened(Flattened(written, Parameters, ""), Nodes, $"{Nodes}."), SetFormat.Section, isSet: true);
 
     /// <summary>The same for a condition, or an alternative to an assumption.</summary>
-    public static YamlMapping OfVariant(YamlMapping written) => Nested(written, VariantFormat.Section, isSet: false);
+    public static YamlMapping OfVariant(YamlMapping written) => Relocated(written, VariantFormat.Section, isSet: false);
 
     private static bool IsEntryPath(string key) =>
         key.Contains('.') && InputList.FindByName(key)?.Entry?.Path == key;
 
-    private static YamlMapping Each(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
+    private static YamlMapping MapNamedEntries(YamlMapping keys, string key, Func<YamlMapping, YamlMapping> change)
     {
         YamlNode Changed(YamlNode item) =>
             item is YamlMapping mapping && mapping.Find("name") is not null ? change(mapping) : item;
@@ -99,7 +101,7 @@ internal static class OverrideLayer
     }
 
     /// <summary>Replaces a section by its keys.</summary>
-    private static YamlMapping Opened(YamlMapping keys, string section, string prefix)
+    private static YamlMapping Flattened(YamlMapping keys, string section, string prefix)
     {
         if (keys.Find(section) is not YamlMapping inner) return keys;
         keys.RejectDuplicates();
@@ -108,7 +110,7 @@ internal static class OverrideLayer
         return keys with { Entries = [.. keys.With(section, null).Entries, .. moved] };
     }
 
-    private static YamlMapping Nested(YamlMapping written, YamlShape section, bool isSet)
+    private static YamlMapping Relocated(YamlMapping written, YamlShape section, bool isSet)
     {
         List<(YamlEntry Entry, InputPath Input)> named = [];
         foreach (YamlEntry entry in written.Entries)

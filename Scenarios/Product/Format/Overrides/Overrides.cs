@@ -27,19 +27,22 @@ internal static class Overrides
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
     public static WrittenSet Under(WrittenSet set, params IEnumerable<ModelVariant> variants) => variants
         .Where(variant => variant.OverridesSets)
-        .Aggregate(set, (writtenSet, variant) => writtenSet.Overridden(Shared(variant.Keys, writtenSet.Keys)));
+        .Aggregate(set, (writtenSet, variant) => writtenSet.Overridden(CommonSections(variant.Keys, writtenSet.Keys)));
 
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
-    public static YamlNode Study(WrittenScenario text, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
-        Layers.Merged(StudyFormat.Key.Shape, text.At,
+    public static YamlNode Study(
+        WrittenScenario written, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
+        Layers.Merged(StudyFormat.Key.Shape, written.At,
         [
-            text.Source!.Find(StudyFormat.Key.Key), .. variants.Select(variant => variant.Study),
-            Under(set, variants.Select(variant => WithImplied(text, variant))).Study,
+            written.Source!.Find(StudyFormat.Key.Key), .. variants.Select(variant => variant.Study),
+            Under(set, variants.Select(variant => WithImplied(written, variant))).Study,
         ]);
 
-    /// <summary>A variant with the default that it changes for some set: with rules, switches or flags, no chunk is
-    /// affected.</summary>
-    public static ModelVariant WithImplied(WrittenScenario text, ModelVariant variant)
+    /// <summary>
+    /// Adds <c>chunks-affected: 0%</c> to a variant that introduces rules, switches or flags, which imply that default,
+    /// unless the variant or scenario writes the key.
+    /// </summary>
+    public static ModelVariant WithImplied(WrittenScenario written, ModelVariant variant)
     {
         InputPath chunks = InputList.FindByName("chunks-affected")!,
             change = InputList.FindByName("upgrade-study.change")!;
@@ -47,8 +50,8 @@ internal static class Overrides
             InputList.FindByName("upgrade-study.change.rules")!.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
         bool Omits(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
-        return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(text.Source!) && !HasRules(text.Source!)
-            && text.Sets.Any(set => Omits(set.Sections) && !HasRules(set.Sections))
+        return HasRules(variant.Keys) && Omits(variant.Keys) && Omits(written.Source!) && !HasRules(written.Source!)
+            && written.Sets.Any(set => Omits(set.Sections) && !HasRules(set.Sections))
             ? variant with { Study = chunks.Put(variant.Keys, Yaml.Word("0%")).Find(StudyFormat.Key.Key) }
             : variant;
     }
@@ -61,22 +64,24 @@ internal static class Overrides
         CancelledOverride[] all =
         [
             .. from set in variant.OverridesSets ? [] : sets
-               let keys = Lost(set.Keys).Union(LostEdits(variant, set))
-                   .Except(scenario is null ? [] : Lost(Shared(scenario, set.Keys))).ToArray()
+               let keys = ReplacedKeys(set.Keys).Union(ReplacedEdits(variant, set))
+                   .Except(scenario is null ? [] : ReplacedKeys(CommonSections(scenario, set.Keys))).ToArray()
                where keys.Length > 0
                select new CancelledOverride(name, set.Name, string.Join(", ", keys)),
         ];
-        // What every set replaces in a profile is no assumption any more, just as if the scenario replaced it.
+        // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is
+        // reported.
         return scenario is not null && all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys)
             ? [] : all;
 
-        IEnumerable<string> Lost(YamlMapping upper) => Shared(variant.Keys, upper) is { Entries.Count: > 0 } wanted
-            ? Replaced(wanted, Merged(wanted, upper), "")
-            : [];
+        IEnumerable<string> ReplacedKeys(YamlMapping upper) =>
+            CommonSections(variant.Keys, upper) is { Entries.Count: > 0 } wanted
+                ? DifferingPaths(wanted, Merged(wanted, upper), "")
+                : [];
     }
 
     /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
-    private static IEnumerable<string> LostEdits(ModelVariant variant, WrittenSet set) =>
+    private static IEnumerable<string> ReplacedEdits(ModelVariant variant, WrittenSet set) =>
         from edit in ListEdits.In(variant.Model)
         where edit.Key.List.WrittenIn(set.Sections) is not null
             || ListEdits.In(set.Environment)
@@ -84,13 +89,13 @@ internal static class Overrides
         select edit.Key.Path;
 
     /// <summary>The sections of a scenario or variant that a set also has, under the set's names for them.</summary>
-    private static YamlMapping Shared(YamlMapping keys, YamlMapping set) =>
+    private static YamlMapping CommonSections(YamlMapping keys, YamlMapping set) =>
         keys with { Entries = [.. WithSetNames(keys).Entries.Where(entry => set.Find(entry.Key.Text) is not null)] };
 
-    private static IEnumerable<string> Replaced(YamlNode wanted, YamlNode? found, string path) =>
+    private static IEnumerable<string> DifferingPaths(YamlNode wanted, YamlNode? found, string path) =>
         (wanted, found) is (YamlMapping keys, YamlMapping merged)
             ? keys.Entries.SelectMany(entry =>
-                Replaced(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"))
+                DifferingPaths(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"))
         : wanted.IsNull || (found is not null && ValueOf(wanted).Equals(ValueOf(found))) ? []
         : [path[1..]];
 

@@ -3,20 +3,23 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What one heading of a <see cref="SetTable"/> gives each set. If sets are columns, it is a row.</summary>
+/// <summary>
+/// The meaning of one heading of a <see cref="SetTable"/>, such as <c>Min timeout [ms]</c>, and the reader of its
+/// cells. If each set is a column, the heading belongs to a row.
+/// </summary>
 /// <param name="Name">The key of a set, or the path of an input, that the heading means.</param>
 /// <param name="Unit">The heading's unit, which applies to the cells without one; empty for none.</param>
 internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shape, string Unit)
 {
     public const string OfNames = "name", OfDescriptions = "description";
 
-    private static readonly string[] ForName = [OfNames, "set", "set name", "parameter set", "option", "label"];
+    private static readonly string[] NameHeadings = [OfNames, "set", "set name", "parameter set", "option", "label"];
 
-    private static readonly string[] ForDescription =
+    private static readonly string[] NoteHeadings =
         [OfDescriptions, "note", "notes", "comment", "comments", "remark", "remarks"];
 
     /// <summary>Units that only say what a plain number counts.</summary>
-    private static readonly string[] Counted =
+    private static readonly string[] CountUnits =
         ["", "-", "1", "count", "views", "blocks", "nodes", "samples", "tps", "tx/s", "1/s", "per second"];
 
     private static readonly Regex WithUnit = new(
@@ -37,7 +40,7 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         // No name begins with a digit, and most cells of a table do.
         if (text.Length > Longest || !char.IsLetter(text.FirstOrDefault(char.IsLetterOrDigit))) return null;
         GroupCollection parts = WithUnit.Match(text).Groups;
-        // A region's name may end like a unit, and an input's may not be cut short.
+        // An input's exact name wins, even if it ends like a unit, as a region's may.
         if (!parts[0].Success || (InputList.FindByName(text) is not null && !text.AsSpan().ContainsAny(" ([")))
             return Named(heading, text, "");
         return Named(heading, parts["name"].Value, parts["unit"].Value.Trim()) ?? Named(heading, text, "");
@@ -68,15 +71,15 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         {
             // Spreadsheets need an apostrophe before a text that begins with a minus.
             string text = Name is "flags" && cell.Text is ['\'', '-', .., not '\''] ? cell.Text[1..] : cell.Text;
-            YamlScalar value = new(cell.At, IsText ? text : Written(Keyboard.Typed(text), sign), IsQuoted: IsText);
+            YamlScalar value = new(cell.At, IsText ? text : Normalized(Keyboard.Typed(text), sign), IsQuoted: IsText);
             Shape.Check(value);
             if (Shape is RelativeDuration && RelativeDuration.Relation(value) is { To: var other })
                 RelativeDuration.RejectUnknown(other, value);
             return value;
         }
-        catch (Exception wrong) when (wrong is FormatException or ScenarioException)
+        catch (Exception error) when (error is FormatException or ScenarioException)
         {
-            string why = wrong is ScenarioException placed ? RoleFlag.ReasonOf(placed) : wrong.Message;
+            string why = error is ScenarioException placed ? RoleFlag.ReasonOf(placed) : error.Message;
             if (!why.Contains(';'))
                 why += $"; write {Shape.Expected}, or leave the cell empty to keep the scenario's value";
             throw cell.At.Error($"{where}: {why}");
@@ -85,8 +88,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
 
     private static SetColumn? Named(YamlScalar heading, string text, string unit)
     {
-        if (Suggestions.Same(text, ForName) is not null) return new(heading, OfNames, Scalars.SetName, "");
-        if (Suggestions.Same(text, ForDescription) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
+        if (Suggestions.Same(text, NameHeadings) is not null) return new(heading, OfNames, Scalars.SetName, "");
+        if (Suggestions.Same(text, NoteHeadings) is not null) return new(heading, OfDescriptions, Scalars.Text, "");
         InputPath? input = (InputList.Spelt(text) ?? InputList.Spelt(text.ToLowerInvariant())) is { } name
             ? InputList.FindByName(name)
             : InputList.Labelled(text);
@@ -94,16 +97,16 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
             ? new(heading, input.Path, input.Field.Shape, unit) : null;
     }
 
-    private string Written(string text, DecimalSign sign)
+    private string Normalized(string text, DecimalSign sign)
     {
         if (Number.Match(text) is not { Success: true, Groups: var parts }) return text;
-        (string digits, string own) = (parts["digits"].Value, parts["unit"].Value);
+        (string digits, string cellUnit) = (parts["digits"].Value, parts["unit"].Value);
         // Among decimal commas, 1.045s may have been copied from a command line.
-        if (sign is DecimalSign.Comma && (own is not "" || Unit is "s")
+        if (sign is DecimalSign.Comma && (cellUnit is not "" || Unit is "s")
             && digits.Contains('.'))
             sign = DecimalSign.Unknown;
         if (Numeral.Plain(digits, sign) is not { } plain) return text;
-        if (own is not "" || Counted.Contains(Unit, StringComparer.OrdinalIgnoreCase)) return plain + own;
+        if (cellUnit is not "" || CountUnits.Contains(Unit, StringComparer.OrdinalIgnoreCase)) return plain + cellUnit;
         return plain + (Shape.Takes(Yaml.Word(plain + Unit)) ? Unit : Unit.ToLowerInvariant());
     }
 }

@@ -21,26 +21,26 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     /// <summary>The empty row or column that precedes the first set; null for none.</summary>
     public (SourcePosition At, string Name)? Gap { get; init; }
 
-    /// <summary>Notes on what the table may mean otherwise.</summary>
+    /// <summary>Warnings that the table may mean something else.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>What an input has in the file: a row or a column.</summary>
+    /// <summary>The word in messages for what an input occupies in the file: "row" or "column".</summary>
     public string OfInput => Columns is null ? "column" : "row";
 
-    /// <summary>What a set has.</summary>
+    /// <summary>The same for a set.</summary>
     public string OfSet => Columns is null ? "row" : "column";
 
     /// <summary>Finds the header and the layout of a table. A header of inputs means a set per row.</summary>
     /// <exception cref="ScenarioException">A cell has no place in the layout.</exception>
     public static SetGrid Of(TableText table)
     {
-        int start = table.Rows.Take(MaxTitles).Index()
+        int headerRow = table.Rows.Take(MaxTitles).Index()
             .MaxBy(row => RankAsHeader(row.Item)).Index;
         var inColumns = SetsInColumns.Find(table);
-        if (inColumns is null) return InRows(table, start);
-        if (!IsHeader(table, start)) return inColumns.Grid();
-        SetGrid grid = InRows(table, start);
-        return grid with { Notes = [.. grid.Notes, .. grid.Ambiguity()] };
+        if (inColumns is null) return InRows(table, headerRow);
+        if (!IsHeader(table, headerRow)) return inColumns.Grid();
+        SetGrid grid = InRows(table, headerRow);
+        return grid with { Notes = [.. grid.Notes, .. grid.AmbiguityNote()] };
     }
 
     /// <summary>Whether a row is a comment, a Markdown fence, the header again, or a sentence below an empty line.
@@ -83,16 +83,16 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         return (known, known > 0 && !IsComment(row));
     }
 
-    private static SetGrid InRows(TableText table, int start)
+    private static SetGrid InRows(TableText table, int headerRow)
     {
-        Line header = table.Rows[start];
-        int[] rows = [.. Enumerable.Range(start + 1, table.Rows.Count - start - 1)
+        Line header = table.Rows[headerRow];
+        int[] rows = [.. Enumerable.Range(headerRow + 1, table.Rows.Count - headerRow - 1)
             .Where(i => !IsNote(table.Rows[i], table.Rows[i - 1], header))];
         (Line[] sets, var notes) = AlignedRows.Of(table, header, [.. rows.Select(i => table.Rows[i])]);
         bool hasUnits = sets is [var first, ..] && AreUnits(first, header);
         int firstSet = rows.ElementAtOrDefault(hasUnits ? 1 : 0);
         SourcePosition[] gaps =
-            [.. table.Gaps.Where(gap => gap.Before > start && gap.Before <= firstSet).Select(gap => gap.At)];
+            [.. table.Gaps.Where(gap => gap.Before > headerRow && gap.Before <= firstSet).Select(gap => gap.At)];
         return new SetGrid(header, hasUnits ? sets[1..] : sets)
         {
             Units = hasUnits ? sets[0] : [],
@@ -107,16 +107,17 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
             && InputNumber.Of(Yaml.Word($"1{SetColumn.UnitIn(cell.First)}")) is { Unit: not ("" or "x") });
 
     /// <summary>Whether a row has only known headings. A single one must not stand above longer rows.</summary>
-    private static bool IsHeader(TableText table, int start)
+    private static bool IsHeader(TableText table, int headerRow)
     {
-        Line header = table.Rows[start];
+        Line header = table.Rows[headerRow];
         YamlScalar[] headings = [.. header.Where(cell => cell.Text is not ("" or "#"))];
         return Array.TrueForAll(headings, cell => SetColumn.Find(cell) is not null)
-            && (headings.Length > 1 || table.Rows.Skip(start).All(row => row.Count <= header.Count || IsComment(row)));
+            && (headings.Length > 1
+                || table.Rows.Skip(headerRow).All(row => row.Count <= header.Count || IsComment(row)));
     }
 
     /// <summary>The note on a table whose sets are all named like inputs, so that both layouts fit.</summary>
-    private IEnumerable<string> Ambiguity()
+    private IEnumerable<string> AmbiguityNote()
     {
         if (Headings[0].Text.Contains("set", StringComparison.OrdinalIgnoreCase)) yield break;
         if (Sets is [] || !Sets.All(set => SetColumn.IsInput(set[0]))) yield break;

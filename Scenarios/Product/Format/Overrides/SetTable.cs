@@ -12,28 +12,28 @@ internal sealed class SetTable
 
     private readonly SetGrid grid;
     private readonly SetColumn?[] columns;
-    private readonly DecimalSign sign;
+    private readonly DecimalSign decimalSign;
 
     private SetTable(InputFile file)
     {
         var table = TableText.Read(file, hasComments: true, MaxColumns);
         grid = SetGrid.Of(table);
-        columns = [.. Columns().Select(WithUnit)];
+        columns = [.. ReadHeadings().Select(WithUnit)];
         SourcePosition header = grid.Headings[0].At;
         if (grid.Sets is []) throw header.Error("the table has no set; write one in each row below this header");
         if (grid.Sets.Count > SetFormat.Max)
             throw header.Error(FormattableString.Invariant(
                 $"the table has {grid.Sets.Count} sets; at most {SetFormat.Max} are allowed"));
-        sign = TableText.SignIn(grid.Sets.SelectMany(set =>
+        decimalSign = TableText.SignIn(grid.Sets.SelectMany(set =>
             set.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
-        if (sign is DecimalSign.Unknown && table.Separator is not ";") sign = DecimalSign.Typed;
+        if (decimalSign is DecimalSign.Unknown && table.Separator is not ";") decimalSign = DecimalSign.Typed;
     }
 
     /// <summary>The list under <c>sets</c>. Editors also accept a table, which is read before this shape is.</summary>
     public static YamlShape<IReadOnlyList<WrittenSet>> Shape { get; } = new ListOrPath(
         new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.Max));
 
-    /// <summary>A scenario file in which the sets of each table stand in the place of its path.</summary>
+    /// <summary>Replaces each path under <c>sets</c> in a scenario file by the sets of that table.</summary>
     /// <exception cref="ScenarioException">A table has an error.</exception>
     public static YamlNode Applied(YamlNode file, SourceFiles files)
     {
@@ -55,7 +55,7 @@ internal sealed class SetTable
     public static string NoHeading(YamlScalar cell) =>
         $"'{cell.Text}' has no heading; add one, or put quotes around a cell that has a comma";
 
-    private SetColumn?[] Columns()
+    private SetColumn?[] ReadHeadings()
     {
         IReadOnlyList<YamlScalar> header = grid.Headings;
         SetColumn?[] all = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.OfInput))];
@@ -72,14 +72,14 @@ internal sealed class SetTable
         return all;
     }
 
-    private SetColumn? WithUnit(SetColumn? column, int place)
+    private SetColumn? WithUnit(SetColumn? column, int position)
     {
-        if (column is null || grid.Units.ElementAtOrDefault(place) is not { } unit) return column;
+        if (column is null || grid.Units.ElementAtOrDefault(position) is not { } unit) return column;
         return SetGrid.IsEmpty(unit) ? column : column with { Unit = SetColumn.UnitIn(unit) };
     }
 
     private YamlList Sets(SourcePosition at) =>
-        new(at, [.. grid.Sets.Select(SetOf)]) { Notes = [.. grid.Notes, .. NoBaseline(), .. NotInherited()] };
+        new(at, [.. grid.Sets.Select(SetOf)]) { Notes = [.. grid.Notes, .. MissingBaselineNote(), .. EmptyCellNote()] };
 
     private YamlMapping SetOf(IReadOnlyList<YamlScalar> cells, int index)
     {
@@ -92,20 +92,20 @@ internal sealed class SetTable
             throw first.At.Error($"'{first.Text}' seems to sum up the {before}; remove or rename this {grid.OfSet}");
         }
 
-        foreach ((int place, YamlScalar cell) in cells.Index().Where(cell => !SetGrid.IsEmpty(cell.Item)))
+        foreach ((int position, YamlScalar cell) in cells.Index().Where(cell => !SetGrid.IsEmpty(cell.Item)))
         {
-            string where = grid.Where(index, place);
-            if (columns.ElementAtOrDefault(place) is { } column)
-                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, sign, where));
+            string where = grid.Where(index, position);
+            if (columns.ElementAtOrDefault(position) is { } column)
+                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, decimalSign, where));
             // A first column without a heading numbers the rows.
-            else if (place > 0) throw cell.At.Error($"{where}: {NoHeading(cell)}");
+            else if (position > 0) throw cell.At.Error($"{where}: {NoHeading(cell)}");
         }
 
         return Yaml.Mapping((SetColumn.OfNames, unnamed)).With(set) with { At = set.At };
     }
 
     /// <summary>The note on an empty row or column that may be meant as the scenario's own values.</summary>
-    private IEnumerable<string> NoBaseline()
+    private IEnumerable<string> MissingBaselineNote()
     {
         int names = Array.FindIndex(columns, column => column?.Name is SetColumn.OfNames);
         bool hasNames = grid.Sets.Any(set => set.ElementAtOrDefault(names) is { } name && !SetGrid.IsEmpty(name));
@@ -115,16 +115,16 @@ internal sealed class SetTable
     }
 
     /// <summary>The note on an empty cell beside a current value, which people read as "unchanged".</summary>
-    private IEnumerable<string> NotInherited()
+    private IEnumerable<string> EmptyCellNote()
     {
         if (grid.Columns is null) yield break;
         (int Set, int Place)[] empty =
         [
-            .. from place in Enumerable.Range(0, columns.Length)
-               where SetColumn.IsInput(grid.Headings[place]) && !SetGrid.IsEmpty(grid.Sets[0][place])
+            .. from position in Enumerable.Range(0, columns.Length)
+               where SetColumn.IsInput(grid.Headings[position]) && !SetGrid.IsEmpty(grid.Sets[0][position])
                from set in Enumerable.Range(0, grid.Sets.Count)
-               where SetGrid.IsEmpty(grid.Sets[set][place])
-               select (set, place),
+               where SetGrid.IsEmpty(grid.Sets[set][position])
+               select (set, position),
         ];
         if (empty is not [var (first, row), ..]) yield break;
         string others = empty.Length == 1 ? "" : FormattableString.Invariant($" ({empty.Length} such cells)");

@@ -12,18 +12,18 @@ internal sealed class SetsInColumns
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
     /// <summary>The inputs may follow a few columns, such as a number and a group.</summary>
-    private const int MaxLeading = 8;
+    private const int MaxLeadingColumns = 8;
 
     /// <summary>How many rows decide the layout.</summary>
-    private const int Sampled = 2 * SetGrid.MaxTitles;
+    private const int SampledRows = 2 * SetGrid.MaxTitles;
 
-    private static readonly Regex OfInputs = new(
+    private static readonly Regex InputsHeading = new(
         @"^(# *)?(\w+ )?(param(eter)?s?|inputs?|settings?|keys?|flag|variables?|config)([ _-]names?)?:?\z", AnyCase);
 
-    private static readonly Regex OfUnits = new(@"^units?\z", AnyCase);
+    private static readonly Regex UnitsHeading = new(@"^units?\z", AnyCase);
 
     /// <summary>Headings of columns that are about an input, and give no set a value.</summary>
-    private static readonly Regex AboutInputs = new(
+    private static readonly Regex RemarksHeading = new(
         @"^(#|no\.?|nr\.?|(description|note|comment|remark|reason|source|type|group|section|component)s?"
         + @"|meaning|purpose|explanation|rationale|why|category)\z", AnyCase);
 
@@ -33,32 +33,34 @@ internal sealed class SetsInColumns
     private readonly TableText table;
 
     /// <summary>The column that names the inputs.</summary>
-    private readonly int key;
+    private readonly int inputColumn;
 
     /// <summary>The row that names the sets; -1 for none.</summary>
-    private readonly int start;
+    private readonly int headerRow;
 
-    private SetsInColumns(TableText table, int key)
+    private SetsInColumns(TableText table, int inputColumn)
     {
-        (this.table, this.key) = (table, key);
-        start = HeaderRow();
+        (this.table, this.inputColumn) = (table, inputColumn);
+        headerRow = FindHeaderRow();
     }
 
+    private bool HasHeader => headerRow >= 0;
+
     /// <summary>Whether the header says that its column has the inputs.</summary>
-    private bool IsDeclared => start >= 0 && ListsInputs(table.Rows[start][key]);
+    private bool IsDeclared => HasHeader && ListsInputs(table.Rows[headerRow][inputColumn]);
 
     /// <summary>The sets' names. In aligned text, an empty first cell leaves only an indent.</summary>
-    private Line Header => field ??= start < 0 ? [] : IsIndented(start)
-        ? [table.Rows[start][0] with { Text = "" }, .. table.Rows[start]] : table.Rows[start];
+    private Line Header => field ??= !HasHeader ? [] : IsIndented(headerRow)
+        ? [table.Rows[headerRow][0] with { Text = "" }, .. table.Rows[headerRow]] : table.Rows[headerRow];
 
     /// <summary>This layout of a table; null if no column names inputs.</summary>
     public static SetsInColumns? Find(TableText table)
     {
-        Line[] rows = [.. table.Rows.Take(Sampled)];
-        int key = Enumerable.Range(0, MaxLeading).MaxBy(column => (
+        Line[] rows = [.. table.Rows.Take(SampledRows)];
+        int inputColumn = Enumerable.Range(0, MaxLeadingColumns).MaxBy(column => (
             rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column])),
             rows.Any(row => column < row.Count && ListsInputs(row[column]))));
-        SetsInColumns layout = new(table, key);
+        SetsInColumns layout = new(table, inputColumn);
         return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
     }
 
@@ -74,27 +76,31 @@ internal sealed class SetsInColumns
                 Invariant($"the table has {rows.Length} rows of inputs; at most {SetTable.MaxColumns} are allowed"));
         }
 
-        int[] all = [.. Enumerable.Range(0, rows.Append(Header).Max(row => row.Count)).Where(column => column != key)];
-        int[] units = [.. all.Where(column => AreUnits(column, rows)).Take(1)];
-        int[] others = [.. all.Except(units).Where(column => !IsAboutInputs(column, rows))];
-        int[] sets = [.. others.Where(column => IsSet(column, rows))];
+        int[] otherColumns =
+            [.. Enumerable.Range(0, rows.Append(Header).Max(row => row.Count)).Except([inputColumn])];
+        int[] units = [.. otherColumns.Where(column => AreUnits(column, rows)).Take(1)];
+        int[] valueColumns = [.. otherColumns.Except(units).Where(column => !IsAboutInputs(column, rows))];
+        int[] sets = [.. valueColumns.Where(column => IsSet(column, rows))];
         // A row without values heads a section, or leaves an input as it is.
         rows = [.. rows.Where(row => sets.Any(column => !SetGrid.IsEmpty(Cell(row, column))))];
         foreach (Line row in rows) RejectUnnamed(row, sets);
-        Line[] lines = start < 0 ? rows : [Header, .. rows];
+        Line[] lines = HasHeader ? [Header, .. rows] : rows;
         if (rows is [] || sets is []) throw NoValues();
         return new SetGrid(
-            [.. lines.Select((row, i) => start >= 0 && i == 0 ? row[key] with { Text = SetColumn.OfNames } : row[key])],
+            [.. lines.Select((row, i) =>
+                HasHeader && i == 0 ? row[inputColumn] with { Text = SetColumn.OfNames } : row[inputColumn])],
             [.. sets.Select(column => Column(lines, column))])
         {
             Columns = [.. sets.Select(column => column + 1)],
             Notes = notes,
             Units = units is [var unit] ? Column(lines, unit) : [],
-            Gap = others[0] < sets[0] ? (Cell(rows[0], others[0]).At, Invariant($"column {others[0] + 1}")) : null,
+            Gap = valueColumns[0] < sets[0]
+                ? (Cell(rows[0], valueColumns[0]).At, Invariant($"column {valueColumns[0] + 1}"))
+                : null,
         };
     }
 
-    private static bool ListsInputs(YamlScalar cell) => cell.Text.Length < 100 && OfInputs.IsMatch(cell.Text)
+    private static bool ListsInputs(YamlScalar cell) => cell.Text.Length < 100 && InputsHeading.IsMatch(cell.Text)
         && SetColumn.Find(cell) is null;
 
     /// <summary>Whether a row gives no values, even if it is named like an input, as "## Timeouts" is.</summary>
@@ -107,35 +113,37 @@ internal sealed class SetsInColumns
 
     private string HeadingOf(int column) => Header.ElementAtOrDefault(column)?.Text ?? "";
 
-    private bool IsIndented(int row) => table.IsAligned && key == 0 && table.Rows.Skip(row + 1)
+    private bool IsIndented(int row) => table.IsAligned && inputColumn == 0 && table.Rows.Skip(row + 1)
         .FirstOrDefault(below => !IsTitle(below) && SetColumn.IsInput(below[0])) is [var input, ..]
         && table.Rows[row][0].At.Column > input.At.Column + input.Text.Length;
 
-    /// <summary>The row above the first input that says "Parameter" or "name", or else the first of the widest. Any row
-    /// between them must name an input, so a misspelt one is never dropped.</summary>
-    private int HeaderRow()
+    /// <summary>
+    /// Finds the header among the rows above the first input: one that says "Parameter" or "name", or else the first of
+    /// the widest. Every row below it must name an input, so that a misspelt one is never dropped.
+    /// </summary>
+    private int FindHeaderRow()
     {
-        int first = table.Rows.Take(Sampled).TakeWhile(row => key >= row.Count || IsTitle(row)
-            || SetColumn.Find(row[key]) is null or { Name: SetColumn.OfNames }).Count();
+        int first = table.Rows.Take(SampledRows).TakeWhile(row => inputColumn >= row.Count || IsTitle(row)
+            || SetColumn.Find(row[inputColumn]) is null or { Name: SetColumn.OfNames }).Count();
         int[] candidates = [.. Enumerable.Range(0, first).Where(i => IsIndented(i) || MayBeHeader(table.Rows[i]))];
         if (candidates is []) return -1;
         return candidates.MaxBy(i => (IsIndented(i) || IsNamed(table.Rows[i]), table.Rows[i].Count));
 
         bool MayBeHeader(Line row)
         {
-            if (row.Count < 2 || row.Count <= key) return false;
-            if (ListsInputs(row[key])) return true;
-            return row.Count > key + 1 && (row[0].Text is "#" || !SetGrid.IsComment(row));
+            if (row.Count < 2 || row.Count <= inputColumn) return false;
+            if (ListsInputs(row[inputColumn])) return true;
+            return row.Count > inputColumn + 1 && (row[0].Text is "#" || !SetGrid.IsComment(row));
         }
 
-        bool IsNamed(Line row) => ListsInputs(row[key]) || SetColumn.Find(row[key]) is not null;
+        bool IsNamed(Line row) => ListsInputs(row[inputColumn]) || SetColumn.Find(row[inputColumn]) is not null;
     }
 
     /// <summary>The rows below the header, without notes.</summary>
     private IEnumerable<Line> Body()
     {
-        Line header = start < 0 ? [] : table.Rows[start];
-        foreach (int i in Enumerable.Range(start + 1, table.Rows.Count - start - 1))
+        Line header = HasHeader ? table.Rows[headerRow] : [];
+        foreach (int i in Enumerable.Range(headerRow + 1, table.Rows.Count - headerRow - 1))
         {
             (Line row, Line above) = (table.Rows[i], table.Rows[Math.Max(0, i - 1)]);
             if (SetGrid.IsNote(row, above, header)) continue;
@@ -143,27 +151,27 @@ internal sealed class SetsInColumns
         }
     }
 
-    /// <summary>Whether a row is a remark that its commas have split. One that may have values is none.</summary>
+    /// <summary>Whether a row is a remark that was split into cells at its commas. It must have no digits.</summary>
     private bool IsSentence(Line row, Line above) => SetGrid.IsRemark(row[0], above)
-        && !SetColumn.IsInput(Cell(row, key)) && row.Count < (start < 0 ? above : Header).Count
+        && !SetColumn.IsInput(Cell(row, inputColumn)) && row.Count < (HasHeader ? Header : above).Count
         && row.Skip(1).All(cell => cell.Text.Contains(' ') && !cell.Text.Any(char.IsAsciiDigit));
 
     /// <summary>Whether most rows with values begin with an input. Below a header, half of them suffice.</summary>
     private bool HasMostlyInputs()
     {
-        Line[] rows = AlignedRows.Of(table, Header, [.. Body().Take(Sampled)]).Rows;
-        YamlScalar[] names = [.. rows.Where(row => row.Count > key + 1).Select(row => row[key])];
+        Line[] rows = AlignedRows.Of(table, Header, [.. Body().Take(SampledRows)]).Rows;
+        YamlScalar[] names = [.. rows.Where(row => row.Count > inputColumn + 1).Select(row => row[inputColumn])];
         int inputs = names.Count(SetColumn.IsInput), known = names.Count(name => SetColumn.Find(name) is not null);
-        return inputs > 0 && 2 * known >= names.Length + (start < 0 ? 1 : 0);
+        return inputs > 0 && 2 * known >= names.Length + (HasHeader ? 0 : 1);
     }
 
-    private bool AreUnits(int column, Line[] rows) => OfUnits.IsMatch(HeadingOf(column))
-        || (HeadingOf(column) is "" && SetGrid.AreUnits(Column(rows, column), Column(rows, key)));
+    private bool AreUnits(int column, Line[] rows) => UnitsHeading.IsMatch(HeadingOf(column))
+        || (HeadingOf(column) is "" && SetGrid.AreUnits(Column(rows, column), Column(rows, inputColumn)));
 
     private bool IsAboutInputs(int column, Line[] rows)
     {
         string heading = HeadingOf(column);
-        if (AboutInputs.IsMatch(heading) || (column < key && heading is "")) return true;
+        if (RemarksHeading.IsMatch(heading) || (column < inputColumn && heading is "")) return true;
         // An input may have a second name, such as its flag beside its label.
         return heading is not "" && ListsInputs(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
     }
@@ -178,23 +186,25 @@ internal sealed class SetsInColumns
         }
 
         if (Column(rows, column).FirstOrDefault(cell => !SetGrid.IsEmpty(cell)) is not { } value) return false;
-        if (start < 0) return true;
+        if (!HasHeader) return true;
         throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ") + SetTable.NoHeading(value));
     }
 
     /// <summary>In a table without a header, a misspelt first input must not pass for one.</summary>
     private void RejectValuesAsNames()
     {
-        if (start < 0 || IsDeclared || Header[key].Text is "" || SetColumn.Find(Header[key]) is not null) return;
-        bool hasValue = Header.Skip(key + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
-        if (!hasValue && Suggestions.Closest(Header[key].Text, [.. InputList.Names]) is null) return;
-        throw Header[key].At.Error($"'{Header[key].Text}' is not an input; write 'parameter' here if this row names "
-            + $"the sets, or else the input's name; {InputList.Advice(Header[key].Text)}");
+        if (!HasHeader || IsDeclared) return;
+        YamlScalar corner = Header[inputColumn];
+        if (corner.Text is "" || SetColumn.Find(corner) is not null) return;
+        bool hasValue = Header.Skip(inputColumn + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
+        if (!hasValue && Suggestions.Closest(corner.Text, [.. InputList.Names]) is null) return;
+        throw corner.At.Error($"'{corner.Text}' is not an input; write 'parameter' here if this row names "
+            + $"the sets, or else the input's name; {InputList.Advice(corner.Text)}");
     }
 
     private void RejectRunTogether()
     {
-        foreach (Line row in table.Rows.Skip(start + 1))
+        foreach (Line row in table.Rows.Skip(headerRow + 1))
         {
             if (row is not [var only] || SetGrid.IsComment(row) || !RunTogether.IsMatch(only.Text)) continue;
             throw only.At.Error($"'{only.Text}' is a single cell that seems to have values; separate them as in the "
@@ -204,12 +214,12 @@ internal sealed class SetsInColumns
 
     private void RejectUnnamed(Line row, int[] sets)
     {
-        if (Cell(row, key).Text is not "") return;
+        if (Cell(row, inputColumn).Text is not "") return;
         YamlScalar value = sets.Select(column => Cell(row, column)).First(cell => !SetGrid.IsEmpty(cell));
         throw value.At.Error(
-            Invariant($"row {value.At.Line}: '{value.Text}' has no input; name one in column {key + 1}"));
+            Invariant($"row {value.At.Line}: '{value.Text}' has no input; name one in column {inputColumn + 1}"));
     }
 
-    private ScenarioException NoValues() => table.Rows[Math.Max(0, start)][0].At.Error(
+    private ScenarioException NoValues() => table.Rows[Math.Max(0, headerRow)][0].At.Error(
         "the table has no values; write an input in each row, and its values in a column for each set");
 }

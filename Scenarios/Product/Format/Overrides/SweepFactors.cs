@@ -3,7 +3,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Crosses the cells of a <c>sweep</c> with the sets, and gives reports its levels.</summary>
+/// <summary>
+/// Combines the cells of a <c>sweep</c> with a scenario's sets, and describes their levels for reports. A factor is a
+/// swept input, a level is one of its values, and a cell has one level of each factor.
+/// </summary>
 internal static class SweepFactors
 {
     /// <summary>Whether every set of a scenario runs at every cell. Otherwise the cells follow the sets.</summary>
@@ -29,11 +32,11 @@ internal static class SweepFactors
     {
         if (cells.Count == 0) return [.. sets];
         if (cells.All(cell => LevelOf(cell.Levels[0]).Value is not null))
-            cells = [.. cells.OrderBy(cell => Place(LevelOf(cell.Levels[0])))];
+            cells = [.. cells.OrderBy(cell => SortKey(LevelOf(cell.Levels[0])))];
         return sets.Count == 0 ? [.. cells] : [.. from set in sets from cell in cells select At(set, cell, "sweep")];
 
-        // A line's changes are from its first level, so that should be the mildest.
-        static double? Place(FactorLevel level) =>
+        // Reports measure changes from the first level, so the mildest one comes first.
+        static double? SortKey(FactorLevel level) =>
             level is { IsExternal: true, IsHigherMilder: true } ? -level.Value : level.Value;
     }
 
@@ -60,7 +63,7 @@ internal static class SweepFactors
     public static FactorLevel LevelOf(YamlEntry level)
     {
         InputPath input = InputList.FindByName(level.Key.Text)!;
-        // Released tables have the sizes of other inputs as text.
+        // For other inputs, the tables of earlier releases have a size as text, so it stays text.
         double? number = input.IsExternal ? InputNumber.Of(level.Value)?.InBaseUnit : null;
         return new FactorLevel(level.Key.Text, FlowText.Format(level.Value), number ?? NumberOf(level.Value))
         {
@@ -83,8 +86,8 @@ internal static class SweepFactors
         : null;
 
     /// <summary>A set at the levels of a cell.</summary>
-    /// <param name="varier">The key that gives the levels.</param>
-    public static WrittenSet At(WrittenSet set, WrittenSet cell, string varier)
+    /// <param name="source">The key that gives the levels.</param>
+    public static WrittenSet At(WrittenSet set, WrittenSet cell, string source)
     {
         foreach (string factor in cell.Levels.Select(level => level.Key.Text))
         {
@@ -92,7 +95,7 @@ internal static class SweepFactors
             YamlEntry? edit = OverrideLayer.EntryEdits(set.Environment).Entries
                 .FirstOrDefault(entry => input.Overlaps(InputList.FindByName(entry.Key.Text)!));
             if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } node)
-                throw node.At.Error($"set '{set.Name}' fixes '{factor}', which '{varier}' varies in every set; remove "
+                throw node.At.Error($"set '{set.Name}' fixes '{factor}', which '{source}' varies in every set; remove "
                     + "it from one of them");
         }
 

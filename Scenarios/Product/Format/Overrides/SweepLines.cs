@@ -3,7 +3,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>Lets a bound name a line of a sweep under <c>set</c> or <c>than</c>, and so apply at each level.</summary>
+/// <summary>
+/// Lets a bound name a line of a sweep under <c>set</c> or <c>than</c>, and so apply at each level. A line is the
+/// series of sets that one listed set yields, such as <c>base</c> for <c>base+1s</c> and <c>base+2s</c>.
+/// </summary>
 internal sealed class SweepLines
 {
     private const string SetKey = "set", ThanKey = "than";
@@ -13,8 +16,8 @@ internal sealed class SweepLines
     /// <summary>The name of a set means that set, even if a line has it too.</summary>
     private SweepLines(IEnumerable<Point> all, IEnumerable<string> sets)
     {
-        HashSet<string> taken = new(sets.Append(""));
-        points = [.. all.Where(point => !taken.Contains(point.Line)).Distinct()];
+        HashSet<string> setNames = new(sets.Append(""));
+        points = [.. all.Where(point => !setNames.Contains(point.Line)).Distinct()];
     }
 
     public IEnumerable<string> Names => points.Select(point => point.Line).Distinct();
@@ -38,7 +41,9 @@ internal sealed class SweepLines
         return bound with { Pairs = pairs.ToDictionary() };
     }
 
-    /// <summary>A scenario's keys with an entry for each set of such a bound, for a file without the sweep.</summary>
+    /// <summary>
+    /// Replaces each bound that names a line by one entry per set, for a file that no longer has the sweep.
+    /// </summary>
     public static YamlMapping SpeltOut(YamlMapping keys, Scenario scenario)
     {
         SweepLines lines = scenario.Arms.Count > 0 ? Of(scenario.Arms)
@@ -64,23 +69,26 @@ internal sealed class SweepLines
     /// <summary>Each judged set with its reference; null unless one of the names is a line.</summary>
     private (string Set, string? Than)[]? Pairs(string? set, string? than)
     {
-        var references = On(than).ToDictionary(point => point.Level, point => point.Set);
-        string[] own = [.. On(set).Select(point => point.Set)];
+        var references = PointsOn(than).ToDictionary(point => point.Level, point => point.Set);
+        string[] setsOnLine = [.. PointsOn(set).Select(point => point.Set)];
         if (references.Count == 0)
-            return own is [] ? null : [.. own.Where(text => text != than).Select(text => (text, than))];
+            return setsOnLine is [] ? null : [.. setsOnLine.Where(name => name != than).Select(name => (name, than))];
         return
         [
             .. from point in points
-               where set is null || own.Append(set).Contains(point.Set)
+               where set is null || setsOnLine.Append(set).Contains(point.Set)
                let reference = references.GetValueOrDefault(point.Level)
                where reference is not null && point.Set != reference
                select (point.Set, reference),
         ];
     }
 
-    private IEnumerable<Point> On(string? line) => points.Where(point => point.Line == line);
+    private IEnumerable<Point> PointsOn(string? line) => points.Where(point => point.Line == line);
 
-    /// <summary>A swept set lies on the line of its listed set, and on a curve's line of the same choices.</summary>
+    /// <summary>
+    /// The lines that a swept set lies on: that of its listed set and, if the sweep varies both choices and other
+    /// factors, that of the sets with the same choices.
+    /// </summary>
     private static IEnumerable<Point> PointsOf(WrittenSet set)
     {
         if (set.Levels.Count == 0) yield break;

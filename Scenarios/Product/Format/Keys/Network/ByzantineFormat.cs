@@ -32,7 +32,7 @@ internal static class ByzantineFormat
             at =>
             {
                 WrittenSelector favoured = at.Get(To);
-                return (nodes, chosen) => new ByzantineBehaviour.SelectiveSender(nodes, chosen(favoured));
+                return (nodes, resolve) => new ByzantineBehaviour.SelectiveSender(nodes, resolve(favoured));
             }, To) with { Needs = (To, "the nodes that receive its messages") },
         These("late-leader", "These nodes publish their proposals 'margin' before the view would time out.", at =>
         {

@@ -30,9 +30,9 @@ internal static class CommitteeFormat
         // A sweep's first factor is the axis of its plot.
         CountKey? first = written[^1].Levels is [var level, ..] ? InputList.FindByName(level.Key.Text)!.Count : null;
         CountKey axis = varied.FirstOrDefault(key => key == first, varied[0]);
-        ILookup<string, WrittenSet> alike = written.ToLookup(LineOf);
+        ILookup<string, WrittenSet> setsByLine = written.ToLookup(LineOf);
         return [.. written.Zip(sizes, (set, size) =>
-            new CommitteeSize(set.Name, size.Consensus, SettingsOf(alike[LineOf(set)].First(), axis))
+            new CommitteeSize(set.Name, size.Consensus, SettingsOf(setsByLine[LineOf(set)].First(), axis))
             { Nodes = size, Varied = axis.Role })];
 
         string LineOf(WrittenSet set) => FlowText.Format(Others(set, axis));

@@ -38,7 +38,7 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
 /// <summary>An entry of <c>faults</c>.</summary>
 internal static class FaultFormat
 {
-    private const long Unchanged = 1_000_000;
+    private const long NeutralFactor = 1_000_000;
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<long> Factor = new("factor", Applies.Always, Scalars.Millionths(1_000),
@@ -98,7 +98,7 @@ internal static class FaultFormat
             "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Delivers messages twice."),
             twice => (during, from, to) => new LinkFault.Duplicate(during, from, to, twice.Chance, twice.After)),
             Labels: [], Example: null, Delays: false),
-        new(Parted(new Field<IReadOnlyList<WrittenSelector?>>("partition", Applies.Always,
+        new(DefinePartition(new Field<IReadOnlyList<WrittenSelector?>>("partition", Applies.Always,
             new ListShape<WrittenSelector?>("a list of at least two sides", SelectorFormat.Side, 2, 100),
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
             Labels: [], Example: null, Delays: false),
@@ -106,13 +106,13 @@ internal static class FaultFormat
 
     private static readonly FaultEntry[] NodeEntries =
     [
-        new(These("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
+        new(SelectNodes("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
             {
                 DiskLoss loses = at.Or(Loses, DiskLoss.Nothing);
                 return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
             }, Loses),
             Labels: [("share", FactorLevel.OfflineShare), ("count", "offline nodes")], Example: null, Delays: false),
-        new(These("pause", "These processes are suspended; incoming messages are queued.",
+        new(SelectNodes("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
             Labels: [], Example: null, Delays: false),
         new(AtSome(new Field<long>("slow-node", Applies.Always,
@@ -159,7 +159,7 @@ internal static class FaultFormat
         { Needs = (OfKey, "the affected nodes") };
 
     /// <summary>Defines a kind of node fault whose own key holds the selector.</summary>
-    private static Kind<WrittenFault> These(string key, string description,
+    private static Kind<WrittenFault> SelectNodes(string key, string description,
         Func<SectionReader, Func<Window, NodeSet, NodeFault>> make, params IReadOnlyList<Field> fields)
     {
         Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
@@ -167,7 +167,7 @@ internal static class FaultFormat
             at.At, key, at.Get(During), at.Node(During)!.At, key, at.Get(nodes), make(at)), fields);
     }
 
-    private static Kind<WrittenFault> Parted(Field<IReadOnlyList<WrittenSelector?>> key) => new(key, at =>
+    private static Kind<WrittenFault> DefinePartition(Field<IReadOnlyList<WrittenSelector?>> key) => new(key, at =>
     {
         IReadOnlyList<WrittenSelector?> sides = at.Get(key);
         return sides.Count(side => side is null) <= 1
@@ -179,7 +179,7 @@ internal static class FaultFormat
     /// Reads a slow link's latency factor and extra delay. A factor of 1 or a delay of 0 is allowed, as a baseline.
     /// </summary>
     private static (long, SimDuration) SlowLinkOf(SectionReader at) => at.Has(Factor) || at.Has(Extra)
-        ? (at.Or(Factor, Unchanged), at.Or(Extra, SimDuration.Zero))
+        ? (at.Or(Factor, NeutralFactor), at.Or(Extra, SimDuration.Zero))
         : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
 }
 
@@ -227,7 +227,7 @@ internal static class OutageFormat
 /// <summary>Periods of simulated time: <c>100s..200s</c>, or open-ended <c>100s..</c>.</summary>
 internal static class WindowFormat
 {
-    private const int LongestMeant = 100;
+    private const int MaxLength = 100;
 
     private const string Expected = "a period such as 100s..200s, or 100s.. for an open-ended one";
 
@@ -252,7 +252,7 @@ internal static class WindowFormat
     /// <remarks>Three dots count as the range separator, not as two dots and a decimal point.</remarks>
     internal static (string Start, string End)? EndsOf(string text)
     {
-        Match match = text.Length <= LongestMeant ? Ends.Match(Keyboard.Typed(text)) : Match.Empty;
+        Match match = text.Length <= MaxLength ? Ends.Match(Keyboard.Typed(text)) : Match.Empty;
         if (!match.Success) return null;
         (string start, string end) = (match.Groups[1].Value, match.Groups[2].Value);
         // In 10..20s the start inherits the end's unit; 1m30..40m would be ambiguous.
@@ -265,13 +265,13 @@ internal static class WindowFormat
         if (EndsOf(text) is not var (start, end))
             throw new FormatException($"'{text}' is not {Expected}"
                 + (Regex.IsMatch(text, GoDuration.Pattern) ? $"; write {text}.. if it never ends" : ""));
-        SimTime from = Instant(start);
-        SimTime until = end.Length == 0 ? SimTime.Never : Instant(end);
+        SimTime from = ParseTime(start);
+        SimTime until = end.Length == 0 ? SimTime.Never : ParseTime(end);
         return from < until ? new Window(from, until) : throw new FormatException(
             $"the period {text} is empty; its end must be after its start");
     }
 
-    private static SimTime Instant(string text)
+    private static SimTime ParseTime(string text)
     {
         SimDuration since = TypedDuration.Parse(text);
         return since >= SimDuration.Zero

@@ -114,27 +114,27 @@ internal static class NetworkFormat
         IReadOnlyList<(YamlScalar Region, long Share)> shares, YamlNode node)
     {
         YamlScalar[] written = [.. ((YamlMapping)node).Entries.Select(entry => (YamlScalar)entry.Value)];
-        YamlScalar? bare = written.FirstOrDefault(share => !share.Text.EndsWith('%'));
-        return bare is null || written.All(share => !share.Text.EndsWith('%'))
+        YamlScalar? plainNumber = written.FirstOrDefault(share => !share.Text.EndsWith('%'));
+        return plainNumber is null || written.All(share => !share.Text.EndsWith('%'))
             ? shares
-            : throw bare.At.Error(
-                $"{bare.Text} is a plain number among percentages; write all shares as percentages, or none");
+            : throw plainNumber.At.Error(
+                $"{plainNumber.Text} is a plain number among percentages; write all shares as percentages, or none");
     }
 
     private static List<(Role, YamlScalar, long)> ByRole(SectionReader at)
     {
-        List<(Role Role, YamlScalar Region, long Share)> all = [];
+        List<(Role Role, YamlScalar Region, long Share)> placements = [];
         foreach ((YamlScalar name, IReadOnlyList<(YamlScalar Region, long Share)> shares) in at.Or(RolePlacement, []))
         {
             Role role = Choices.Define("a role", NodesFormat.Roles).Read(name);
-            all.AddRange(shares.Select(placed => (role, placed.Region, placed.Share)));
-            long sum = all.Where(placed => placed.Role == role).Sum(placed => placed.Share);
+            placements.AddRange(shares.Select(placed => (role, placed.Region, placed.Share)));
+            long sum = placements.Where(placed => placed.Role == role).Sum(placed => placed.Share);
             if (sum > StudyFormat.Everything)
                 throw name.At.Error(
                     $"the shares of {name.Text} nodes add up to {Scalars.Percent.TextOf(sum)}; write at most 100%");
         }
 
-        return all;
+        return placements;
     }
 
     public static readonly Section<WrittenNetwork> Section = new(
@@ -193,7 +193,7 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     /// A run that uses the built-in RTT matrix always includes its first 14 regions. Later regions are included only up
     /// to the last one that has nodes.
     /// </summary>
-    private const int Default = 14;
+    private const int MinRegions = 14;
 
     private readonly NameIndex index = new(Regions);
 
@@ -213,9 +213,8 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     {
         int found = index.IndexOf(region);
         if (found < 0) found = index.IndexOf(region.Replace('_', '-').Replace(' ', '-'));
-        return found < 0 && region is [.., >= '0' and <= '9', (>= 'a' and <= 'f') or (>= 'A' and <= 'F')]
-            ? index.IndexOf(region[..^1])
-            : found;
+        bool isZone = region is [.., >= '0' and <= '9', (>= 'a' and <= 'f') or (>= 'A' and <= 'F')];
+        return found < 0 && isZone ? index.IndexOf(region[..^1]) : found;
     }
 
     /// <summary>The index of a region.</summary>
@@ -229,7 +228,7 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     {
         if (extra.Count == 0) return this;
         long[] more = new long[Regions.Count];
-        foreach ((YamlScalar region, SimDuration by) in extra) more[IndexOf(region)] += by.Nanoseconds / 2;
+        foreach ((YamlScalar region, SimDuration added) in extra) more[IndexOf(region)] += added.Nanoseconds / 2;
         return this with
         {
             OneWay = [.. OneWay.Select((row, from) =>
@@ -243,7 +242,7 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     /// <param name="last">The highest index of a region with nodes.</param>
     public RttMatrix UpTo(int last)
     {
-        int count = Math.Max(Default, last + 1);
+        int count = Math.Max(MinRegions, last + 1);
         return count >= Regions.Count
             ? this
             : new RttMatrix(Name, [.. Regions.Take(count)],

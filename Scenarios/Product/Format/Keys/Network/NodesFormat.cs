@@ -24,7 +24,7 @@ internal static class NodesFormat
     public static string NameOf(Role role) =>
         Roles.FirstOrDefault(entry => entry.Role == role).Name ?? throw new ArgumentOutOfRangeException(nameof(role));
 
-    private static readonly IReadOnlyList<Field<long>> CountFields = Count();
+    private static readonly IReadOnlyList<Field<long>> CountFields = DefineCountFields();
 
     private static readonly Field<long> Weight = new("weight", Applies.Always, Scalars.Whole(0, 1_000_000_000),
         "Voting weight of each node; 100 in all Flow profiles, as in flow-go.");
@@ -64,12 +64,12 @@ internal static class NodesFormat
         return new WrittenNodes(at.At, null, counts, (ulong)weight);
     }
 
-    private static List<Field<long>> Count() =>
+    private static List<Field<long>> DefineCountFields() =>
         [.. Roles.Select(role =>
             new Field<long>(role.Name, Applies.Always, Scalars.Whole(0, 10_000), $"Number of {role.Name} nodes."))];
 }
 
-/// <summary>A parsed node selector.</summary>
+/// <summary>A parsed node selector, such as <c>{ role: consensus, share: 10% }</c>.</summary>
 /// <param name="Names">Nodes by name; null for any.</param>
 /// <param name="Role">Only nodes of this role.</param>
 /// <param name="Region">Only nodes in this region.</param>
@@ -90,7 +90,9 @@ internal sealed record WrittenSelector(
     /// <summary>The name under which all selectors of a run get the same nodes; null for none.</summary>
     internal YamlScalar? Group { get; init; }
 
-    /// <summary>Whether the selection is random per seed. That of a group or cluster may be.</summary>
+    /// <summary>
+    /// Whether the selection may differ between seeds: it has a count, a share, a group or a cluster.
+    /// </summary>
     public bool IsDrawn => HasSize || Group is not null || Cluster is not null;
 
     internal bool HasSize => Count is not null || SharePerMillion is not null;
@@ -127,7 +129,7 @@ internal static class MembershipFormat
 
     public static readonly YamlShape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(
         new Section<WrittenMembership>("members", [OfKey, Joins, Leaves], Build),
-        (text, node) => text with { Written = node });
+        (membership, node) => membership with { Written = node });
 
     private static WrittenMembership Build(SectionReader at)
     {

@@ -6,15 +6,15 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The <c>processing</c> section.</summary>
 internal static class ProcessingFormat
 {
-    private static readonly Quantiles Free = Quantiles.Constant(0);
+    private static readonly Quantiles NoTime = Quantiles.Constant(0);
 
     private static readonly Settings<ProcessingSpec> Settings = new(new ProcessingSpec
     {
-        BuildProposal = Free,
-        ValidateProposal = Free,
-        VerifyVote = Free,
-        VerifyTimeout = Free,
-        Persist = Free,
+        BuildProposal = NoTime,
+        ValidateProposal = NoTime,
+        VerifyVote = NoTime,
+        VerifyTimeout = NoTime,
+        Persist = NoTime,
     });
 
     private static readonly Setting<ProcessingSpec> Cores = Settings.Get("cores", Applies.Always,
@@ -53,8 +53,8 @@ internal static class ProcessingFormat
             "Time per transaction that a cluster hashes to find duplicates, with one draw per proposal. It adds to "
             + "build-collection for the transactions of about 1,185 blocks, and to validate-collection for those of "
             + "600 or more, so both grow with the load.",
-            spec => spec.DeduplicateTransaction ?? Free,
-            (spec, cost) => spec with { DeduplicateTransaction = cost.Equals(Free) ? null : cost }),
+            spec => spec.DeduplicateTransaction ?? NoTime,
+            (spec, cost) => spec with { DeduplicateTransaction = cost.Equals(NoTime) ? null : cost }),
         Cost("execute-block", Applies.On(Role.Execution),
             "Time to execute a block, excluding its transactions. One draw per height serves all nodes.",
             spec => spec.ExecuteBlock, (spec, cost) => spec with { ExecuteBlock = cost }),

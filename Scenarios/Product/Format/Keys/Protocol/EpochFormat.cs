@@ -161,19 +161,19 @@ internal static class LengthFormat
         new MappedShape<string, RunLength>(
             new ScalarShape<string>("a run length such as 2m", text => text, () => Time.Shape.Schema(isPartial: false)
                 .Also($"{Spellings.Number}(?: ?[kKM])? *{Spellings.AnyCase("(?:view|epoch)s?")}")),
-            (_, node) => Section.Read(Spelled((YamlScalar)node))), null, Section);
+            (_, node) => Section.Read(ExpandShortForm((YamlScalar)node))), null, Section);
 
     /// <summary>
     /// Expands a short form such as <c>2m</c> into a mapping. A bare number is kept, so that the error lists its
     /// possible meanings.
     /// </summary>
-    private static YamlNode Spelled(YamlScalar written)
+    private static YamlNode ExpandShortForm(YamlScalar written)
     {
         string text = Keyboard.Typed(written.Text);
         Match counted = Regex.Match(text, @"^([0-9].*?) *(view|epoch)s?\z",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-        if (!counted.Success && !(text.Any(char.IsDigit) && text.Any(sign => char.IsLetter(sign) || sign is ':')))
-            return written;
+        bool isDuration = text.Any(char.IsDigit) && text.Any(sign => char.IsLetter(sign) || sign is ':');
+        if (!counted.Success && !isDuration) return written;
         (string key, string value) = counted.Success
             ? (counted.Groups[2].Value.ToLowerInvariant() + "s", counted.Groups[1].Value)
             : (Time.Key, written.Text);

@@ -126,7 +126,7 @@ internal static class GovernanceFormat
 
     public static readonly YamlShape<WrittenGovernance> Shape = new MappedShape<WrittenGovernance, WrittenGovernance>(
         new Section<WrittenGovernance>("a governance action", [At, .. Kinds, AfterRollouts], Build, [.. Kinds]),
-        (text, node) => text with { Written = node });
+        (action, node) => action with { Written = node });
 
     private static WrittenGovernance Build(SectionReader at) =>
         new(SimTime.Zero + at.Get(At), CallOf(at), at.Or(Eject, null!), at.Node(At)!)
@@ -181,9 +181,9 @@ internal static class GovernanceFormat
 
     private static ContractCall BoundaryOf(SectionReader at)
     {
-        string typed = at.Get(Software);
-        SemanticVersion version = ImageFormat.VersionIn(typed)
-            ?? throw at.Error($"'{typed}' is not a semantic version such as 0.42.1", Software);
+        string versionText = at.Get(Software);
+        SemanticVersion version = ImageFormat.VersionIn(versionText)
+            ?? throw at.Error($"'{versionText}' is not a semantic version such as 0.42.1", Software);
         return new ContractCall.SetBoundary(new VersionBoundary(new Height((ulong)at.Get(Height)), version.ToString())
         {
             MaxVersion = MaxVersionFormat.Resolve(at, version),

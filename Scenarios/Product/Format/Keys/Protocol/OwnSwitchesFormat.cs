@@ -100,19 +100,21 @@ internal static class OwnSwitchesFormat
 
     /// <summary>Switches in one line, for plans.</summary>
     public static string TextOf(YamlMapping switches) => string.Join(", ", switches.Entries.Select(entry =>
-        $"{entry.Key.Text}: {FlowText.Format(entry.Value)}" + (IsProposal(entry) ? " (not in flow-go)" : "")));
+        $"{entry.Key.Text}: {FlowText.Format(entry.Value)}" + (IsAheadOfFlowGo(entry) ? " (not in flow-go)" : "")));
 
-    private static bool IsProposal(YamlEntry entry) =>
+    private static bool IsAheadOfFlowGo(YamlEntry entry) =>
         entry.Key.Text is PipelineSwitches.WhenCertified && Scalars.Truth.Read(entry.Value);
 
-    /// <summary>The role whose part of the pipeline a setting replaces.</summary>
+    /// <summary>
+    /// The role that reads a setting. Copying the setting replaces only that role's part of the pipeline.
+    /// </summary>
     private static Role ReaderOf(Setting<PipelineSpec> setting)
     {
-        PipelineSpec usual = RoleSettings.Default, copy = setting.Copy(usual, usual);
-        if (!ReferenceEquals(copy.Sealing, usual.Sealing)) return Role.Consensus;
-        if (!ReferenceEquals(copy.Clusters, usual.Clusters)) return Role.Collection;
-        if (!ReferenceEquals(copy.Execution, usual.Execution)) return Role.Execution;
-        return ReferenceEquals(copy.Access, usual.Access) ? Role.Verification : Role.Access;
+        PipelineSpec defaults = RoleSettings.Default, copy = setting.Copy(defaults, defaults);
+        if (!ReferenceEquals(copy.Sealing, defaults.Sealing)) return Role.Consensus;
+        if (!ReferenceEquals(copy.Clusters, defaults.Clusters)) return Role.Collection;
+        if (!ReferenceEquals(copy.Execution, defaults.Execution)) return Role.Execution;
+        return ReferenceEquals(copy.Access, defaults.Access) ? Role.Verification : Role.Access;
     }
 
     /// <summary>Checks each value. Their combinations depend on the other layers.</summary>

@@ -17,7 +17,7 @@ internal static class ParameterFormat
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly Setting<Parameters> Switch = OfCruise("cruise-ctl-enabled", Applies.InConsensusImage,
+    private static readonly Setting<Parameters> CruiseEnabled = OfCruise("cruise-ctl-enabled", Applies.InConsensusImage,
         Scalars.Truth,
         "Whether cruise control, the block time controller, is enabled.",
         c => c.Enabled, (c, value) => c with { Enabled = value });
@@ -27,7 +27,7 @@ internal static class ParameterFormat
         c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
 
     /// <summary>The key that enables cruise control.</summary>
-    public static readonly Field Enabled = Switch.Field;
+    public static readonly Field Enabled = CruiseEnabled.Field;
 
     /// <summary>The command-line flags, in print order.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
@@ -40,7 +40,7 @@ internal static class ParameterFormat
         OfPacemaker("hotstuff-happy-path-max-round-failures", Applies.OnConsensusNodes, Scalars.Whole(0, 1_000_000),
             "How many more failed than successful views are tolerated before the timeout starts to grow.",
             p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
-        Switch,
+        CruiseEnabled,
         OfCruise("cruise-ctl-min-view-duration", Applies.WithCruiseControl, Relative,
             "Lower limit on the view duration that cruise control sets.",
             c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration", ViewStops),
@@ -89,7 +89,7 @@ internal static class ParameterFormat
 
     /// <summary>The parameters that governance can set in the protocol state.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
-        [.. FlagSettings.Where(setting => setting != Switch && setting != Fallback)];
+        [.. FlagSettings.Where(setting => setting != CruiseEnabled && setting != Fallback)];
 
     public static readonly IReadOnlyList<Field> FlagFields = FlagSettings.Fields();
 
@@ -115,10 +115,10 @@ internal static class ParameterFormat
 
     private static Parameters Build(SectionReader at)
     {
-        Parameters made = Over(Parameters.Shipped, at, RulesFormat.Key);
+        Parameters parameters = Over(Parameters.Shipped, at, RulesFormat.Key);
         if (at.Or(RoleSettings.Sync, SyncConfig.FlowGo) is var sync && sync != SyncConfig.FlowGo)
-            made = made with { Sync = sync };
-        return Refusal(made) is { } why ? throw Mistake(at, made, why) : made;
+            parameters = parameters with { Sync = sync };
+        return Refusal(parameters) is { } why ? throw LocateError(at, parameters, why) : parameters;
     }
 
     /// <summary>Why a node with these parameters would not start; null if it would.</summary>
@@ -141,25 +141,25 @@ internal static class ParameterFormat
     /// <summary>
     /// Appends the values of the parameters that an error names, since they may be set in different places.
     /// </summary>
-    public static string WithValues(string why, Parameters made) => $"{why}; here " + string.Join(" and ",
+    public static string WithValues(string why, Parameters parameters) => $"{why}; here " + string.Join(" and ",
         FlagSettings.Concat(ConstantSettings)
             .Where(setting => why.Contains(setting.Field.Key))
-            .Select(setting => $"{setting.Field.Key} is {setting.TextIn(made)}"));
+            .Select(setting => $"{setting.Field.Key} is {setting.TextIn(parameters)}"));
 
     /// <summary>
     /// Creates the error for invalid parameters, pointing at the first parameter whose flow-go default would fix the
     /// error.
     /// </summary>
-    private static ScenarioException Mistake(SectionReader at, Parameters made, string why)
+    private static ScenarioException LocateError(SectionReader at, Parameters parameters, string why)
     {
         Setting<Parameters>[] all = [.. FlagSettings, .. ConstantSettings];
-        string text = WithValues(why, made);
+        string text = WithValues(why, parameters);
         var constants = at.Node(Constants) as YamlMapping;
         foreach (Setting<Parameters> setting in all)
         {
             YamlNode? written = at.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
             if (written is not null && written.At.File == at.At.File
-                && Refusal(setting.Copy(Parameters.Shipped, made)) is null) return written.At.Error(text);
+                && Refusal(setting.Copy(Parameters.Shipped, parameters)) is null) return written.At.Error(text);
         }
 
         return at.At.Error(text);

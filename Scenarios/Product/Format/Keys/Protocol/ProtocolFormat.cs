@@ -70,18 +70,18 @@ internal static class ProtocolFormat
         Settings.Get("require-beacon-key", Applies.Always, Scalars.Truth,
             "Whether a consensus node refuses to start without its random beacon key for the current epoch.",
             spec => spec.Dkg.RequireBeaconKey,
-            (spec, isSo) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isSo } }),
+            (spec, isOn) => spec with { Dkg = spec.Dkg with { RequireBeaconKey = isOn } }),
         Failover,
         Settings.Get("dkg-retries", Applies.WithDkg, Scalars.Whole(0, 100),
             "How often a private DKG message is resent.", spec => spec.Dkg.Shares.Retries ?? 0,
-            (spec, count) => Resending(spec, spec.Dkg.Shares with { Retries = (int)count })),
+            (spec, count) => WithShareBackoff(spec, spec.Dkg.Shares with { Retries = (int)count })),
         Settings.Get("dkg-retry-wait", Applies.WithDkg,
             Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(600)),
             "First retry delay of a private DKG message.", spec => spec.Dkg.Shares.FirstWait,
-            (spec, wait) => Resending(spec, spec.Dkg.Shares with { FirstWait = wait })),
+            (spec, wait) => WithShareBackoff(spec, spec.Dkg.Shares with { FirstWait = wait })),
         Settings.Get("dkg-retry-jitter-percent", Applies.WithDkg, Scalars.Whole(1, 100),
             "Jitter of the retry delays, in percent.", spec => spec.Dkg.Shares.JitterPercent,
-            (spec, percent) => Resending(spec, spec.Dkg.Shares with { JitterPercent = (int)percent })),
+            (spec, percent) => WithShareBackoff(spec, spec.Dkg.Shares with { JitterPercent = (int)percent })),
     ];
 
     /// <summary>The protocol keys that take a single value.</summary>
@@ -104,7 +104,7 @@ internal static class ProtocolFormat
         RootVotes = spec.RootVotes with { Voting = spec.RootVotes.Voting with { Alternates = alternates } },
     };
 
-    private static ProtocolSpec Resending(ProtocolSpec spec, Backoff shares) =>
+    private static ProtocolSpec WithShareBackoff(ProtocolSpec spec, Backoff shares) =>
         spec with { Dkg = spec.Dkg with { Shares = shares } };
 
     private static WrittenProtocol Build(SectionReader at)

@@ -70,22 +70,21 @@ internal static class RecoveryFormat
         Alarm when = at.Get(When);
         if (when == Alarm.NodeFailure && at.Has(For))
             throw at.Error("node-failure alerts immediately; remove 'for'", For);
-        var usual = new RecoveryPlan(when, []);
-        return new WrittenRecovery(at.At, usual with
+        var defaults = new RecoveryPlan(when, []);
+        return new WrittenRecovery(at.At, defaults with
         {
-            For = at.Or(For, usual.For),
-            Diagnosis = at.Or(Diagnosis, usual.Diagnosis),
+            For = at.Or(For, defaults.For),
+            Diagnosis = at.Or(Diagnosis, defaults.Diagnosis),
         }, at.Get(Steps));
     }
 
     private static WrittenRecoveryStep Step(SectionReader at)
     {
-        (string act, Remedy? what, Role? role) = at.Get(Act);
-        if (what is null != at.Has(Image))
-            throw what is null
-                ? at.Error($"'{act}' lacks the key 'image'", Act)
-                : at.Error($"'image' does not apply to '{act}'; remove it", Image);
+        (string act, Remedy? remedy, Role? role) = at.Get(Act);
+        bool isInstall = remedy is null;
+        if (isInstall && !at.Has(Image)) throw at.Error($"'{act}' lacks the key 'image'", Act);
+        if (!isInstall && at.Has(Image)) throw at.Error($"'image' does not apply to '{act}'; remove it", Image);
         return new WrittenRecoveryStep(
-            at.At, at.Or(OfKey, null!), role, at.Or(After, SimDuration.Zero), at.Or(Image, null!), what);
+            at.At, at.Or(OfKey, null!), role, at.Or(After, SimDuration.Zero), at.Or(Image, null!), remedy);
     }
 }

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>The keys for flow-go's flags of the transaction pipeline and of block synchronization.</summary>
 internal static class RoleSettings
 {
-    private const string Limiter = "collection-builder-rate-limiter-";
+    private const string ThrottlePrefix = "collection-builder-rate-limiter-";
 
     private static readonly SimDuration Millisecond = SimDuration.FromMilliseconds(1);
     private static readonly YamlShape<SimDuration> Interval =
@@ -147,9 +147,9 @@ internal static class RoleSettings
     {
         spec = Throttle.Read(at, ClusterTimeout.Read(at, Switches.Read(at, spec)));
         if (spec.Clusters.Throttle.MinLag > spec.Clusters.Throttle.MaxLag)
-            throw Exceeds($"{Limiter}min-sealing-lag", $"{Limiter}max-sealing-lag");
+            throw Exceeds($"{ThrottlePrefix}min-sealing-lag", $"{ThrottlePrefix}max-sealing-lag");
         if (spec.Clusters.Throttle.MinSize > spec.Clusters.MaxCollectionSize)
-            throw Exceeds($"{Limiter}min-collection-size", "builder-max-collection-size");
+            throw Exceeds($"{ThrottlePrefix}min-collection-size", "builder-max-collection-size");
         if (spec.Sealing.RequiredApprovals > spec.Verification.PerChunk)
             throw Exceeds("required-construction-seal-approvals", "chunk-alpha");
         return spec.Verification.RequestRetry > spec.Verification.LongestRequestRetry
@@ -185,7 +185,7 @@ internal static class RoleSettings
 
     private static Setting<PipelineSpec, long> OfThrottle(string key, long min, string description,
         Func<SealingThrottle, long> get, Func<SealingThrottle, long, SealingThrottle> set) =>
-        OfClusters(Limiter + key, Applies.Always, Scalars.Whole(min, 1_000_000_000), description,
+        OfClusters(ThrottlePrefix + key, Applies.Always, Scalars.Whole(min, 1_000_000_000), description,
             spec => get(spec.Throttle), (spec, value) => spec with { Throttle = set(spec.Throttle, value) });
 
     private static Setting<PipelineSpec, T> OfAccess<T>(string key, KeyCondition applies, YamlShape<T> shape,

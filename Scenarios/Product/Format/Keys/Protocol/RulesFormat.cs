@@ -13,7 +13,7 @@ internal static class RulesFormat
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly ScalarShape<LeaderRule> LeaderName = NameOf<ILeaderRule, LeaderRule>(
+    private static readonly ScalarShape<LeaderRule> LeaderName = RuleName<ILeaderRule, LeaderRule>(
         "leader", nameof(RuleRegistry.Leaders), rule => new LeaderRule(rule, 0), rule => rule.Name,
         (Reputation, new LeaderRule(null, DefaultPenalty)));
 
@@ -24,16 +24,16 @@ internal static class RulesFormat
         FormattableString.Invariant($"{DefaultPenalty}"));
 
     private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
-        parameters => (long)Resolve(parameters).LeaderPenalty,
-        (parameters, views) => With(parameters, Resolve(parameters) with { LeaderPenalty = (ulong)views }));
+        parameters => (long)RulesOf(parameters).LeaderPenalty,
+        (parameters, views) => WithRules(parameters, RulesOf(parameters) with { LeaderPenalty = (ulong)views }));
 
     private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Applies.Always, Scalars.Truth,
         "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
         "true");
 
     private static readonly Setting<Parameters> Forgive = new Setting<Parameters, bool>(ForgiveKey,
-        parameters => !Resolve(parameters).PenaltyOutlastsVotes,
-        (parameters, forgives) => With(parameters, Resolve(parameters) with { PenaltyOutlastsVotes = !forgives }));
+        parameters => !RulesOf(parameters).PenaltyOutlastsVotes,
+        (parameters, forgives) => WithRules(parameters, RulesOf(parameters) with { PenaltyOutlastsVotes = !forgives }));
 
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(new("leaders",
         Applies.Always,
@@ -42,15 +42,15 @@ internal static class RulesFormat
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         FlowGo)
     { OnWord = Reputation },
-        all => new LeaderRule(Resolve(all).Leaders, Resolve(all).LeaderPenalty, Resolve(all).PenaltyOutlastsVotes),
-        (all, chosen) => With(all, Resolve(all) with
+        all => new LeaderRule(RulesOf(all).Leaders, RulesOf(all).LeaderPenalty, RulesOf(all).PenaltyOutlastsVotes),
+        (all, chosen) => WithRules(all, RulesOf(all) with
         {
             Leaders = chosen.Own,
             LeaderPenalty = chosen.Penalty,
             PenaltyOutlastsVotes = chosen.OutlastsVotes,
         }));
 
-    private static readonly Setting<Parameters>[] Direct =
+    private static readonly Setting<Parameters>[] TopLevel =
     [
         Setting("broadcast-qc", Applies.InConsensusImage, Scalars.Truth,
             "Votes also go to the current leader, who broadcasts the QC.",
@@ -73,23 +73,23 @@ internal static class RulesFormat
     ];
 
     /// <summary>The consensus rule settings that <c>sweep</c> and <c>tune</c> can vary.</summary>
-    public static readonly IReadOnlyList<Setting<Parameters>> All = [.. Direct, Penalty, Forgive];
+    public static readonly IReadOnlyList<Setting<Parameters>> All = [.. TopLevel, Penalty, Forgive];
 
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules", Applies.Always,
-        new Section<Func<Parameters, Parameters>>("consensus rules", Direct.Fields(),
-            at => parameters => Direct.Read(at, parameters)),
+        new Section<Func<Parameters, Parameters>>("consensus rules", TopLevel.Fields(),
+            at => parameters => TopLevel.Read(at, parameters)),
         "Consensus rules that are not in flow-go.");
 
     public static readonly Field<long> From = new("from-protocol-version", Applies.Always, Scalars.Whole(1, 1_000),
         "The protocol version from which the image's rules apply. Without it, they apply at once.");
 
     public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key, Applies.Always,
-        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. Direct.Fields(), From], at => before =>
+        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), From], at => before =>
         {
-            Parameters after = Direct.Read(at, before);
+            Parameters after = TopLevel.Read(at, before);
             return !at.Has(From) ? after
-                : With(after,
-                    Resolve(after) with { Activation = new RuleActivation((ulong)at.Get(From), Resolve(before)) });
+                : WithRules(after,
+                    RulesOf(after) with { Activation = new RuleActivation((ulong)at.Get(From), RulesOf(before)) });
         }),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
@@ -99,12 +99,18 @@ internal static class RulesFormat
     public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
     {
         YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
-        YamlNode? before = rules.Find(Leaders.Field.Key);
-        bool isOfReputation = Is(Penalty, key) || Is(Forgive, key);
-        if (isOfReputation && before is YamlScalar { Text: not Reputation }) return set;
-        YamlMapping leaders = before as YamlMapping ?? new YamlMapping(value.At, []).With(Name.Key, before);
-        return set.With(Key.Key, isOfReputation ? rules.With(Leaders.Field.Key, leaders.With(key, value))
-            : Is(Leaders, key) && value.Text is Reputation ? rules.With(key, leaders.With(Name.Key, value))
+        YamlNode? leaderRule = rules.Find(Leaders.Field.Key);
+        YamlMapping leaders = leaderRule as YamlMapping ?? new YamlMapping(value.At, []).With(Name.Key, leaderRule);
+        if (key == PenaltyKey.Key || key == ForgiveKey.Key)
+        {
+            if (leaderRule is YamlScalar { Text: not Reputation }) return set;
+            return set.With(Key.Key, rules.With(Leaders.Field.Key, leaders.With(key, value)));
+        }
+
+        // Selecting reputation keeps the settings that it already has.
+        bool selectsReputation = key == Leaders.Field.Key && value.Text is Reputation;
+        return set.With(Key.Key, selectsReputation
+            ? rules.With(key, leaders.With(Name.Key, value))
             : rules.With(key, value));
     }
 
@@ -115,15 +121,13 @@ internal static class RulesFormat
         where text != setting.TextIn(Parameters.Shipped)
         select $"{setting.Field.Key} {text}");
 
-    private static bool Is(Setting<Parameters> setting, string key) => setting.Field.Key == key;
-
-    private static ConsensusRules Resolve(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
+    private static ConsensusRules RulesOf(Parameters parameters) => parameters.Rules ?? ConsensusRules.FlowGo;
 
     /// <summary>
     /// Sets the consensus rules. flow-go's rules become null, so writing them explicitly does not change the run's
     /// cache key.
     /// </summary>
-    private static Parameters With(Parameters parameters, ConsensusRules rules)
+    private static Parameters WithRules(Parameters parameters, ConsensusRules rules)
     {
         if (rules.LeaderPenalty == 0) rules = rules with { PenaltyOutlastsVotes = false };
         return parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
@@ -131,8 +135,8 @@ internal static class RulesFormat
 
     private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
-        Settings.Get(key, applies, shape, description, parameters => get(Resolve(parameters)),
-            (parameters, value) => With(parameters, set(Resolve(parameters), value)));
+        Settings.Get(key, applies, shape, description, parameters => get(RulesOf(parameters)),
+            (parameters, value) => WithRules(parameters, set(RulesOf(parameters), value)));
 
     private static LeaderRule LeaderRuleOf(SectionReader at)
     {
@@ -156,33 +160,33 @@ internal static class RulesFormat
     }
 
     private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
-        NameOf<TKind, UserRule?>(kind, method, rule => rule, rule => rule?.Name ?? FlowGo);
+        RuleName<TKind, UserRule?>(kind, method, rule => rule, rule => rule?.Name ?? FlowGo);
 
     /// <summary>
     /// Parses a rule's name: flow-go's rule, a built-in one, or one that the host program registered.
     /// </summary>
-    private static ScalarShape<T> NameOf<TKind, T>(string kind, string method, Func<UserRule?, T> selector,
+    private static ScalarShape<T> RuleName<TKind, T>(string kind, string method, Func<UserRule?, T> toRule,
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {
-        (string Name, T Rule)[] always = [(FlowGo, selector(null)), .. builtIn];
+        (string Name, T Rule)[] alwaysKnown = [(FlowGo, toRule(null)), .. builtIn];
         return new ScalarShape<T>($"the name of a {kind} rule", Parse, Schema,
-            $"{string.Join(" | ", always.Select(entry => entry.Name))} | a registered name", write);
+            $"{string.Join(" | ", alwaysKnown.Select(entry => entry.Name))} | a registered name", write);
 
         // Editors offer the built-in names, and accept any other.
         JsonObject Schema() => builtIn.Length == 0 ? new() { ["type"] = "string" } : new()
         {
             ["anyOf"] = new JsonArray(
-                Scalars.OneOf(kind, [.. always.Select(entry => entry.Name)]).Schema(isPartial: false),
+                Scalars.OneOf(kind, [.. alwaysKnown.Select(entry => entry.Name)]).Schema(isPartial: false),
                 new JsonObject { ["type"] = "string" }),
         };
 
         T Parse(string text)
         {
             (string Name, T Rule)[] known =
-                [.. always, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, selector(rule)))];
+                [.. alwaysKnown, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, toRule(rule)))];
             string[] names = [.. known.Select(entry => entry.Name)];
             return Suggestions.Same(text, names) is { } name ? known[Array.IndexOf(names, name)].Rule
-                : StoredReading.IsActive ? selector(Absent(text))
+                : StoredReading.IsActive ? toRule(Absent(text))
                 : throw new FormatException($"unknown {kind} rule '{text}'; this program has "
                     + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
                     + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");

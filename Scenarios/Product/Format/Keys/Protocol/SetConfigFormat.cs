@@ -25,7 +25,7 @@ internal static class SetConfigFormat
 {
     public const string Name = "set-config";
 
-    private const string SomeValues = "{ cruise-ctl-max-view-duration: 700ms }";
+    private const string ExampleValues = "{ cruise-ctl-max-view-duration: 700ms }";
     private const int MaxChanges = 1_000;
     private const long MaxBlocks = 1_000_000_000;
 
@@ -73,10 +73,10 @@ internal static class SetConfigFormat
         new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(setting => setting.Field)], ValuesOf)
         {
             KeyAdvice = entry => AdviceOn(entry.Key.Text),
-            Advice = _ => $"write each setting as a key, as in 'values: {SomeValues}'",
+            Advice = _ => $"write each setting as a key, as in 'values: {ExampleValues}'",
         },
         "The settings, by the names that flow-go's admin command takes.", true)
-    { Example = SomeValues, Synonyms = ["data", "set", "parameters", "switches"] };
+    { Example = ExampleValues, Synonyms = ["data", "set", "parameters", "switches"] };
 
     private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, OfKey, NewValues], Build)
     {
@@ -106,7 +106,10 @@ internal static class SetConfigFormat
 
     private static string[] Keys => [.. Settings.Select(setting => setting.Field.Key)];
 
-    /// <summary>A set's checked list, or null to inherit. An empty one becomes a word, which merging keeps.</summary>
+    /// <summary>
+    /// A set's validated <c>set-config</c>; null if it inherits the scenario's. An empty list becomes <c>none</c>,
+    /// because merging would drop it.
+    /// </summary>
     public static YamlNode? Layer(SectionReader set)
     {
         if (set.Node(InSet) is not { } written) return null;
@@ -133,7 +136,7 @@ internal static class SetConfigFormat
     {
         LiveValue[] values = [.. Settings.Where(setting => at.Has(setting.Field)).Select(setting => setting.Read(at))];
         return values.Length > 0 ? values
-            : throw at.At.Error($"this changes nothing; write for instance 'values: {SomeValues}'");
+            : throw at.At.Error($"this changes nothing; write for instance 'values: {ExampleValues}'");
     }
 
     private static string AdviceOn(string key)
@@ -159,10 +162,10 @@ internal static class SetConfigFormat
         Setting(setting, Applies.WithPipeline, Scalars.Whole(min, max), count => count, text);
 
     private static (Field, Func<SectionReader, LiveValue>) Setting<T>(
-        LiveSetting setting, RunCondition? applies, YamlShape<T> shape, Func<T, long> number, string description)
+        LiveSetting setting, RunCondition? applies, YamlShape<T> shape, Func<T, long> toNumber, string description)
     {
         RunCondition isNew = Applies.WithNewValue(setting);
         Field<T> field = new(LiveText.NameOf(setting), applies?.And(isNew) ?? isNew, shape, description);
-        return (field, at => new LiveValue(setting, number(at.Get(field))));
+        return (field, at => new LiveValue(setting, toNumber(at.Get(field))));
     }
 }

@@ -47,9 +47,9 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
             };
         }
 
-        ulong after = epoch.Views - ulong.Min(epoch.Views, protocol.StakingViews);
-        ulong? left = StakingViews ?? (Views > after ? Views - after : null);
-        return left is > 0 and { } views
+        ulong viewsAfterStaking = epoch.Views - ulong.Min(epoch.Views, protocol.StakingViews);
+        ulong? stakingViewsLeft = StakingViews ?? (Views > viewsAfterStaking ? Views - viewsAfterStaking : null);
+        return stakingViewsLeft is > 0 and { } views
             ? protocol with { FirstStakingViews = views }
             : throw At.Error("the staking phase is over, and a run cannot begin during the DKG; " + Advice());
     }
@@ -64,14 +64,14 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
 /// <summary>The <c>state</c> section: explicit values, or a protocol snapshot.</summary>
 internal static class StateFormat
 {
-    private const long Max = 1_000_000_000_000;
+    private const long MaxView = 1_000_000_000_000;
     private const string InFallback = "fallback";
     private const string Committed = "committed";
 
-    private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, Max),
+    private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, MaxView),
         "The network's current view. It becomes view 0 of the run.", true);
 
-    private static readonly Field<long> Final = new("final-view", Applies.Always, Scalars.Whole(1, Max),
+    private static readonly Field<long> Final = new("final-view", Applies.Always, Scalars.Whole(1, MaxView),
         "The final view of the current epoch, extensions included.", true);
 
     private static readonly Field<string> Phase = new("phase", Applies.Always,
@@ -79,7 +79,7 @@ internal static class StateFormat
         "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network. "
             + "Default staking.");
 
-    private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always, Scalars.Whole(1, Max),
+    private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always, Scalars.Whole(1, MaxView),
         "The last view of the staking phase. Default: as in a regular epoch with that final view.");
 
     private static readonly Field<SimDuration> EndsIn = new("ends-in", Applies.Always,

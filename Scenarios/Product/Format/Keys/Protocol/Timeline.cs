@@ -50,16 +50,16 @@ internal sealed record Timeline(
 
         SimDuration time = length.Time!.Value;
         long wholeSeconds = ((time + extension).Nanoseconds - 1) / SimDuration.NanosecondsPerSecond + 1;
-        long covered = MinSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
+        long epochCount = MinSpeedUp * ((wholeSeconds - 1) / plan.TargetSeconds + 1);
         SimDuration fastest = SimDuration.Max(ShortestView, ShortestViewOf(cruise));
-        long atFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
-        if (covered < atFastest) covered = long.Min(atFastest, MaxEpochs);
+        long epochsAtFastest = (time + extension).Nanoseconds / fastest.Nanoseconds / (long)views + 1;
+        if (epochCount < epochsAtFastest) epochCount = long.Min(epochsAtFastest, MaxEpochs);
         // A run with a 'state' starts partway through its first epoch, so it needs one more epoch.
-        if (plan.State is not null) covered = long.Min(covered + 1, MaxEpochs);
+        if (plan.State is not null) epochCount = long.Min(epochCount + 1, MaxEpochs);
         ulong planned = (ulong)((Int128)time.Nanoseconds * views
             / ((Int128)plan.TargetSeconds * SimDuration.NanosecondsPerSecond));
-        StopCondition end = new(new View(checked(plan.FirstViewOf((ulong)covered) - 1)), SimTime.Zero + time);
-        return Build(plan, at, covered, end, plan.EpochOf(planned), planned);
+        StopCondition end = new(new View(checked(plan.FirstViewOf((ulong)epochCount) - 1)), SimTime.Zero + time);
+        return Build(plan, at, epochCount, end, plan.EpochOf(planned), planned);
     }
 
     /// <summary>The controller settings with the shortest views that live changes can lead to.</summary>
@@ -76,21 +76,21 @@ internal sealed record Timeline(
     }
 
     private static Timeline Build(
-        EpochPlan plan, SourcePosition at, long covered, StopCondition stop, ulong finished, ulong planned)
+        EpochPlan plan, SourcePosition at, long epochCount, StopCondition stop, ulong finished, ulong planned)
     {
-        if (covered > MaxEpochs)
+        if (epochCount > MaxEpochs)
             throw at.Error("this run could need more than 100,000 epochs; shorten 'duration'");
         // The rest of the first epoch keeps the target view time, rounded to whole seconds.
-        long left = plan.State?.SecondsAt(plan) ?? plan.TargetSeconds;
-        if (plan.State is { } state && left > LongestSeconds)
+        long firstEpochSeconds = plan.State?.SecondsAt(plan) ?? plan.TargetSeconds;
+        if (plan.State is { } state && firstEpochSeconds > LongestSeconds)
             throw state.At.Error(
                 "at the target view time the current epoch lasts more than 100 years; write an earlier 'final-view'");
-        long firstEnd = (plan.State?.EndsInSeconds ?? left) - plan.BehindSeconds;
+        long firstEnd = (plan.State?.EndsInSeconds ?? firstEpochSeconds) - plan.BehindSeconds;
         List<EpochTiming> epochs = [];
-        for (ulong i = 0; i <= (ulong)covered; i++)
+        for (ulong i = 0; i <= (ulong)epochCount; i++)
         {
             epochs.Add(new EpochTiming(new View(plan.FirstViewOf(i)), new View(plan.FirstViewOf(i + 1) - 1),
-                (ulong)(i == 0 ? left : plan.TargetSeconds),
+                (ulong)(i == 0 ? firstEpochSeconds : plan.TargetSeconds),
                 unchecked((ulong)(firstEnd + (long)i * plan.TargetSeconds))));
         }
 

@@ -62,12 +62,12 @@ internal static class AxisFormat
 
         if (!at.Has(Share)) throw at.Error("this lacks the key 'share', which lists the levels", Fault, Liar);
         List<WrittenLevel> levels = [];
-        long last = -1;
+        long previousShare = -1;
         foreach ((long share, YamlScalar scalar) in at.Get(Share))
         {
-            if (share <= last) throw scalar.At.Error(
+            if (share <= previousShare) throw scalar.At.Error(
                 $"{scalar.Text} is not above the previous share; list shares in ascending order");
-            last = share;
+            previousShare = share;
             string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
             levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", null,
                 at.Has(Fault) ? WithShare(at.Get(Fault), share, scalar) : null,
@@ -92,36 +92,36 @@ internal static class AxisFormat
 
     private static WrittenFault? WithShare((WrittenFault Text, YamlMapping Node) fault, long share, YamlScalar scalar)
     {
-        if (fault.Text is not WrittenFault.AtNodes { Who: var who, WhoKey: var key })
+        if (fault.Text is not WrittenFault.AtNodes { Who: var selector, WhoKey: var key })
             throw fault.Text.At.Error($"'{fault.Text.Kind}' has no share to vary; "
                 + $"allowed: {string.Join(", ", FaultFormat.AtNodes.Select(kind => kind.Field.Key))}");
-        RejectFixed(who);
-        return share == 0 ? null : FaultFormat.Shape.Read(Added(fault.Node, key, scalar));
+        RejectFixed(selector);
+        return share == 0 ? null : FaultFormat.Shape.Read(WithShareKey(fault.Node, key, scalar));
     }
 
     private static WrittenByzantine? WithShare((WrittenByzantine Text, YamlMapping Node) liar,
         long share, YamlScalar scalar)
     {
         RejectFixed(liar.Text.Who);
-        return share == 0 ? null : ByzantineFormat.Shape.Read(Added(liar.Node, liar.Text.Kind, scalar));
+        return share == 0 ? null : ByzantineFormat.Shape.Read(WithShareKey(liar.Node, liar.Text.Kind, scalar));
     }
 
-    private static void RejectFixed(WrittenSelector who)
+    private static void RejectFixed(WrittenSelector selector)
     {
-        if (who.Count is not null || who.SharePerMillion is not null)
-            throw who.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");
+        if (selector.Count is not null || selector.SharePerMillion is not null)
+            throw selector.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");
     }
 
     /// <summary>Copies an entry, adding a share to the node selector under a key.</summary>
-    private static YamlMapping Added(YamlMapping mapping, string key, YamlScalar share) => mapping with
+    private static YamlMapping WithShareKey(YamlMapping mapping, string key, YamlScalar share) => mapping with
     {
         Entries = [.. mapping.Entries.Select(entry =>
-            entry.Key.Text != key ? entry : entry with { Value = Added((YamlMapping)entry.Value, share) })],
+            entry.Key.Text != key ? entry : entry with { Value = WithShareKey((YamlMapping)entry.Value, share) })],
     };
 
-    private static YamlMapping Added(YamlMapping choice, YamlScalar share) => choice with
+    private static YamlMapping WithShareKey(YamlMapping selector, YamlScalar share) => selector with
     {
         At = share.At,
-        Entries = [.. choice.Entries, new YamlEntry(new YamlScalar(share.At, "share", false), share)],
+        Entries = [.. selector.Entries, new YamlEntry(new YamlScalar(share.At, "share", false), share)],
     };
 }

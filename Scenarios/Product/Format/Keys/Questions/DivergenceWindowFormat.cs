@@ -4,7 +4,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>The scenario key <c>divergence-window</c>.</summary>
+/// <summary>
+/// The scenario key <c>divergence-window</c>: the period, and optionally the blocks, in which divergence counts.
+/// </summary>
 internal static class DivergenceWindowFormat
 {
     private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);
@@ -69,14 +71,14 @@ internal static class DivergenceWindowFormat
     }
 
     private static DivergenceWindow OfBlocks(SectionReader at) =>
-        Closed(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
+        RequireEnd(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
 
     private static DivergenceWindow OfTimes(Window window, YamlNode written) =>
         window.Until == SimTime.Never || window.Until - window.From > DivergenceWindow.FollowUp
-            ? Closed(window, written)
+            ? RequireEnd(window, written)
             : throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
 
-    private static DivergenceWindow Closed(Window window, YamlNode written) => window.Until == SimTime.Never
+    private static DivergenceWindow RequireEnd(Window window, YamlNode written) => window.Until == SimTime.Never
         ? throw written.At.Error("the window needs an end, or rates would depend on the duration; write the end "
             + "after '..', or remove the key to get the default window")
         : new DivergenceWindow(window.From, window.Until);

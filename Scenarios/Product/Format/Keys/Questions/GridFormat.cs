@@ -112,7 +112,7 @@ internal static class GridFormat
     private static readonly Field<IReadOnlyList<GridLayer>> Cases = new("cases", Applies.Always,
         new ListShape<GridLayer>("a list of at least one case", new Section<GridLayer>("a grid case",
             [Name, Class, OfKey, Upgrade, Protocol, Faults, BugChance], at => new GridLayer(at.Get(Name),
-                at.Has(Class) ? at.Get(Class) : null, Settled(at), at.Layer(Upgrade), at.Layer(Protocol),
+                at.Has(Class) ? at.Get(Class) : null, FixedSelector(at), at.Layer(Upgrade), at.Layer(Protocol),
                 at.Or(Faults, []))
             {
                 BugChance = at.Has(BugChance) ? at.Get(BugChance) : null,
@@ -171,7 +171,7 @@ internal static class GridFormat
     /// Reads the selector for the nodes whose starts a grid row counts. It must not be random, because a grid cell
     /// aggregates over seeds.
     /// </summary>
-    private static WrittenSelector? Settled(SectionReader at) => !at.Has(OfKey) ? null
+    private static WrittenSelector? FixedSelector(SectionReader at) => !at.Has(OfKey) ? null
         : at.Get(OfKey) is { IsDrawn: false } selector ? selector
         : throw at.Error("'count', 'share' and 'cluster' would select different nodes for each seed; name the nodes, "
             + "as in { nodes: [execution-003] }", OfKey);
@@ -186,5 +186,6 @@ internal static class GridFormat
     }
 
     private static (string, RejoinClass)[] Classes() =>
+        // The first class is the initial start, which a grid does not count.
         Array.ConvertAll(Enum.GetValues<RejoinClass>()[1..], rejoin => (ClassMetrics.NameOf(rejoin), rejoin));
 }

@@ -60,30 +60,30 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
     /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
     internal void Check(WrittenScenario scenario, string[] sets)
     {
-        Validate("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
+        RejectUnknown("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
         if (Than is not null && Than.Text == Set?.Text)
             throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
-        Validate("condition", In,
+        RejectUnknown("condition", In,
             [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
-    private static void Validate(string what, IReadOnlyList<YamlScalar> named, string[] all)
+    private static void RejectUnknown(string noun, IReadOnlyList<YamlScalar> named, string[] known)
     {
         foreach (YamlScalar name in named)
         {
-            if (!all.Contains(name.Text))
+            if (!known.Contains(name.Text))
             {
-                throw name.At.Error($"there is no {what} '{name.Text}'; "
-                    + (all.Contains(VariantComparison.BaseCase)
+                throw name.At.Error($"there is no {noun} '{name.Text}'; "
+                    + (known.Contains(VariantComparison.BaseCase)
                         && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase)
                         ? $"write '{VariantComparison.BaseCase}' for the base case"
-                        : Suggestions.Allowed(name.Text, all)));
+                        : Suggestions.Allowed(name.Text, known)));
             }
         }
     }
 }
 
-/// <summary>A limit on a metric.</summary>
+/// <summary>Reads bounds on metrics, such as <c>{ metric: epoch-end-error, within: 1s }</c>.</summary>
 internal static class LimitFormat
 {
     private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
@@ -111,7 +111,9 @@ internal static class LimitFormat
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 
-    /// <summary>The same ends with the spellings that only a bound has.</summary>
+    /// <summary>
+    /// The keys <c>within</c>, <c>min</c> and <c>max</c> with the extra spellings of <c>limits</c> and <c>expect</c>.
+    /// </summary>
     private static readonly Field[] Ends =
     [
         .. ((Field[])[Within, Min, Max]).Select(end => new Field<YamlNode>(end.Key, Applies.Always,
@@ -169,14 +171,14 @@ internal static class LimitFormat
 
         double? min = AmountFormat.Bound(at, Min, metric);
         double? max = AmountFormat.Bound(at, Max, metric);
-        if (min > max) throw at.Error($"min {Typed(Min)} is above max {Typed(Max)}", Min);
+        if (min > max) throw at.Error($"min {WrittenText(Min)} is above max {WrittenText(Max)}", Min);
         return new Limit(metric, min, max) { CoversWholeRun = isOfWholeRun };
 
-        string? Typed(Field end) => (at.Node(end) as YamlScalar)?.Text;
+        string? WrittenText(Field end) => (at.Node(end) as YamlScalar)?.Text;
     }
 
-    private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> called) => Scalars.Placed(
-        new ScalarShape<string>(expected, called, () => new JsonObject { ["type"] = "string" }));
+    private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> parse) => Scalars.Placed(
+        new ScalarShape<string>(expected, parse, () => new JsonObject { ["type"] = "string" }));
 }
 
 /// <summary>A bound that a set must meet; otherwise the scenario fails.</summary>

@@ -17,7 +17,8 @@ internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis 
     internal IEnumerable<WrittenSet> Cells(IReadOnlyList<WrittenSet> sets) =>
         from y in Y.Levels
         from x in X.Levels
-        let basis = sets.First(set => (x.Set ?? y.Set)?.Text.Equals(set.Name) ?? true)
+        let named = x.Set ?? y.Set
+        let basis = sets.First(set => named is null || named.Text == set.Name)
         let values = SweepFormat.SetOf([.. X.ValueAt(x), .. Y.ValueAt(y)], At)
         let cell = SweepFactors.At(basis, values, "map")
         select cell with { Name = ScenarioMap.CellOf(x, y), Levels = [], Series = null };
@@ -85,8 +86,8 @@ internal sealed record ScenarioMap(WrittenMap Text)
                 cells.Add(basis with
                 {
                     Name = CellOf(x, y),
-                    Faults = Both(x.Fault, y.Fault),
-                    Liars = Both(x.Liar, y.Liar),
+                    Faults = NonNull(x.Fault, y.Fault),
+                    Liars = NonNull(x.Liar, y.Liar),
                 });
             }
         }
@@ -97,13 +98,13 @@ internal sealed record ScenarioMap(WrittenMap Text)
     private static ParameterSet SetOf(string? name, IReadOnlyList<ParameterSet> sets) =>
         sets.First(set => name is null || set.Name == name);
 
-    private static IReadOnlyList<T> Both<T>(T? first, T? second)
+    private static IReadOnlyList<T> NonNull<T>(T? first, T? second)
         where T : class
     {
-        List<T> both = [];
-        if (first is not null) both.Add(first);
-        if (second is not null) both.Add(second);
-        return both;
+        List<T> present = [];
+        if (first is not null) present.Add(first);
+        if (second is not null) present.Add(second);
+        return present;
     }
 }
 

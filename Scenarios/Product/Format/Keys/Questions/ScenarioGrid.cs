@@ -23,19 +23,19 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
     /// all image behaviours have in common. That label is 0 without behaviours, and "as written" if their shares
     /// differ.
     /// </summary>
-    internal static ScenarioGrid Of(WrittenGrid text, Layered<WrittenUpgrade> upgrade)
+    internal static ScenarioGrid Of(WrittenGrid grid, Layered<WrittenUpgrade> upgrade)
     {
-        if (text.Sensitivities.Count > 0) return new ScenarioGrid(text);
-        long[] written =
+        if (grid.Sensitivities.Count > 0) return new ScenarioGrid(grid);
+        long[] shares =
         [
-            .. (from strategy in text.Strategies
-                from layer in text.Cases
+            .. (from strategy in grid.Strategies
+                from layer in grid.Cases
                 from image in upgrade(strategy.Upgrade, layer.Upgrade)?.Images ?? []
                 from entry in image.Behaviours
                 select entry.Behaviour.SensitivityPerBillion).Distinct(),
         ];
-        double label = written.Length > 1 ? GridStudy.AsWritten : written.FirstOrDefault() / Billion;
-        return new ScenarioGrid(text with { Sensitivities = [label] }) { KeepsSensitivities = true };
+        double label = shares.Length > 1 ? GridStudy.AsWritten : shares.FirstOrDefault() / Billion;
+        return new ScenarioGrid(grid with { Sensitivities = [label] }) { KeepsSensitivities = true };
     }
 
     /// <summary>The name of the parameter set for a strategy, grid case and sensitivity.</summary>
@@ -61,7 +61,7 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         {
             foreach (GridLayer layer in Text.Cases)
             {
-                WrittenUpgrade software = upgrade(strategy.Upgrade, layer.Upgrade)
+                WrittenUpgrade cellUpgrade = upgrade(strategy.Upgrade, layer.Upgrade)
                     ?? throw strategy.Name.At.Error(
                         "this strategy has no 'images'; add them here or under the scenario's 'upgrade'");
                 cells.AddRange(Text.Sensitivities.Select(sensitivity => basis with
@@ -69,7 +69,7 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
                     Name = CellOf(strategy, layer, sensitivity),
                     Cell = [strategy.Name.Text, layer.Name.Text, GridStudy.LabelOf(sensitivity)],
                     Protocol = protocol(strategy.Protocol, layer.Protocol),
-                    Upgrade = At(software, KeepsSensitivities ? null : sensitivity, layer.BugChance),
+                    Upgrade = WithChances(cellUpgrade, KeepsSensitivities ? null : sensitivity, layer.BugChance),
                     Faults = layer.Faults,
                 }));
             }
@@ -78,19 +78,19 @@ internal sealed record ScenarioGrid(WrittenGrid Text)
         return cells;
     }
 
-    private static WrittenUpgrade At(WrittenUpgrade text, double? sensitivity, double? bugChance)
+    private static WrittenUpgrade WithChances(WrittenUpgrade upgrade, double? sensitivity, double? bugChance)
     {
-        if (sensitivity is not null && text.ImageTexts.SelectMany(image => image.Behaviours)
+        if (sensitivity is not null && upgrade.ImageTexts.SelectMany(image => image.Behaviours)
             .FirstOrDefault(behaviour => behaviour.Value.Behaviour.ChangesSystemChunk) is { Name.At: var at })
             throw at.Error("a grid's 'sensitivities' apply to all chunks alike; remove them, or 'system-chunk'");
         long? perBillion = sensitivity is { } share ? (long)Math.Round(share * Billion) : null;
         long? bugsPerBillion = bugChance is { } chance ? (long)Math.Round(chance * Billion) : null;
-        return text with
+        return upgrade with
         {
-            Images = [.. text.Images.Select(image => image with
+            Images = [.. upgrade.Images.Select(image => image with
             {
-                Behaviours = [.. image.Behaviours.Select(entry => perBillion is { } instead
-                    ? entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = instead } }
+                Behaviours = [.. image.Behaviours.Select(entry => perBillion is { } replacement
+                    ? entry with { Behaviour = entry.Behaviour with { SensitivityPerBillion = replacement } }
                     : entry)],
                 Bugs = [.. image.Bugs.Select(bug =>
                     bug with { ChancePerBillion = bugsPerBillion ?? bug.ChancePerBillion })],

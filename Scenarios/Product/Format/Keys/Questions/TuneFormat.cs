@@ -58,9 +58,9 @@ internal static class TuneFormat
     private const int MaxSteps = 20;
 
     /// <summary>Ranges whose ends differ by at least this factor use roughly logarithmic steps.</summary>
-    private const int FarApart = 20;
+    private const int LogarithmicRatio = 20;
 
-    private static readonly decimal[] Growing = [1, 1.5m, 2, 3, 5, 7];
+    private static readonly decimal[] Mantissas = [1, 1.5m, 2, 3, 5, 7];
 
     private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.Whole(1, 10_000_000),
         "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
@@ -117,11 +117,11 @@ internal static class TuneFormat
             RelativeDuration.RejectUnknown(relation.To, written);
             if (relation.To == name)
                 throw written.At.Error($"'{name}' is relative to itself; write the range as durations");
-            TunedRange plain = Parse(key, by);
-            return plain with
+            TunedRange offsets = Parse(key, by);
+            return offsets with
             {
                 To = relation.To,
-                Values = [.. plain.Values.Select(value =>
+                Values = [.. offsets.Values.Select(value =>
                     RelativeDuration.TextOf(relation.To, GoDuration.Parse(value), relation.IsLess))],
             };
         }
@@ -134,11 +134,11 @@ internal static class TuneFormat
         if (from >= to)
             throw written.At.Error($"the range {((YamlScalar)written).Text} is "
                 + (from == to ? "one value; write it under 'parameters'" : "reversed; write the smaller value first"));
-        InputNumber last = InputNumber.Of(Yaml.Word(ends[1]))!.Value;
-        if (from != 0 && last.Unit != InputNumber.Of(Yaml.Word(ends[0]))?.Unit)
+        InputNumber upper = InputNumber.Of(Yaml.Word(ends[1]))!.Value;
+        if (from != 0 && upper.Unit != InputNumber.Of(Yaml.Word(ends[0]))?.Unit)
             throw written.At.Error("the ends of this range have different units; write both alike");
-        IEnumerable<string> steps = Between(from, to, FinestStep(input, last))
-            .Select(value => TextOf(setting, new YamlScalar(written.At, (last with { Amount = value }).Text, false)));
+        IEnumerable<string> steps = RoundStepsBetween(from, to, FinestStep(input, upper))
+            .Select(value => TextOf(setting, new YamlScalar(written.At, (upper with { Amount = value }).Text, false)));
         return range with { Values = [.. steps] };
     }
 
@@ -164,16 +164,16 @@ internal static class TuneFormat
     }
 
     /// <summary>Round numbers between two values, including both ends.</summary>
-    private static IEnumerable<decimal> Between(decimal from, decimal to, decimal finest)
+    private static IEnumerable<decimal> RoundStepsBetween(decimal from, decimal to, decimal finest)
     {
         SortedSet<decimal> all = [from, to];
-        if (from > 0 && to >= FarApart * from)
+        if (from > 0 && to >= LogarithmicRatio * from)
         {
-            all.UnionWith(Round(Growing).SkipWhile(value => value < from).TakeWhile(value => value < to));
+            all.UnionWith(TimesPowersOfTen(Mantissas).SkipWhile(value => value < from).TakeWhile(value => value < to));
         }
         else
         {
-            decimal step = Round([1, 2, 5]).First(value => value >= finest && value * MaxSteps >= to - from);
+            decimal step = TimesPowersOfTen([1, 2, 5]).First(value => value >= finest && value * MaxSteps >= to - from);
             for (decimal value = Math.Ceiling(from / step) * step; value < to; value += step) all.Add(value);
         }
 
@@ -181,11 +181,11 @@ internal static class TuneFormat
     }
 
     /// <summary>The given mantissas times ascending powers of ten, starting at 1e-6.</summary>
-    private static IEnumerable<decimal> Round(decimal[] digits)
+    private static IEnumerable<decimal> TimesPowersOfTen(decimal[] mantissas)
     {
-        for (decimal ten = 0.000_001m; ; ten *= 10)
+        for (decimal power = 0.000_001m; ; power *= 10)
         {
-            foreach (decimal digit in digits) yield return digit * ten;
+            foreach (decimal mantissa in mantissas) yield return mantissa * power;
         }
     }
 

@@ -61,12 +61,16 @@ internal static class CanaryFormat
             Share)
         : Read(at.Or(Count, at.Has(Share) ? 0 : 1), at.Or(Share, 0), at.Has(Soak) ? at.Get(Soak) : null);
 
-    private static StudyCanary? Parse(string text) =>
-        Suggestions.Same(text, ["none", "false", "no", "off"]) is not null ? null
-        : Suggestions.Same(text, ["true", "yes", "on"]) is not null ? Read(1, 0, null)
-        : !text.Any(char.IsDigit) || char.IsLetter(text[^1]) ? throw new FormatException($"'{text}' is not {Expected}")
-        : text.All(char.IsAsciiDigit) ? Read(Whole.Parse(text), 0, null)
-        : Read(0, ShareFormat.Share.Parse(text), null);
+    private static StudyCanary? Parse(string text)
+    {
+        if (Suggestions.Same(text, ["none", "false", "no", "off"]) is not null) return null;
+        if (Suggestions.Same(text, ["true", "yes", "on"]) is not null) return Read(count: 1, share: 0, soak: null);
+        if (!text.Any(char.IsDigit) || char.IsLetter(text[^1]))
+            throw new FormatException($"'{text}' is not {Expected}");
+        return text.All(char.IsAsciiDigit)
+            ? Read(Whole.Parse(text), share: 0, soak: null)
+            : Read(count: 0, ShareFormat.Share.Parse(text), soak: null);
+    }
 
     private static StudyCanary? Read(long count, long share, SimDuration? soak) =>
         count + share == 0 ? null : new StudyCanary((int)count, share, soak);

@@ -94,14 +94,14 @@ internal static class CompressionFormat
     /// </summary>
     public static long Raised(long perBillion, int factor)
     {
-        Int128 number = Billion * Billion;
-        Int128 unaffected = number;
-        for (Int128 power = (Billion - perBillion) * Billion; factor > 0; factor /= 2, power = power * power / number)
+        Int128 one = Billion * Billion;
+        Int128 unaffected = one;
+        for (Int128 power = (Billion - perBillion) * Billion; factor > 0; factor /= 2, power = power * power / one)
         {
-            if (factor % 2 == 1) unaffected = unaffected * power / number;
+            if (factor % 2 == 1) unaffected = unaffected * power / one;
         }
 
-        return (long)((number - unaffected + Billion / 2) / Billion);
+        return (long)((one - unaffected + Billion / 2) / Billion);
     }
 
     private static long? ParseFactor(string text) =>

@@ -120,13 +120,13 @@ internal static class ProcedureFormat
 
     public static StudyProcedure Read(SectionReader study)
     {
-        (NodeCounts? early, SimDuration by) = study.Or(Early, default);
+        (NodeCounts? early, SimDuration earlyBy) = study.Or(Early, default);
         if (study.Or(DrainFormat.Key, null) is not null && !study.Or(Verifiers, true))
             throw study.Error("in a drain, operators restart the verification nodes; write 'verifiers: by-operator', "
                 + "or 'drain: none'", Verifiers);
         if (DrainFormat.OfChanges.Select(key => study.Or(DrainFormat.Key, null)?.Text.Find(key.Key))
-            .FirstOrDefault(value => value is not (null or YamlScalar { Text: "0" })) is { } idle)
-            throw idle.At.Error(DrainFormat.NeverInStudy);
+            .FirstOrDefault(value => value is not (null or YamlScalar { Text: "0" })) is { } hazard)
+            throw hazard.At.Error(DrainFormat.NeverInStudy);
         return new StudyProcedure
         {
             IsByOperator = study.Or(Verifiers,
@@ -140,7 +140,7 @@ internal static class ProcedureFormat
                 : null,
             SelfStopAt = study.Or(Verifiers, true) ? null : study.Node(Verifiers)!.At,
             Early = early,
-            EarlyBy = early is null ? SimDuration.Zero : by,
+            EarlyBy = early is null ? SimDuration.Zero : earlyBy,
             Outdated = study.Or(Outdated, null),
         };
     }

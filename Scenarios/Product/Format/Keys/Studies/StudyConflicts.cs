@@ -68,18 +68,18 @@ internal static class StudyConflicts
 
     private const string WithoutStudy = "remove this, or move it to a scenario with 'upgrade-study: {}'";
 
-    private static readonly string[] Derived = ["upgrade", "grid", "state", "compressed", "expanded"];
+    private static readonly string[] DerivedKeys = ["upgrade", "grid", "state", "compressed", "expanded"];
 
-    private static readonly string[] OtherQuestions = ["map", "tune"];
+    private static readonly string[] UnsupportedKeys = ["map", "tune"];
 
-    private static readonly string[] RefusedKeys = [.. Derived, .. OtherQuestions];
+    private static readonly string[] RefusedKeys = [.. DerivedKeys, .. UnsupportedKeys];
 
     /// <summary>
     /// The scenario keys that need a paired comparison of sets, which a study with <c>rare-cause</c> does not make.
     /// </summary>
-    private static readonly string[] Paired = ["decides", "limits", "sweep", "conditions", "challenge"];
+    private static readonly string[] PairedKeys = ["decides", "limits", "sweep", "conditions", "challenge"];
 
-    private static readonly string[] DerivedProtocol =
+    private static readonly string[] DerivedProtocolKeys =
     [
         "staking-views", "dkg-phase-views", "safety-threshold", "extension-views", "join-phase", "join-poll-interval",
         "members", "governance",
@@ -91,31 +91,31 @@ internal static class StudyConflicts
 
     /// <summary>Whether a key can be added to a scenario without conflicting with an <c>upgrade-study</c>.</summary>
     /// <param name="scenario">The scenario as written.</param>
-    /// <param name="above">The enclosing section's key; empty for the top level.</param>
-    public static bool Allows(YamlMapping scenario, string above, string key)
+    /// <param name="parentKey">The enclosing section's key; empty for the top level.</param>
+    public static bool Allows(YamlMapping scenario, string parentKey, string key)
     {
-        if (scenario.Find(StudyFormat.Key.Key) is not null) return FitsStudy(above, key);
+        if (scenario.Find(StudyFormat.Key.Key) is not null) return FitsStudy(parentKey, key);
         // Only the study itself can then cause a conflict.
         return key != StudyFormat.Key.Key || RefusedKeys.All(refused => scenario.Find(refused) is null);
     }
 
-    private static bool FitsStudy(string above, string key) => above switch
+    private static bool FitsStudy(string parentKey, string key) => parentKey switch
     {
         "" => !RefusedKeys.Contains(key),
         "conditions" or "instead" => key is not "upgrade",
         "sets" => !RefusedKeys.Contains(key) && key is not "epoch" && !IsCount(key),
-        "protocol" => !DerivedProtocol.Contains(key),
+        "protocol" => !DerivedProtocolKeys.Contains(key),
         "epoch" => key is "target-view-time",
         "pipeline" => key is not "behaviours",
-        _ => above != DivergenceWindowFormat.Key.Key,
+        _ => parentKey != DivergenceWindowFormat.Key.Key,
     };
 
     /// <summary>Rejects scenario keys that conflict with its <c>upgrade-study</c>.</summary>
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Validate(YamlMapping scenario)
     {
-        Validate(scenario, Derived.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
-        Validate(scenario, OtherQuestions.Contains, key => "'upgrade-study' compares strategies by how often nodes "
+        Validate(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
+        Validate(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
         Validate(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the epochs "
             + $"to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
@@ -125,7 +125,7 @@ internal static class StudyConflicts
         ValidateBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
             Validate(scenario,
-                Paired.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
+                PairedKeys.Contains, key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
         foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) ValidateInSet(set);
         foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
@@ -139,8 +139,8 @@ internal static class StudyConflicts
 
         foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
         {
-            foreach (YamlNode other in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
-                Validate(other is YamlMapping keys ? WithEditedLists(keys) : other,
+            foreach (YamlNode variant in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
+                Validate(variant is YamlMapping keys ? WithEditedLists(keys) : variant,
                     key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
                         + "second scenario");
@@ -180,12 +180,13 @@ internal static class StudyConflicts
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
     public static void ValidateInVariants(WrittenScenario scenario)
     {
-        foreach (ModelVariant other in scenario.StudyOverrides)
+        foreach (ModelVariant variant in scenario.StudyOverrides)
         {
             if (scenario.Study is null)
-                throw other.Study!.At.Error($"'{other.Name.Text}' overrides keys of an 'upgrade-study', and this "
+                throw variant.Study!.At.Error($"'{variant.Name.Text}' overrides keys of an 'upgrade-study', and this "
                     + "scenario has none; " + WithoutStudy);
-            Validate(other.Study, key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
+            Validate(variant.Study,
+                key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
         }
@@ -230,16 +231,16 @@ internal static class StudyConflicts
     };
 
     private static bool IsEmptyDerivedList(YamlEntry entry) =>
-        entry.Value is YamlList { Items.Count: 0 } && DerivedProtocol.Contains(entry.Key.Text);
+        entry.Value is YamlList { Items.Count: 0 } && DerivedProtocolKeys.Contains(entry.Key.Text);
 
-    /// <summary>A layer as if it wrote the lists whose entries it changes.</summary>
+    /// <summary>Adds the key of each list whose entries a layer edits, so that such edits are checked too.</summary>
     private static YamlMapping WithEditedLists(YamlMapping layer) =>
         ListEdits.In(layer).Aggregate(layer, (all, edit) => edit.Key.List.Put(all, edit.Value));
 
     private static void ValidateInSet(YamlMapping set)
     {
         set = WithEditedLists(set);
-        Validate(set, Derived.Contains,
+        Validate(set, DerivedKeys.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
         Validate(set, key => key is "epoch", OneSchedule);
         ValidateCounts(set);
@@ -266,13 +267,13 @@ internal static class StudyConflicts
         + "and a second scenario for another value";
 
     private static void RejectDerivedProtocol(YamlNode? section) => Validate(section,
-        key => DerivedProtocol.Any(derived => Suggestions.IsSame(derived, key)),
+        key => DerivedProtocolKeys.Any(derived => Suggestions.IsSame(derived, key)),
         key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
 
-    private static void Validate(YamlNode? section, Func<string, bool> isRefused, Func<string, string> why)
+    private static void Validate(YamlNode? section, Func<string, bool> isRefused, Func<string, string> messageFor)
     {
         if ((section as YamlMapping)?.Entries.FirstOrDefault(entry =>
             isRefused(entry.Key.Text) && !entry.Value.SaysNothing) is { Key: var key })
-            throw key.At.Error(why(key.Text));
+            throw key.At.Error(messageFor(key.Text));
     }
 }

@@ -193,13 +193,13 @@ internal static class StudyFormat
 
     private static WrittenStudy Build(SectionReader at)
     {
-        YamlMapping nothing = new(at.At, []);
-        YamlMapping operators = Completed(at.Or(Operators, nothing), OperatorKeys);
+        YamlMapping empty = new(at.At, []);
+        YamlMapping operators = WithDefaults(at.Or(Operators, empty), OperatorKeys);
         OperatorFormat.Section.Read(operators);
-        StudyChange change = at.Or(Change, Change.Read(nothing));
+        StudyChange change = at.Or(Change, Change.Read(empty));
         return ReleaseRules.Checked(new WrittenStudy(at.At,
             at.Or(Strategies, DefaultStrategiesFor(change)),
-            change, at.Or(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(nothing)),
+            change, at.Or(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(empty)),
             at.Or(RestartFormat.InStudy, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
         {
             Keys = Yaml.Mapping((Key.Key, change.ChunksAffected > 0 ? at.Only(Key.Shape.Fields)
@@ -245,7 +245,7 @@ internal static class StudyFormat
 
     private static YamlMapping RestoresOf(SectionReader at)
     {
-        YamlMapping restores = Completed(at.Only(RestoreKeys), RestoreKeys);
+        YamlMapping restores = WithDefaults(at.Only(RestoreKeys), RestoreKeys);
         RestoreFormat.Section.Read(restores);
         return restores;
     }
@@ -262,7 +262,7 @@ internal static class StudyFormat
             : joiners.Share > 0 ? joiners : null;
     }
 
-    private static YamlMapping Completed(YamlMapping written, Field[] keys) =>
+    private static YamlMapping WithDefaults(YamlMapping written, Field[] keys) =>
         keys.Aggregate(written, (all, field) =>
             all.With(field.Key, all.Find(field.Key) ?? new YamlScalar(written.At, field.Default!, false)));
 }

@@ -64,7 +64,7 @@ internal static class StudyWaveFormat
             if (before == Everything)
                 throw written.At.Error("the waves before this one include all nodes; remove it");
             if (share == 0) throw written.At.Error("this wave is empty; remove it");
-            due.Add(before + share ?? Everything);
+            due.Add(share is null ? Everything : before + share.Value);
             if (due[^1] > Everything)
                 throw written.At.Error($"with this wave the shares add up to {Scalars.Percent.TextOf(due[^1])}; each "
                     + "wave adds its share to those before, so write less, or 'rest'");

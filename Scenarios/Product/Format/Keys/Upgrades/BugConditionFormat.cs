@@ -51,10 +51,14 @@ internal sealed record WrittenBugConditions(BugConditions? Spec, WrittenSelector
             : "some verifiers may share it";
     }
 
-    private bool MayHave(NodeSpec node) => Selector is null || (node.Role == (Selector.Role ?? node.Role)
-        && node.Operator == (Selector.Operator?.Text ?? node.Operator)
-        && Selector.Names?.Any(name => Suggestions.IsSame(name.Text, node.Name)) is not false
-        && !Selector.Except.Any(name => Suggestions.IsSame(name.Text, node.Name)));
+    private bool MayHave(NodeSpec node)
+    {
+        if (Selector is null) return true;
+        bool IsNode(YamlScalar name) => Suggestions.IsSame(name.Text, node.Name);
+        return (Selector.Role is null || Selector.Role == node.Role)
+            && (Selector.Operator is null || Selector.Operator.Text == node.Operator)
+            && (Selector.Names is null || Selector.Names.Any(IsNode)) && !Selector.Except.Any(IsNode);
+    }
 }
 
 /// <summary>The keys that limit a bug to some processes, in an image's <c>bugs</c> and in a study's <c>bug</c>.

@@ -6,7 +6,10 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>A <c>drain</c> as written, and its value without the boundary.</summary>
 internal sealed record WrittenDrain(YamlMapping Text, Drain Spec);
 
-/// <summary>The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>.</summary>
+/// <summary>
+/// The key <c>drain</c> of an <c>upgrade</c> or an <c>upgrade-study</c>: a procedure in which execution pauses at the
+/// height, verification nodes upgrade once the old blocks are sealed, and execution nodes upgrade last.
+/// </summary>
 internal static class DrainFormat
 {
     private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
@@ -94,16 +97,16 @@ internal static class DrainFormat
 
     private static WrittenDrain Build(SectionReader at)
     {
-        T Find<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
+        T OrDefault<T>(Field<T> key) => at.Has(key) ? at.Get(key) : key.Read(Yaml.Word(key.Default!));
         return new WrittenDrain(at.Only(Keys).With(Window.Key, at.Node(Window) ?? Yaml.At(at.At, Window.Default)),
-            new Drain(Find(Window), Find(Deadline), Find(Grace))
+            new Drain(OrDefault(Window), OrDefault(Deadline), OrDefault(Grace))
             {
-                LostStops = (int)Find(LostStops),
-                AutoUpgrades = (int)Find(AutoUpgrades),
-                Absent = (int)Find(Absent),
-                AbsentFor = Find(AbsentFor),
-                RestartsOnChange = (int)Find(RestartsOnChange),
-                MissedChanges = (int)Find(MissedChanges),
+                LostStops = (int)OrDefault(LostStops),
+                AutoUpgrades = (int)OrDefault(AutoUpgrades),
+                Absent = (int)OrDefault(Absent),
+                AbsentFor = OrDefault(AbsentFor),
+                RestartsOnChange = (int)OrDefault(RestartsOnChange),
+                MissedChanges = (int)OrDefault(MissedChanges),
             });
     }
 }

@@ -46,7 +46,7 @@ internal sealed class ImageCosts
     };
 
     /// <summary>Caches the results of <see cref="Over"/>, as hashing a distribution for every run is slow.</summary>
-    private readonly ConditionalWeakTable<ProcessingSpec, ProcessingSpec> made = [];
+    private readonly ConditionalWeakTable<ProcessingSpec, ProcessingSpec> cache = [];
 
     private readonly (Setting<ProcessingSpec, Quantiles> Cost, Func<Quantiles, Quantiles> Change)[] changes;
 
@@ -70,8 +70,8 @@ internal sealed class ImageCosts
             : null;
 
     /// <summary>Applies the image's overrides to the scenario's processing times.</summary>
-    public ProcessingSpec Over(ProcessingSpec usual) => made.GetValue(usual, _ =>
-        changes.Aggregate(usual, (spec, entry) => entry.Cost.With(spec, entry.Change(entry.Cost.In(spec)))));
+    public ProcessingSpec Over(ProcessingSpec original) => cache.GetValue(original, _ =>
+        changes.Aggregate(original, (spec, entry) => entry.Cost.With(spec, entry.Change(entry.Cost.In(spec)))));
 
     /// <summary>Whether a value multiplies a time instead of replacing it.</summary>
     public static bool IsFactor(YamlNode value) => value is YamlScalar word && FactorIn(word.Text) is not null;
@@ -81,7 +81,7 @@ internal sealed class ImageCosts
         if (FactorIn(text) is { } number)
         {
             long factor = Scalars.Millionths(LargestFactor).Read((YamlScalar)node with { Text = number });
-            return usual => usual.Times(factor, Longest);
+            return original => original.Times(factor, Longest);
         }
 
         if (Regex.IsMatch(text, @"^[+-]?[0-9.,]+ *%?\z") && !Replacement.Takes(node))

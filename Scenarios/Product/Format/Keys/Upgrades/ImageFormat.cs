@@ -59,13 +59,13 @@ internal static class ImageFormat
 
     private static readonly Field<VersionSupport> Protocol = new("protocol-versions", Applies.Always,
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
-            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
+            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), SupportedRange),
         "The protocol state versions that the image supports. Default flow-go's [0, 2], which can also upgrade the "
         + "state to version 3. A spork starts with the newest version that its image supports.");
 
     private static readonly Field<VersionSupport> Execution = new("execution-versions", Applies.WithExecutionVersion,
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
-            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), Support),
+            new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), SupportedRange),
         "The execution versions that the image supports, if governance sets one. Default [0, 0].");
 
     private static readonly Field<string> BehaviourName = new("name", Applies.Always, Scalars.Name,
@@ -115,7 +115,7 @@ internal static class ImageFormat
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours", Applies.Always,
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
             "an image behaviour", [BehaviourName, Sensitivity, SystemChunk, DifferenceFormat.Key, .. Conditions],
-            Behaviour), 0, 100),
+            ReadBehaviour), 0, 100),
         "How the image executes and verifies chunks. The first matching entry applies, but under compiled-height and "
         + "compiled-time all do. Without one, the image keeps the original rules.");
 
@@ -168,9 +168,10 @@ internal static class ImageFormat
         IReadOnlyList<WrittenImageBehaviour> behaviours = at.Or(Behaviours, []);
         VersionSupport execution = at.Or(Execution, default);
         foreach (WrittenImageBehaviour entry in behaviours) RejectUnused(entry, support, execution);
-        YamlMapping mapping = at.Only([OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine]);
-        YamlMapping? switches = OwnSwitchesFormat.In(mapping, at.Node(Flags)), keys = ParametersIn(at);
-        WrittenParameter? parameters = keys is null ? null : new(keys.At, ParameterFormat.OfImage.Read(keys));
+        YamlMapping switchKeys = at.Only([OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine]);
+        YamlMapping? switches = OwnSwitchesFormat.In(switchKeys, at.Node(Flags)), parameterKeys = ParametersIn(at);
+        WrittenParameter? parameters =
+            parameterKeys is null ? null : new(parameterKeys.At, ParameterFormat.OfImage.Read(parameterKeys));
         if (parameters?.Over(Parameters.Shipped).Rules?.Activation is { Version: var from }
             && !support.Reads(from))
             throw at.Error(FormattableString.Invariant($"the image's rules apply from protocol version {from}, which ")
@@ -190,9 +191,9 @@ internal static class ImageFormat
             Parameters = parameters,
             Costs = at.Or(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
             StartUp = at.Node(StartUp),
-            WrittenParameters = keys,
+            WrittenParameters = parameterKeys,
             Switches = switches,
-            FlagNotes = [.. Format.Flags.Notes(mapping), .. Format.Flags.Notes(at.Or(Flags, null!))],
+            FlagNotes = [.. Format.Flags.Notes(switchKeys), .. Format.Flags.Notes(at.Or(Flags, null!))],
         };
     }
 
@@ -202,7 +203,7 @@ internal static class ImageFormat
         YamlMapping line = at.Only([OwnSwitchesFormat.FlagLine]);
         YamlMapping written = at.Or(Flags, new YamlMapping(at.At, []));
         YamlMapping keys = Format.Flags.Expand(written with { Entries = [.. written.Entries, .. line.Entries] });
-        // An empty section is part of the IDs of released runs.
+        // An empty 'parameters' section is kept, because the run IDs of earlier releases include it.
         bool isEmptySection = at.Has(Flags) && written.Entries.Count == 0;
         return keys.Entries.Count > 0 || isEmptySection ? keys : null;
     }
@@ -214,23 +215,23 @@ internal static class ImageFormat
         SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
     /// <summary>Rejects an image behaviour (execution rule) that could never apply to any block.</summary>
-    private static void RejectUnused(WrittenImageBehaviour text, VersionSupport support, VersionSupport execution)
+    private static void RejectUnused(WrittenImageBehaviour entry, VersionSupport support, VersionSupport execution)
     {
-        if (text.Value.ProtocolVersion is { } version && !support.Reads(version))
-            throw text.ConditionAt.Error("the image does not support protocol state version "
+        if (entry.Value.ProtocolVersion is { } version && !support.Reads(version))
+            throw entry.ConditionAt.Error("the image does not support protocol state version "
                 + FormattableString.Invariant($"{version} and exits at such a block; allowed: {support.Oldest} to ")
                 + FormattableString.Invariant($"{support.NewestRead} (see protocol-versions)"));
-        if (text.Value.ExecutionVersion is { } executed && !execution.Reads(executed))
-            throw text.ConditionAt.Error("the image does not support execution version "
+        if (entry.Value.ExecutionVersion is { } executed && !execution.Reads(executed))
+            throw entry.ConditionAt.Error("the image does not support execution version "
                 + FormattableString.Invariant($"{executed} and exits at such a block; allowed: {execution.Oldest} to ")
                 + FormattableString.Invariant($"{execution.NewestRead} (see execution-versions)"));
     }
 
-    private static VersionSupport Support(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]
+    private static VersionSupport SupportedRange(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]
         ? new VersionSupport((ulong)range[0], (ulong)range[1], (ulong)range[1])
         : throw node.At.Error("the range is reversed; write [oldest, newest]");
 
-    private static WrittenImageBehaviour Behaviour(SectionReader at)
+    private static WrittenImageBehaviour ReadBehaviour(SectionReader at)
     {
         Field[] conditions = [.. Conditions.Where(at.Has)];
         if (conditions.Length > 1)

@@ -32,7 +32,7 @@ internal static class MaxVersionFormat
     public const string Price = "every release of an execution or verification node needs a boundary";
 
     /// <summary>Marks a maximum equal to the boundary's own major and minor version.</summary>
-    private const string Own = "own";
+    private const string SameAsMinimum = "own";
 
     private const string Expected = "a major and minor version such as 0.42";
 
@@ -78,7 +78,7 @@ internal static class MaxVersionFormat
     public static string? Resolve(SectionReader boundary, SemanticVersion minimum)
     {
         string? maximum = boundary.Or(OfBoundary, null);
-        if (maximum is Own) return minimum.ToMaximum();
+        if (maximum is SameAsMinimum) return minimum.ToMaximum();
         if (maximum is Exact) return minimum.WithoutBuild().ToString();
         return minimum.Exceeds(maximum)
             ? throw boundary.Error($"the maximum {maximum} is below the boundary's minimum version {minimum}, so no "
@@ -118,16 +118,18 @@ internal static class MaxVersionFormat
 
     private static string? VersionOrTruth(string text) => Keyboard.Typed(text).ToLowerInvariant() switch
     {
-        "true" or "yes" or "on" => Own,
+        "true" or "yes" or "on" => SameAsMinimum,
         "false" or "no" or "off" or "none" => null,
         _ => Version(text),
     };
 
-    private static VersionCap CapOf(string text) => Suggestions.Same(text, [Exact]) is not null ? VersionCap.Exact
-        : !Scalars.Truth.Takes(Yaml.Word(text))
-            ? throw new FormatException($"'{text}' is not a kind of maximum; allowed: true, false, {Exact}")
-        : Scalars.Truth.Parse(text) ? VersionCap.Minor
-        : VersionCap.None;
+    private static VersionCap CapOf(string text)
+    {
+        if (Suggestions.Same(text, [Exact]) is not null) return VersionCap.Exact;
+        if (!Scalars.Truth.Takes(Yaml.Word(text)))
+            throw new FormatException($"'{text}' is not a kind of maximum; allowed: true, false, {Exact}");
+        return Scalars.Truth.Parse(text) ? VersionCap.Minor : VersionCap.None;
+    }
 
     private static string Version(string text) => Suggestions.Same(text, [Exact]) ??
         (ImageFormat.VersionIn(text) ?? ImageFormat.VersionIn(Regex.Replace(text.Trim(), @"\.[xX*]$", "") + ".0"))

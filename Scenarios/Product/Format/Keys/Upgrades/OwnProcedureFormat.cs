@@ -126,6 +126,7 @@ internal static class OwnProcedureFormat
     {
         string name = entry.Key.Text;
         Type[] types = [.. Hosts.Select(host => host.Settings.GetValueOrDefault(name)?.PropertyType).OfType<Type>()];
+        // The value is read for every type, so that one which any procedure cannot take is an error.
         if (types.Length > 0) return new ProcedureSetting(name, types.Select(ValueAs).ToArray()[0]);
         // Without the program, an unknown procedure is the error to report.
         if (!Hosts.Any() || StoredReading.IsActive)

@@ -19,7 +19,8 @@ internal sealed record StudyRestarts(
     /// <summary>Whether operators upgrade a node before it returns after the height.</summary>
     public bool ReturnsWithNewImage { get => field && For is not null; init; }
 
-    /// <summary>Whether all nodes restart at random after an ordinary downtime, as <c>crash-every</c> has them do.
+    /// <summary>
+    /// Whether all nodes restart at random with the usual downtime, as they do with <c>crash-every</c>.
     /// </summary>
     public bool IsOrdinary => this is { Every: not null, For: null, Nodes: null };
 }
@@ -137,7 +138,7 @@ internal static class RestartFormat
             + "skipped.",
         Field.None);
 
-    /// <summary>Whether a value of <c>every</c> is the word, and so no time that could be scaled.</summary>
+    /// <summary>Whether a value of <c>every</c> is <c>upgrade</c> rather than a duration.</summary>
     public static bool IsOncePerUpgrade(YamlNode? value) =>
         value is YamlScalar word && Suggestions.IsSame(word.Text, OncePerUpgrade);
 

@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class RolloutFormat
 {
     private const long Million = 1_000_000;
-    private const int MinGated = 2;
+    private const int MinWavesToDelay = 2;
     internal const string Started = "started", CaughtUp = "caught-up";
 
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
@@ -102,7 +102,7 @@ internal static class RolloutFormat
         (long wrongShare, YamlScalar? wrong) = at.Or(Wrong, default);
         RejectAllWrong(at, wrongShare);
         IReadOnlyList<Wave> waves = at.Or(waveField, []);
-        RejectIdleKeys(at, waves.Count);
+        RejectIneffectiveKeys(at, waves.Count);
         RolloutGate? gate = at.Or(Gate, null);
         Pace pace = PaceFormat.Read(at, paces);
         if (at.Or(AddSwapDelay, false) && pace is not Pace.Window)
@@ -130,11 +130,16 @@ internal static class RolloutFormat
             });
     }
 
-    /// <summary>A limit or a gate protects nothing if it counts a node as back before that works.</summary>
+    /// <summary>
+    /// Whether a rollout waits for nodes to catch up by default. A limit or gate would protect nothing if it counted a
+    /// node as back before the node works again.
+    /// </summary>
     internal static bool ImpliesCatchUp(bool hasLimit, RolloutGate? gate) =>
         (hasLimit || gate is not null) && !OldPlanning.WaitsOnlyForStarts;
 
-    /// <summary>A rollout with a procedure keeps only the time that is allowed for it, as its window.</summary>
+    /// <summary>
+    /// Attaches a user's procedure, if there is one. The rollout's window becomes the procedure's time limit.
+    /// </summary>
     private static WrittenRollout WithProcedure(SectionReader at, WrittenRollout rollout, Field waves)
     {
         if (at.Or(OwnProcedureFormat.InRollout, null) is not { } procedure) return rollout;
@@ -161,7 +166,7 @@ internal static class RolloutFormat
     }
 
     /// <summary>Rejects keys that have no effect in this combination.</summary>
-    private static void RejectIdleKeys(SectionReader at, int waves)
+    private static void RejectIneffectiveKeys(SectionReader at, int waveCount)
     {
         foreach (Field field in (Field[])[Lead, MaxOffline, Gate])
         {
@@ -170,17 +175,17 @@ internal static class RolloutFormat
         }
 
         RolloutGate? gate = at.Or(Gate, null);
-        if (at.Or(WaitFor, false) && !at.Has(MaxOffline) && gate is null && (waves == 0 || !at.Or(Restart, true)))
+        if (at.Or(WaitFor, false) && !at.Has(MaxOffline) && gate is null && (waveCount == 0 || !at.Or(Restart, true)))
             throw at.Error("'wait-for' applies to 'max-offline', 'gate' and 'waves' of restarts; add one of them",
                 WaitFor);
         if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
             throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
                 + $"{GoDuration.Format(at.Get(From))}", Lead);
         // A shared health gate is allowed even with one wave, because a failed check can stop other rollouts.
-        if (gate is { IsShared: true } && waves > 0) return;
-        if (at.Has(WaveTime) && waves < MinGated)
+        if (gate is { IsShared: true } && waveCount > 0) return;
+        if (at.Has(WaveTime) && waveCount < MinWavesToDelay)
             throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
-        if (gate is not null && waves < MinGated)
+        if (gate is not null && waveCount < MinWavesToDelay)
             throw at.Error("'gate' holds back the next wave, and there is only one; write two or more waves", Gate);
     }
 }

@@ -18,14 +18,14 @@ internal static class RunbookFormat
     public const string Key = "recovery";
     public const string Word = "runbook";
 
-    private static readonly SimDuration Longest = SimDuration.FromSeconds(12 * 3_600);
+    private static readonly SimDuration MaxDelay = SimDuration.FromSeconds(12 * 3_600);
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Longest),
+        Scalars.Duration(SimDuration.Zero, MaxDelay),
         "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", "2h");
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Longest),
+        Scalars.Duration(SimDuration.Zero, MaxDelay),
         "Time from the decision to spork until operators have the new root. ASSUMPTION.", "150m");
 
     private static readonly Field<bool> Emergency = new("seal-without-approvals", Applies.Always, Scalars.Truth,
@@ -75,38 +75,39 @@ internal static class RunbookFormat
     /// the fix, unless the strategy is <c>rolling</c>.
     /// </summary>
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
-    public static WrittenUpgrade With(WrittenUpgrade text, WrittenRunbook runbook)
+    public static WrittenUpgrade With(WrittenUpgrade upgrade, WrittenRunbook runbook)
     {
-        int[] planned = [.. text.Releases.Select(writtenRelease => writtenRelease.Image)
-            .Concat(text.Rollouts.Select(rollout => rollout.Image))
-            .Select(name => ImageName.IndexOf(name, text.Images)).Append(text.Strategy.Spork?.Image ?? 0)
+        int[] planned = [.. upgrade.Releases.Select(writtenRelease => writtenRelease.Image)
+            .Concat(upgrade.Rollouts.Select(rollout => rollout.Image))
+            .Select(name => ImageName.IndexOf(name, upgrade.Images)).Append(upgrade.Strategy.Spork?.Image ?? 0)
             .Where(image => image > 0).Distinct()];
-        if (planned.Length == 0 && text.Strategy is RollingUpgrade) planned = Abandoned(text);
+        if (planned.Length == 0 && upgrade.Strategy is RollingUpgrade) planned = FaultyInitialImages(upgrade);
         if (planned is not [var release])
             throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
                 + (planned.Length == 0 ? "no release, rollout or spork names one; add one"
-                    : $"this one has {string.Join(", ", planned.Select(image => text.Images[image].Name))}; keep one")
+                    : $"this one has {string.Join(", ", planned.Select(i => upgrade.Images[i].Name))}; keep one")
                 + ", or script the recovery as a list");
         Runbook spec = runbook.Spec with { Release = release };
-        bool isRolling = text.Strategy is RollingUpgrade, isFaulty = text.ImageTexts[release].Bugs.Count > 0;
-        if (isFaulty && !isRolling) (spec, text) = (spec with { Fix = text.Images.Count }, WithFix(text, release));
-        IReadOnlyList<WrittenBug> latent = text.ImageTexts[0].Bugs;
-        bool fixesOld = runbook.FixesOldImage ?? latent.Any(bug => bug.Value.Conditions is not null);
-        if (isFaulty && latent.Count > 0 && fixesOld)
+        bool isRolling = upgrade.Strategy is RollingUpgrade, isFaulty = upgrade.ImageTexts[release].Bugs.Count > 0;
+        if (isFaulty && !isRolling)
+            (spec, upgrade) = (spec with { Fix = upgrade.Images.Count }, WithFix(upgrade, release));
+        IReadOnlyList<WrittenBug> oldImageBugs = upgrade.ImageTexts[0].Bugs;
+        bool fixesOld = runbook.FixesOldImage ?? oldImageBugs.Any(bug => bug.Value.Conditions is not null);
+        if (isFaulty && oldImageBugs.Count > 0 && fixesOld)
         {
-            (spec, text) = text.Strategy is RollingUpgrade or HeightCoordinatedUpgrade or SporkUpgrade
-                ? (spec with { PreviousFix = text.Images.Count }, WithFix(text, 0))
-                : (spec with { PreviousFix = spec.Fix }, text);
+            (spec, upgrade) = upgrade.Strategy is RollingUpgrade or HeightCoordinatedUpgrade or SporkUpgrade
+                ? (spec with { PreviousFix = upgrade.Images.Count }, WithFix(upgrade, 0))
+                : (spec with { PreviousFix = spec.Fix }, upgrade);
         }
 
-        return text with { Runbook = runbook with { Spec = spec } };
+        return upgrade with { Runbook = runbook with { Spec = spec } };
     }
 
     /// <summary>The faulty images that nodes have at the start of a downgrade to the first image.</summary>
-    private static int[] Abandoned(WrittenUpgrade text) =>
+    private static int[] FaultyInitialImages(WrittenUpgrade upgrade) =>
     [
-        .. text.Initial.Select(initial => ImageName.IndexOf(initial.Image, text.Images)).Distinct()
-            .Where(image => image > 0 && text.ImageTexts[image].Bugs.Count > 0),
+        .. upgrade.Initial.Select(initial => ImageName.IndexOf(initial.Image, upgrade.Images)).Distinct()
+            .Where(image => image > 0 && upgrade.ImageTexts[image].Bugs.Count > 0),
     ];
 
     /// <summary>A study's value of <c>recovery</c> in its expansion.</summary>
@@ -119,11 +120,11 @@ internal static class RunbookFormat
     }
 
     /// <summary>Adds a copy of an image without its bugs.</summary>
-    private static WrittenUpgrade WithFix(WrittenUpgrade text, int image)
+    private static WrittenUpgrade WithFix(WrittenUpgrade upgrade, int image)
     {
-        WrittenImage faulty = text.ImageTexts[image];
+        WrittenImage faulty = upgrade.ImageTexts[image];
         string name = $"{faulty.Name.Text}-fixed";
-        if (text.ImageTexts.FirstOrDefault(writtenImage => writtenImage.Name.Text == name) is { } taken)
+        if (upgrade.ImageTexts.FirstOrDefault(writtenImage => writtenImage.Name.Text == name) is { } taken)
             throw taken.Name.At.Error($"the runbook adds an image '{name}' as the fix of the release; rename this one");
         WrittenImage fix = faulty with
         {
@@ -131,7 +132,7 @@ internal static class RunbookFormat
             Name = faulty.Name with { Text = name },
             Bugs = [],
         };
-        return text with { ImageTexts = [.. text.ImageTexts, fix], Images = [.. text.Images, fix.Image] };
+        return upgrade with { ImageTexts = [.. upgrade.ImageTexts, fix], Images = [.. upgrade.Images, fix.Image] };
     }
 
     /// <summary>
@@ -147,28 +148,28 @@ internal static class RunbookFormat
     };
 
     /// <summary>What the runbook assumes, in a sentence.</summary>
-    public static string Assumptions(Runbook runbook, Func<SimDuration, string> text)
+    public static string Assumptions(Runbook runbook, Func<SimDuration, string> format)
     {
         var median = SimDuration.FromSeconds(
             (long)Math.Round(new SimDuration(runbook.Alert.Diagnosis.Value(1UL << 63)).TotalSeconds));
-        return $"the alert fires after {text(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
-            + $"takes {text(median)} (median), a bug's fix {text(runbook.FixAfter)}, and a spork "
-            + text(runbook.SporkAfter)
+        return $"the alert fires after {format(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
+            + $"takes {format(median)} (median), a bug's fix {format(runbook.FixAfter)}, and a spork "
+            + format(runbook.SporkAfter)
             + (runbook.TriesEmergencySealing ? "; emergency sealing overrides refusing verifiers" : "");
     }
 
     private static WrittenRunbook Build(SectionReader at)
     {
-        Runbook usual = new(0);
-        return new WrittenRunbook(at.Only(Times.Fields), usual with
+        Runbook defaults = new(0);
+        return new WrittenRunbook(at.Only(Times.Fields), defaults with
         {
-            Alert = usual.Alert with
+            Alert = defaults.Alert with
             {
-                For = at.Or(RecoveryFormat.For, usual.Alert.For),
-                Diagnosis = at.Or(RecoveryFormat.Diagnosis, usual.Alert.Diagnosis),
+                For = at.Or(RecoveryFormat.For, defaults.Alert.For),
+                Diagnosis = at.Or(RecoveryFormat.Diagnosis, defaults.Alert.Diagnosis),
             },
-            FixAfter = at.Or(FixAfter, usual.FixAfter),
-            SporkAfter = at.Or(SporkAfter, usual.SporkAfter),
+            FixAfter = at.Or(FixAfter, defaults.FixAfter),
+            SporkAfter = at.Or(SporkAfter, defaults.SporkAfter),
             TriesEmergencySealing = at.Or(Emergency, false),
         })
         { FixesOldImage = at.Has(FixOld) ? at.Get(FixOld) : null };

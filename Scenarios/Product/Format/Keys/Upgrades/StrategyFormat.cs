@@ -44,7 +44,7 @@ internal sealed record WrittenStrategy(
 /// <summary>An upgrade's <c>strategy</c>: how the upgrade is coordinated.</summary>
 internal static class StrategyFormat
 {
-    private const string Flag = "flag";
+    private const string StopByFlag = "flag";
     private const string LikeExecution = "like-execution";
 
     internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Applies.WithSnapshots, Choices.Define(
@@ -59,7 +59,7 @@ internal static class StrategyFormat
         + "with the switch 'stop-control-enabled'.");
 
     private static readonly Field<string> Verifiers = new("verifiers", Applies.Always,
-        Scalars.OneOf("a stop mechanism", ["none", Flag, LikeExecution]),
+        Scalars.OneOf("a stop mechanism", ["none", StopByFlag, LikeExecution]),
         "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
         + "'also-stop: { verification: 0 }'. Default none, or like-execution under a maximum version.");
 
@@ -86,7 +86,7 @@ internal static class StrategyFormat
     [
         new("hcu", "height-coordinated upgrade; version beacons set the version that execution nodes need from a "
             + "height on, and an image applies the same rules to every block",
-            Hcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.Initial] },
+            ReadHcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.Initial] },
         new("protocol-version", "images choose their execution rules by the block's protocol state version",
             new ProtocolVersionUpgrade())
         {
@@ -149,13 +149,13 @@ internal static class StrategyFormat
         return new Section<WrittenStrategy>("a strategy", [name, .. keys], at =>
         {
             StrategyKind chosen = at.Get(name);
-            foreach (StrategyKind kind in kinds) ValidateKeysOf(kind, chosen, at);
+            foreach (StrategyKind kind in kinds) RejectForeignKeys(kind, chosen, at);
             return new WrittenStrategy(chosen, at.At, at.Node, chosen.Make(at));
         });
     }
 
     /// <summary>Rejects keys that belong to another strategy than the chosen one.</summary>
-    private static void ValidateKeysOf(StrategyKind kind, StrategyKind chosen, SectionReader at)
+    private static void RejectForeignKeys(StrategyKind kind, StrategyKind chosen, SectionReader at)
     {
         Field[] foreign = [.. kind.Keys.ExceptBy(chosen.Keys.Select(key => key.Key), key => key.Key)];
         if (!foreign.Any(at.Has)) return;
@@ -164,10 +164,10 @@ internal static class StrategyFormat
         throw at.Error($"only '{kind.Name}' supports {all}", foreign);
     }
 
-    private static Func<IReadOnlyList<Image>, Strategy> Hcu(SectionReader at)
+    private static Func<IReadOnlyList<Image>, Strategy> ReadHcu(SectionReader at)
     {
         string? verifiers = at.Or(Verifiers, null!);
-        if (verifiers is Flag != at.Has(StopHeight))
+        if ((verifiers is StopByFlag) != at.Has(StopHeight))
             throw at.Error("'stop-height' and 'verifiers: flag' must be used together", StopHeight, Verifiers);
         RoleStops? others = at.Or(AlsoStop, null!);
         if (verifiers is not null && others?.Verification is not null)
@@ -205,13 +205,13 @@ internal static class RoleStopsFormat
 
     public static readonly Section<RoleStops> Section = new("roles other than execution",
         [Collection, Consensus, Verification, Access], at => new RoleStops(
-            StretchOf(at, Collection), StretchOf(at, Consensus), StretchOf(at, Verification), StretchOf(at, Access)));
+            RangeFor(at, Collection), RangeFor(at, Consensus), RangeFor(at, Verification), RangeFor(at, Access)));
 
     private static Field<StopRange> Define(string role) => new(role, Applies.Always, Blocks,
         "Nodes of this role stop this many blocks after the boundary; with a range, their stops are staggered over "
         + "it.");
 
-    private static StopRange? StretchOf(SectionReader at, Field<StopRange> role) => at.Has(role) ? at.Get(role) : null;
+    private static StopRange? RangeFor(SectionReader at, Field<StopRange> role) => at.Has(role) ? at.Get(role) : null;
 
     private static StopRange FromText(string text)
     {

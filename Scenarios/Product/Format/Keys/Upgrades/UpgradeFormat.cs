@@ -99,7 +99,7 @@ internal static class UpgradeFormat
             images.Add(image);
         }
 
-        WrittenUpgrade text = new(at.At, images, strategy,
+        WrittenUpgrade upgrade = new(at.At, images, strategy,
             at.Or(Initial, []), at.Or(Releases, []), at.Or(Rollouts, []), at.Or(Mistakes, []),
             at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, [], null, null)), at.Or(Specified, []))
         {
@@ -111,30 +111,31 @@ internal static class UpgradeFormat
             Late = at.Or(LateFormat.Key, null),
             ProcedureSettings = at.Or(OwnProcedureFormat.Settings, []),
         };
-        text = text with { HasNetworkReference = at.Or(Reference, LeavesRulesToNetwork(text)) };
-        if (text.HasNetworkReference && text.Strategy is not RollingUpgrade)
+        upgrade = upgrade with { HasNetworkReference = at.Or(Reference, LeavesRulesToNetwork(upgrade)) };
+        if (upgrade.HasNetworkReference && upgrade.Strategy is not RollingUpgrade)
             throw at.Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
                 + "'rolling' only, so remove it", Reference);
-        if (text.HasNetworkReference && text.Specified.Count > 0)
+        if (upgrade.HasNetworkReference && upgrade.Specified.Count > 0)
             throw at.Error("'reference: network' and 'specified' both define the correct result; remove one",
                 Reference, Specified);
-        if (text.Strategy.Spork is not null && text.Rollouts.Count + text.Releases.Count > 0)
+        if (upgrade.Strategy.Spork is not null && upgrade.Rollouts.Count + upgrade.Releases.Count > 0)
             throw at.Error("a spork upgrades all nodes at once; remove 'rollouts' and 'releases'", Rollouts,
                 Releases);
-        foreach (WrittenRollout rollout in text.Rollouts)
+        foreach (WrittenRollout rollout in upgrade.Rollouts)
         {
-            int image = ImageName.IndexOf(rollout.Image, text.Images);
-            if (rollout.Wrong is { } wrong && ImageName.IndexOf(wrong, text.Images) == image)
+            int image = ImageName.IndexOf(rollout.Image, upgrade.Images);
+            if (rollout.Wrong is { } wrong && ImageName.IndexOf(wrong, upgrade.Images) == image)
                 throw wrong.At.Error(
                     $"'{wrong.Text}' is the intended image of this rollout; name a different one under 'wrong'");
         }
 
-        return at.Or(Recovery, default).Runbook is { } runbook ? RunbookFormat.With(text, runbook) : text;
+        return at.Or(Recovery, default).Runbook is { } runbook ? RunbookFormat.With(upgrade, runbook) : upgrade;
     }
 
     /// <summary>Whether the execution rules can change at a height that the plan does not fix.</summary>
-    private static bool LeavesRulesToNetwork(WrittenUpgrade text) => !OldPlanning.SpecifiesRollingRules
-        && text is { Strategy: RollingUpgrade, Specified: [] } && text.Images.Any(image => image.Behaviours.Count > 0);
+    private static bool LeavesRulesToNetwork(WrittenUpgrade upgrade) => !OldPlanning.SpecifiesRollingRules
+        && upgrade is { Strategy: RollingUpgrade, Specified: [] }
+        && upgrade.Images.Any(image => image.Behaviours.Count > 0);
 }
 
 /// <summary>The parsed <c>upgrade</c> section, with node selectors not yet resolved.</summary>
@@ -323,12 +324,12 @@ internal sealed record WrittenSpecified(YamlScalar Image, Height? Height, ulong 
 /// </summary>
 internal static class SpecifiedFormat
 {
-    private const long Last = 1_000_000_000_000;
+    private const long MaxHeight = 1_000_000_000_000;
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The name of the image.", true);
 
-    private static readonly Field<long> FromHeight = new("from-height", Applies.Always, Scalars.Whole(0, Last),
+    private static readonly Field<long> FromHeight = new("from-height", Applies.Always, Scalars.Whole(0, MaxHeight),
         "From this height on.");
 
     private static readonly Field<long> FromVersion = new("from-protocol-version", Applies.Always,

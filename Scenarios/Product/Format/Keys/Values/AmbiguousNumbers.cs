@@ -27,14 +27,14 @@ internal static class AmbiguousNumbers
     {
         if (BareNumber(entry.Value) is not var (text, number)) yield break;
         MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(entry.Key));
-        string read = $"{entry.Value.At}: the margin of {metric.Name} has no unit and is read as";
+        string prefix = $"{entry.Value.At}: the margin of {metric.Name} has no unit and is read as";
         if (metric.Unit is "s")
-            yield return $"{read} {text} s; write {text}s, {text}ms, or {text}% of the baseline";
+            yield return $"{prefix} {text} s; write {text}s, {text}ms, or {text}% of the baseline";
         else if (metric.Unit is "share" && number >= 1)
-            yield return $"{read} {Percent(number)} percentage points; write {Fraction(number)} for {text} points, "
+            yield return $"{prefix} {Percent(number)} percentage points; write {Fraction(number)} for {text} points, "
                 + $"or {text}% of the baseline";
         else if (metric.Unit is not "share" && metric.Criterion.Margin.IsRelative && number >= 1)
-            yield return $"{read} {text} {metric.Unit}; for a percentage of the baseline write {text}%";
+            yield return $"{prefix} {text} {metric.Unit}; for a percentage of the baseline write {text}%";
     }
 
     private static IEnumerable<string> OfBounds(YamlMapping bounds)
@@ -45,12 +45,12 @@ internal static class AmbiguousNumbers
         foreach (YamlEntry entry in bounds.Entries.Where(entry => entry.Key.Text is "min" or "max" or "within"))
         {
             if (BareNumber(entry.Value) is not var (text, number)) continue;
-            string read = $"{entry.Value.At}: '{entry.Key.Text}' of {metric.Name} has no unit and is read as";
-            if (isLatency && number >= ImplausibleSeconds) yield return $"{read} {text} s; write {text}s or {text}ms";
+            string prefix = $"{entry.Value.At}: '{entry.Key.Text}' of {metric.Name} has no unit and is read as";
+            if (isLatency && number >= ImplausibleSeconds) yield return $"{prefix} {text} s; write {text}s or {text}ms";
             else if (metric.Unit is "s" && number >= 1 && bounds.Find("than") is not null)
-                yield return $"{read} {text} s; write {text}s, or {text}% of the reference";
+                yield return $"{prefix} {text} s; write {text}s, or {text}% of the reference";
             if (metric.Unit is "share" && number >= 2)
-                yield return $"{read} {Percent(number)} %; for {text} % write {Fraction(number)}";
+                yield return $"{prefix} {Percent(number)} %; for {text} % write {Fraction(number)}";
         }
     }
 

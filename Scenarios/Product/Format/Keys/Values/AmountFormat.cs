@@ -61,7 +61,7 @@ internal static class AmountFormat
     private static readonly string Pattern =
         $@"{GoDuration.Pattern}|^\d+(\.\d+)?%$|^\d+(\.\d+)?$";
 
-    private static readonly ScalarShape<string> WholeMetric = Scalars.OneOf("a metric",
+    private static readonly ScalarShape<string> WholeRunMetric = Scalars.OneOf("a metric",
         [.. MetricCatalogue.Known.Append(PeriodMetrics.RecoveryLength).Select(metric => metric.Name)],
         [
             .. MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
@@ -70,7 +70,7 @@ internal static class AmountFormat
         ], MeantBy);
 
     public static readonly ScalarShape<string> Metric = new("a metric",
-        text => PeriodFormat.Parse(text, WholeMetric.Parse), () => WholeMetric.Schema(isPartial: false),
+        text => PeriodFormat.Parse(text, WholeRunMetric.Parse), () => WholeRunMetric.Schema(isPartial: false),
         write: name => name);
 
     /// <summary>Parses a duration, a number or a percentage.</summary>
@@ -111,18 +111,22 @@ internal static class AmountFormat
         "latency" or "finality" or "delay" or "speed" or "wait" => Advice(ArrivalObserver.FinalP50),
         "throughput" or "tps" => Advice(BlockRate.Rate),
         "divergence" => Advice(WindowMetrics.Diverged),
-        var text when MetricCatalogue.All.FirstOrDefault(metric => text.Replace('-', ' ')
-            == KeyMetricText.Heading(metric.Name)) is { } headed => Advice(headed),
-        // Match the name used in reports, such as "finality-latency-p99" or "finality-latency".
-        var text when MetricCatalogue.All.FirstOrDefault(metric =>
-            metric.DisplayName.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(
-                text.Split('-', ' ', '_').Select(candidate => candidate is "p50" ? "median" : candidate)
-                    .Order(StringComparer.Ordinal)))
-                    is { } same => Advice(same),
-        var text => MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline
-            && $" {metric.DisplayName}".EndsWith($" {text.Replace('-', ' ')}", StringComparison.OrdinalIgnoreCase)
-            && text.AsSpan().ContainsAny('-', ' ')) is { } called ? Advice(called) : null,
+        var text => FindByReportedName(text) is { } metric ? Advice(metric) : null,
     };
+
+    /// <summary>Finds a metric by its name in reports, such as "finality-latency-p99" or "finality-latency".</summary>
+    private static MetricDefinition? FindByReportedName(string text)
+    {
+        string phrase = text.Replace('-', ' ');
+        string[] words =
+            [.. text.Split('-', ' ', '_').Select(word => word is "p50" ? "median" : word)
+                .Order(StringComparer.Ordinal)];
+        return MetricCatalogue.All.FirstOrDefault(metric => phrase == KeyMetricText.Heading(metric.Name))
+            ?? MetricCatalogue.All.FirstOrDefault(metric =>
+                metric.DisplayName.Split(' ').Order(StringComparer.Ordinal).SequenceEqual(words))
+            ?? MetricCatalogue.All.FirstOrDefault(metric => metric.IsHeadline && phrase.Contains(' ')
+                && $" {metric.DisplayName}".EndsWith($" {phrase}", StringComparison.OrdinalIgnoreCase));
+    }
 
     private static string Advice(MetricDefinition metric) =>
         $"write {metric.Name} for the {metric.DisplayName}; 'flowsim schema' lists all metrics";

@@ -5,10 +5,10 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Format;
 
-/// <summary>What a percentage says about its own meaning.</summary>
+/// <summary>How a percentage in a bound is meant.</summary>
 internal enum PercentKind : byte
 {
-    /// <summary>Nothing, as in <c>5%</c>, so the metric's unit decides.</summary>
+    /// <summary>Unspecified, as in <c>5%</c>, so the metric's unit decides.</summary>
     Plain,
 
     /// <summary>Percentage points, as in <c>5pp</c>.</summary>

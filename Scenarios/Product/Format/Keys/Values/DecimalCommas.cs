@@ -15,10 +15,10 @@ internal static class DecimalCommas
     private const int MaxLists = 20;
 
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
-        from doubt in In(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
-            .DistinctBy(candidate => candidate.Kind).Take(MaxLists)
-        where IsValid(doubt.Pointed)
-        from pair in doubt.Pairs
+        from suspect in Search(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
+            .DistinctBy(candidate => candidate.Key).Take(MaxLists)
+        where IsValid(suspect.WithPoints)
+        from pair in suspect.Pairs
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
             + $"comma, write {pair.Whole.Text}.{pair.Decimals.Text}; if not, write a space after the comma";
 
@@ -35,17 +35,17 @@ internal static class DecimalCommas
         }
     }
 
-    private static IEnumerable<Doubt> In(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
+    private static IEnumerable<Suspect> Search(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
         YamlScalar scalar => FindAll(Split(scalar), path),
         _ when !seen.Add(node) => [],
-        YamlMapping mapping => mapping.Entries.SelectMany(entry => In(entry.Value, $"{path}/{entry.Key.Text}", seen)
-            .Select(doubt => doubt with { Pointed = mapping.With(entry.Key.Text, doubt.Pointed) })),
+        YamlMapping mapping => mapping.Entries.SelectMany(entry => Search(entry.Value, $"{path}/{entry.Key.Text}", seen)
+            .Select(suspect => suspect with { WithPoints = mapping.With(entry.Key.Text, suspect.WithPoints) })),
         YamlList list => FindAll(list, path).Concat(list.Items.Index().Where(entry => entry.Item is not YamlScalar)
-            .SelectMany(entry => In(entry.Item, path, seen).Select(doubt => doubt with
+            .SelectMany(entry => Search(entry.Item, path, seen).Select(suspect => suspect with
             {
-                Pointed = new YamlList(list.At,
-                    [.. list.Items.Select((item, i) => i == entry.Index ? doubt.Pointed : item)]),
+                WithPoints = new YamlList(list.At,
+                    [.. list.Items.Select((item, i) => i == entry.Index ? suspect.WithPoints : item)]),
             }))),
         _ => [],
     };
@@ -59,34 +59,34 @@ internal static class DecimalCommas
         : [.. Regex.Matches(scalar.Text, "[^, ][^,]*")
             .Select(part => new YamlScalar(scalar.At.Right(part.Index), part.Value, false, IsVerbatim: true))]);
 
-    private static IEnumerable<Doubt> FindAll(YamlList list, string path)
+    private static IEnumerable<Suspect> FindAll(YamlList list, string path)
     {
         List<(YamlScalar, YamlScalar)> pairs = [];
-        List<YamlNode> pointed = [];
+        List<YamlNode> withPoints = [];
         for (int i = 0; i < list.Items.Count; i++)
         {
             if (list.Items[i] is YamlScalar whole && list.Items.ElementAtOrDefault(i + 1) is YamlScalar decimals
                 && YamlText.IsCutAtComma(whole, decimals))
             {
                 pairs.Add((whole, decimals));
-                pointed.Add(whole with { Text = $"{whole.Text}.{decimals.Text}" });
+                withPoints.Add(whole with { Text = $"{whole.Text}.{decimals.Text}" });
                 i++;
             }
             else
             {
-                pointed.Add(list.Items[i]);
+                withPoints.Add(list.Items[i]);
             }
         }
 
         return pairs.Count == 0 || IsSeries(list) ? []
-            : [new Doubt($"{path} {string.Join(' ', pointed.OfType<YamlScalar>().Select(scalar => scalar.Text))}",
-                pairs, list with { Items = pointed })];
+            : [new Suspect($"{path} {string.Join(' ', withPoints.OfType<YamlScalar>().Select(scalar => scalar.Text))}",
+                pairs, list with { Items = withPoints })];
     }
 
     /// <summary>Whether the list has no spaces and is strictly monotonic, like <c>[2,3,4]</c>.</summary>
     private static bool IsSeries(YamlList list)
     {
-        if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.IsBeside).All(isSo => isSo))
+        if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.IsBeside).All(isBeside => isBeside))
             return false;
         decimal?[] values = [.. list.Items.Select(item => decimal.TryParse((item as YamlScalar)?.Text,
             NumberStyles.Float, CultureInfo.InvariantCulture, out decimal value) ? value : (decimal?)null)];
@@ -95,9 +95,9 @@ internal static class DecimalCommas
     }
 
     /// <summary>A YAML list in which a comma may be a decimal comma.</summary>
-    /// <param name="Kind">Deduplication key: equal for equal lists at the same path.</param>
+    /// <param name="Key">Deduplication key: equal for equal lists at the same path.</param>
     /// <param name="Pairs">Adjacent values that may be one decimal number.</param>
-    /// <param name="Pointed">The enclosing node, rewritten with decimal points.</param>
-    private sealed record Doubt(
-        string Kind, IReadOnlyList<(YamlScalar Whole, YamlScalar Decimals)> Pairs, YamlNode Pointed);
+    /// <param name="WithPoints">The enclosing node, rewritten with decimal points.</param>
+    private sealed record Suspect(
+        string Key, IReadOnlyList<(YamlScalar Whole, YamlScalar Decimals)> Pairs, YamlNode WithPoints);
 }

@@ -11,7 +11,7 @@ internal static class Distributions
     private const double WidestSigma = 3;
     private const double WidestSigmaOfLong = 1.2;
     private const long LargestRatio = 1_000;
-    private const int MaxShared = 1_000;
+    private const int MaxCached = 1_000;
 
     /// <summary>The tables made so far. Each takes 16 KB, and a sweep reads the same ones for every set.</summary>
     private static readonly ConcurrentDictionary<(string Kind, long First, double Second), Quantiles> Tables = new();
@@ -32,7 +32,7 @@ internal static class Distributions
         "a number such as 0.02, or one of {uniform}, {exponential}, {lognormal}",
         Scalars.Millionths(LargestRatio));
 
-    internal static Quantiles Constant(long value) => Shared("constant", value, 0, () => Quantiles.Constant(value));
+    internal static Quantiles Constant(long value) => Cached("constant", value, 0, () => Quantiles.Constant(value));
 
     private static MappedShape<SimDuration, long> Nanoseconds(SimDuration max) => new(
         Scalars.Duration(SimDuration.Zero, max), (time, _) => time.Nanoseconds, count => new SimDuration(count));
@@ -44,7 +44,7 @@ internal static class Distributions
             new ListShape<long>("a pair [low, high]", amount, 2, 2), Uniform),
             "Uniform between low and high.");
         Field<Quantiles> exponential = new("exponential", Applies.Always, new MappedShape<long, Quantiles>(
-            amount, (mean, _) => Shared("exponential", mean, 0, () => Quantiles.Exponential(mean))),
+            amount, (mean, _) => Cached("exponential", mean, 0, () => Quantiles.Exponential(mean))),
             "Exponential with this mean.");
         Field<Quantiles> lognormal = new("lognormal", Applies.Always, Lognormal(amount, widestSigma),
             "Lognormal, given by its median and the standard deviation of its logarithm.");
@@ -58,10 +58,10 @@ internal static class Distributions
         return new EitherShape<Quantiles>(expected, constant, null, form) { Advice = node => AsUniform(node, amount) };
     }
 
-    private static Quantiles Shared(string kind, long first, double second, Func<Quantiles> make)
+    private static Quantiles Cached(string kind, long first, double second, Func<Quantiles> make)
     {
         if (Tables.TryGetValue((kind, first, second), out Quantiles? known)) return known;
-        if (Tables.Count >= MaxShared) Tables.Clear();
+        if (Tables.Count >= MaxCached) Tables.Clear();
         return Tables[(kind, first, second)] = make();
     }
 
@@ -82,11 +82,11 @@ internal static class Distributions
         Field<double> sigma = new("sigma", Applies.Always, Scalars.Real(0, widestSigma),
             "Standard deviation of the natural logarithm.", isRequired: true);
         return new Section<Quantiles>("a lognormal distribution", [median, sigma],
-            at => Shared("lognormal", at.Get(median), at.Get(sigma),
+            at => Cached("lognormal", at.Get(median), at.Get(sigma),
                 () => Quantiles.Lognormal(at.Get(median), at.Get(sigma))));
     }
 
     private static Quantiles Uniform(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]
-        ? Shared("uniform", range[0], range[1], () => Quantiles.Uniform(range[0], range[1]))
+        ? Cached("uniform", range[0], range[1], () => Quantiles.Uniform(range[0], range[1]))
         : throw node.At.Error("the range is reversed; write [low, high]");
 }

@@ -11,21 +11,21 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
 {
     private const string Pattern = @"^([a-z][a-z-]*)(?: *([+-]) *([0-9.].*))?$";
 
-    private readonly ScalarShape<SimDuration> plain = Scalars.Duration(min, max);
+    private readonly ScalarShape<SimDuration> absolute = Scalars.Duration(min, max);
 
-    public override string Expected => plain.Expected;
+    public override string Expected => absolute.Expected;
 
-    public override string Allowed => $"{plain.Allowed}, or a relative value such as target-view-time + 110ms";
+    public override string Allowed => $"{absolute.Allowed}, or a relative value such as target-view-time + 110ms";
 
     public override JsonObject Schema(bool isPartial) => new()
     {
-        ["anyOf"] = new JsonArray(plain.Schema(isPartial),
+        ["anyOf"] = new JsonArray(absolute.Schema(isPartial),
             new JsonObject { ["type"] = "string", ["pattern"] = Pattern }),
     };
 
     internal override bool IsReadLater => true;
 
-    public override SimDuration Read(YamlNode node) => plain.Read(node);
+    public override SimDuration Read(YamlNode node) => absolute.Read(node);
 
     public override string TextOf(SimDuration value) => GoDuration.FormatFlag(value);
 
@@ -34,7 +34,7 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
         if (node is YamlList { Items.Count: > 1 })
             throw node.At.Error("expected one duration, found a list; to try each value, move the key and its list "
                 + "from 'sets' to 'sweep'");
-        if (Relation(node) is not { } relation) plain.Check(node);
+        if (Relation(node) is not { } relation) absolute.Check(node);
         else if (relation.By is { } by) Scalars.Duration(SimDuration.Zero, max).Check(by);
     }
 
@@ -49,10 +49,10 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
         : set.Epoch.TargetView;
 
     /// <summary>Rejects a reference to anything but a duration parameter.</summary>
-    public static void RejectUnknown(string key, YamlNode askedAt)
+    public static void RejectUnknown(string key, YamlNode reference)
     {
         if (!IsDuration(key))
-            throw askedAt.At.Error($"'{key}' is not a duration parameter; {Suggestions.Allowed(key, [.. Names])}");
+            throw reference.At.Error($"'{key}' is not a duration parameter; {Suggestions.Allowed(key, [.. Names])}");
     }
 
     /// <summary>Resolves a set's relative durations to absolute ones.</summary>
@@ -67,21 +67,21 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
             [
                 .. written.Entries.Select(entry => Relation(entry.Value) is null || !IsDuration(entry.Key.Text)
                     ? entry
-                    : entry with { Value = Plain(entry, Value(entry.Key.Text, entry.Value, [])) }),
+                    : entry with { Value = AsScalar(entry, Resolve(entry.Key.Text, entry.Value, [])) }),
             ],
         };
 
-        SimDuration Value(string key, YamlNode askedAt, IReadOnlyList<string> asking)
+        SimDuration Resolve(string key, YamlNode reference, IReadOnlyList<string> dependents)
         {
             if (key == EpochFormat.TargetViewTime.Key) return targetView;
-            RejectUnknown(key, askedAt);
-            if (asking.Contains(key))
-                throw askedAt.At.Error(
+            RejectUnknown(key, reference);
+            if (dependents.Contains(key))
+                throw reference.At.Error(
                     $"'{key}' is defined in terms of itself; give one of the durations an absolute value");
             if (written.Find(key) is not { } node)
                 return GoDuration.Parse(Setting(key)!.TextIn(Parameters.Shipped));
             if (Relation(node) is not { } relation) return TypedDuration.Parse(((YamlScalar)node).Text);
-            SimDuration from = Value(relation.To, node, [.. asking, key]);
+            SimDuration from = Resolve(relation.To, node, [.. dependents, key]);
             SimDuration by = relation.By is null ? SimDuration.Zero : TypedDuration.Parse(relation.By.Text);
             SimDuration value = relation.IsLess ? from - by : from + by;
             return value >= SimDuration.Zero ? value
@@ -98,7 +98,7 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
     private static Setting<Parameters>? Setting(string key) => ParameterFormat.FlagSettings.FirstOrDefault(setting =>
         setting.Field.Key == key);
 
-    private static YamlScalar Plain(YamlEntry entry, SimDuration value) =>
+    private static YamlScalar AsScalar(YamlEntry entry, SimDuration value) =>
         new(entry.Value.At, GoDuration.Format(value), IsQuoted: false);
 
     /// <summary>Parses a relative duration into reference and offset; null for an absolute one.</summary>
