@@ -1,8 +1,30 @@
 # The runs to which plan's estimate of the CPU time is fitted; those named check-* are left out of the fit.
-# 'tests/run-costs/measure PROGRAM' times them. The constants are a least-squares fit to the logarithms of the times in
-# measured.csv, each of which is one measurement of the native program.
+# README.md has the method. 'decides' keeps a scenario with faults or mishaps from getting a control.
 format: 2
 scenarios:
+  - name: consensus-16
+    question: What do these runs cost?
+    profile: mainnet-2026
+    nodes: { consensus: 16, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1..1
+    duration: { views: 30000 }
+
+  - name: consensus-100
+    question: What do these runs cost?
+    profile: mainnet-2026
+    nodes: &hundred { consensus: 100, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1..1
+    duration: { views: 6000 }
+
+  - name: offline-100
+    question: What do these runs cost?
+    decides: [view-time-p50]
+    profile: mainnet-2026
+    nodes: *hundred
+    seeds: 1..1
+    duration: { views: 2000 }
+    faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]
+
   - name: healthy-16
     question: What do these runs cost?
     profile: mainnet-2026
@@ -12,6 +34,7 @@ scenarios:
 
   - name: upgrade-16
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 2, execution: 5, verification: 4, access: 1 }
     seeds: 1..8
@@ -42,6 +65,7 @@ scenarios:
 
   - name: upgrade-38
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, execution: 7, verification: 19, access: 2 }
     seeds: 1..5
@@ -51,6 +75,7 @@ scenarios:
 
   - name: two-days-38
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, execution: 7, verification: 19, access: 2 }
     seeds: 1..2
@@ -69,6 +94,7 @@ scenarios:
 
   - name: upgrade-260
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: mainnet-2026
     seeds: 1..1
     pipeline: *light
@@ -90,6 +116,7 @@ scenarios:
 
   - name: upgrade-520
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: hundreds-each
     seeds: 1..1
     pipeline: *light
@@ -114,6 +141,7 @@ scenarios:
 
   - name: upgrade-150
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: hundreds-each
     nodes: { consensus: 30, collection: 30, execution: 30, verification: 30, access: 30 }
     seeds: 1..1
@@ -131,6 +159,7 @@ scenarios:
 
   - name: check-upgrade-100
     question: What do these runs cost?
+    decides: [view-time-p50]
     profile: mainnet-2026
     nodes: { consensus: 25, collection: 12, execution: 18, verification: 25, access: 20 }
     seeds: 1..2

@@ -6,18 +6,18 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates the CPU time of one run from its views, its load and the number of nodes in each role.</summary>
-/// <remarks>The constants are seconds on one machine. Those for runs with transactions are fitted to
-/// tests/run-costs/measured.csv; scenarios.yaml there has the method.</remarks>
+/// <remarks>The constants are seconds of the native program, fitted to tests/run-costs/measured.csv. The README
+/// there names the machine and the method.</remarks>
 internal static class CpuEstimate
 {
-    private const double OfNode = 3.5e-6;
-    private const double OfPairInLostView = 0.75e-6;
-    private const double OfViewWithTransactions = 310e-6;
-    private const double OfCollectionNode = 210e-6;
-    private const double OfRequestPerNode = 0.99e-6;
-    private const double OfDeliveredReceipt = 0.92e-6;
-    private const double OfSkippedReceipt = 0.099e-6;
-    private const double OfRestart = 0.029;
+    private const double OfNode = 4.4e-6;
+    private const double OfPairInLostView = 0.67e-6;
+    private const double OfViewWithTransactions = 140e-6;
+    private const double OfCollectionNode = 69e-6;
+    private const double OfRequestPerNode = 0.92e-6;
+    private const double OfDeliveredReceipt = 0.43e-6;
+    private const double OfSkippedReceipt = 0.11e-6;
+    private const double OfRestart = 0.017;
 
     public static double Seconds(PlannedRun run) => Seconds(run, extraViews: 0);
 

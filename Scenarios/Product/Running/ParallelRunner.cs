@@ -46,9 +46,9 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 {
     /// <summary>
     /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
-    /// time of the shortest study that it measurably sped up (docs/decisions.md).
+    /// time of the shortest study that it measurably sped up, so it must follow a new fit of the estimate.
     /// </summary>
-    private const double ProfilingPaysOffSeconds = 120;
+    private const double ProfilingPaysOffSeconds = 60;
 
     private readonly bool isRepeated = engine != QueueKind.Wheel;
 

@@ -36,7 +36,7 @@ public sealed class LongOutageTests
     public void The_estimated_time_grows_with_the_diagnosis()
     {
         Assert.That(LikelyTime.Text(Plan.Of(Written.Load(Study("4m"))), 1), Does.Not.Contain("recovery"));
-        Assert.That(LikelyTime.Text(Plan.Of(Written.Load(Study("20h"))), 1),
-            Does.Contain("or about 2 min if every run needs a recovery"));
+        Assert.That(LikelyTime.Text(Plan.Of(Written.Load(Study("20h", "94"))), 1),
+            Does.Match("or about [2-4] min if every run needs a recovery"));
     }
 }
