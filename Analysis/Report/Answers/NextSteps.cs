@@ -6,7 +6,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The commands that follow an answer.</summary>
+/// <summary>Builds the Next section of an answer: what to change or run next, such as longer runs or more
+/// seeds.</summary>
 internal static class NextSteps
 {
     public static IEnumerable<LabelledLine> List(ScenarioResult result, ComposedAnswer answer, Outcomes outcomes)
@@ -17,7 +18,7 @@ internal static class NextSteps
                 ? curve.Levels.Select(level => level.Result)
                 : [];
 
-        // Outcomes need the whole plan, but no period for a verdict.
+        // Without a verdict, runs only need to cover the plan. A verdict also needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
         bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
         string? duration = isShort ? NeededDuration.Find(result) : null;
@@ -39,7 +40,7 @@ internal static class NextSteps
         else if (levels.Append(result).Select(Forecast)
             .MaxBy(entry => entry?.Seeds ?? (entry is null ? -1 : 0)) is { } open)
         {
-            yield return ToDecide(open.Told, open.Seeds);
+            yield return ToDecide(open.Reported, open.Seeds);
         }
         else if (result is { HasOnlySets: true, Arms: [], Decision.Gains: [var gain, ..] }
             && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
@@ -71,7 +72,7 @@ internal static class NextSteps
 
     /// <summary>The comparison that keeps a decision open, with the seeds that should decide it. Null if seeds do not
     /// bear on the decision, or <c>compare</c> does not apply.</summary>
-    private static (Contrast Told, int? Seeds)? Forecast(ScenarioResult result)
+    private static (Contrast Reported, int? Seeds)? Forecast(ScenarioResult result)
     {
         if (result.Decision is not { Forecast.Telling: { } reported } decision || !CanCompare(result)) return null;
         if (NoVerdict.Obstacle(result, decision) is not null) return null;

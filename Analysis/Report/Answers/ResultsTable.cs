@@ -27,7 +27,7 @@ internal static class ResultsTable
         return Timeline(story, metrics, answer.Values);
     }
 
-    /// <summary>Whether a primary metric is none of the usual risks, which a story tells.</summary>
+    /// <summary>Whether a primary metric is not one of the default risks, which the story already covers.</summary>
     private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary).Any();
 

@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Asks every topic about a result. A topic sees the result, and nothing that another topic says.</summary>
+/// <summary>Assembles the Answer from its topics. Each topic words one aspect of the result, and sees no other topic's
+/// text.</summary>
 internal static class TopicCatalogue
 {
     /// <summary>What all topics say. Within each section, they keep the order of this list.</summary>

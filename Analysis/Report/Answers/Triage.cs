@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Findings">The scenario's concerns, most severe first.</param>
 internal sealed record Triage(IReadOnlyList<Concern> Findings)
 {
-    /// <summary>The ascending sort key for scenarios: by failure, by gravest symptom, then by other concerns.</summary>
+    /// <summary>The ascending sort key for scenarios: by failure, by worst symptom, then by other concerns. Each
+    /// criterion has its own range of bits.</summary>
     public int Rank => (Findings.Contains(Concern.Failure) ? -1 << 16 : 0) - (Severity << 8)
         - Findings.Sum(finding => 1 << (Concern.Other - finding));
 
@@ -39,13 +40,13 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
             IsUnexpected = findings.Contains(Concern.Failure)
                 || (findings.Contains(Concern.Divergence) && !studiesDivergence)
                 || (!result.HasCells
-                    && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsStray)),
+                    && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsUnprovoked)),
         };
     }
 
     private static Concern ConcernOf(FindingGroup finding) => finding.Fails ? Concern.Failure : finding.Rule.Concern;
 
     /// <summary>Conditions provoke symptoms. So do upgrades that halt or diverge, unless that fails a check.</summary>
-    private static bool IsStray(ScopedSymptom scopedSymptom) => scopedSymptom.Scope.Condition is null
+    private static bool IsUnprovoked(ScopedSymptom scopedSymptom) => scopedSymptom.Scope.Condition is null
         && scopedSymptom.Symptom.Kind is not (SymptomKind.Halt or SymptomKind.IncorrectSeal or SymptomKind.StuckNodes);
 }

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="Metric">With its period, if any.</param>
 internal sealed record BlockSubject(string Metric, string Condition);
 
-/// <summary>Chooses and orders the blocks of Results and of the details.</summary>
+/// <summary>Chooses which metrics, periods and conditions get a table (a block) in Results and in the details, and in
+/// which order.</summary>
 internal sealed class BlockChoice(ScenarioResult result)
 {
     private readonly string[] requested = ReportedMetrics.ForQuestion(result);
@@ -25,26 +26,26 @@ internal sealed class BlockChoice(ScenarioResult result)
     {
         IEnumerable<BlockSubject> all =
         [
-            .. Each(requested, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
-            .. Each(requested, InDisturbance),
+            .. Expand(requested, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
+            .. Expand(requested, InDisturbance),
             .. RecoveryLengths(),
             .. MissedBounds(),
-            .. Each(Causes, InRankingPeriods),
-            .. Each(Causes, InDisturbance),
+            .. Expand(Causes, InRankingPeriods),
+            .. Expand(Causes, InDisturbance),
         ];
         return WithoutRepeats(all);
     }
 
-    /// <summary>Those of Results, their other periods, and the metrics with a bound or a cost.</summary>
+    /// <summary>The blocks of Results, their other periods, and the metrics with a bound or a drawback.</summary>
     public BlockSubject[] OfDetails()
     {
         IEnumerable<Drawback> drawbacks = result.Drawbacks;
         IEnumerable<BlockSubject> all =
         [
             .. OfResults(),
-            .. Each(requested, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
-            .. Each(Causes, InAllPeriods),
-            .. Each(ReportedMetrics.Related(result, requested), InRankingPeriods),
+            .. Expand(requested, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
+            .. Expand(Causes, InAllPeriods),
+            .. Expand(ReportedMetrics.Related(result, requested), InRankingPeriods),
             .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
             .. result.Bounds.Select(SubjectOf),
             .. drawbacks.Select(drawback => new BlockSubject(drawback.Contrast.Metric, drawback.Contrast.Condition)),
@@ -63,14 +64,14 @@ internal sealed class BlockChoice(ScenarioResult result)
     private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
         [.. all.DistinctBy(subject => (ExposureValues.ForDisplay(result, subject.Metric), subject.Condition))];
 
-    private IEnumerable<BlockSubject> Each(string[] metrics, Func<string, string, string[]> inPeriods) =>
+    private IEnumerable<BlockSubject> Expand(string[] metrics, Func<string, string, string[]> inPeriods) =>
         from metric in metrics
         from condition in MetricFormatter.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
         from name in inPeriods(metric, condition)
         select new BlockSubject(name, condition);
 
     /// <summary>Whether a metric is shown by period. It is not if the scenario asks only for whole runs.</summary>
-    private bool IsSplit(string metric, string condition)
+    private bool IsShownByPeriod(string metric, string condition)
     {
         if (!PeriodMetrics.IsLatency(metric) || !disturbed.Contains(condition)) return false;
         return result.RankingMetrics.Any(RunPeriods.Has) || !result.RankingMetrics.Any(PeriodMetrics.IsLatency);
@@ -79,7 +80,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     private string[] InRankingPeriods(string metric, string condition)
     {
         string[] written = [.. result.PrimaryMetrics.Where(name => PeriodMetrics.Plain(name) == metric)];
-        if (!IsSplit(metric, condition)) return [written.FirstOrDefault(IsMeasured, metric)];
+        if (!IsShownByPeriod(metric, condition)) return [written.FirstOrDefault(IsMeasured, metric)];
         return [.. written.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric, condition)];
 
         bool IsMeasured(string name) => result.Find(name, result.Sets[0], condition)?.Estimate is not null;
@@ -87,7 +88,7 @@ internal sealed class BlockChoice(ScenarioResult result)
 
     private string[] InAllPeriods(string metric, string condition)
     {
-        if (!IsSplit(metric, condition)) return InRankingPeriods(metric, condition);
+        if (!IsShownByPeriod(metric, condition)) return InRankingPeriods(metric, condition);
         IEnumerable<string> periods = RunPeriods.Parts.Select(period => PeriodMetrics.In(metric, period).Name);
         return [.. periods, .. InWholeRun(metric, condition)];
     }
@@ -95,7 +96,7 @@ internal sealed class BlockChoice(ScenarioResult result)
     /// <summary>If runs end in their recovery, only that period shows what a lasting fault did.</summary>
     private string[] InDisturbance(string metric, string condition)
     {
-        if (!IsSplit(metric, condition)) return [];
+        if (!IsShownByPeriod(metric, condition)) return [];
         bool endsInRecovery = disturbed[condition].Any(sample => sample is { LacksAfter: true, HasDuring: false });
         Period[] periods = endsInRecovery ? [Period.During, Period.Recovery] : [Period.During];
         return [.. periods.Select(period => PeriodMetrics.In(metric, period).Name)];
@@ -112,11 +113,11 @@ internal sealed class BlockChoice(ScenarioResult result)
     private IEnumerable<BlockSubject> RecoveryLengths()
     {
         if (requested.Contains(Recovery.Time.Name)) return [];
-        return result.Conditions.Where(condition => requested.Any(metric => IsSplit(metric, condition)))
+        return result.Conditions.Where(condition => requested.Any(metric => IsShownByPeriod(metric, condition)))
             .Select(condition => new BlockSubject(RunPeriods.RecoveryLength, condition));
     }
 
-    /// <summary>Problems counts the symptoms.</summary>
+    /// <summary>The metrics with a missed bound. Symptoms are left out, as the table of problems counts them.</summary>
     private IEnumerable<BlockSubject> MissedBounds() => result.Bounds
         .Where(bound => bound.Verdict is BoundVerdict.Missed && bound.Metric != HealthObserver.Symptoms.Name)
         .Select(SubjectOf);

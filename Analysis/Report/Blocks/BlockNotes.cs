@@ -6,7 +6,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The notes under a block, with one for each kind of fact that has no column.</summary>
+/// <summary>The notes under one metric's table, for facts that have no column, such as a mean that rare runs
+/// skew.</summary>
 /// <param name="nameOf">The words that follow a row's fact, such as <c> with hcu</c>.</param>
 internal sealed class BlockNotes(ScenarioResult result, BlockRow[] rows, Func<BlockRow, string> nameOf)
 {

@@ -6,7 +6,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Fills the cells of a block's rows.</summary>
+/// <summary>Fills the rows of one metric's table in Results: each set's value and interval, and its change and verdict
+/// against the baseline.</summary>
 /// <param name="isDetailed">Whether changes are in the metric's unit, and each set keeps its own interval.</param>
 internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 {
@@ -37,14 +38,14 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
         rows = [.. rows.Zip(contrasts, (row, change) => VersusBaseline(row, change, isInPercent))];
         // A set's own interval says nothing about its verdict, so Results has that of the change instead.
-        if (!isDetailed && tested is not [] && !AreLevels) rows = Array.ConvertAll(rows, WithoutInterval);
-        return (rows, AreLevels ? "" : PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
+        if (!isDetailed && tested is not [] && !ComparesLevels) rows = Array.ConvertAll(rows, WithoutInterval);
+        return (rows, ComparesLevels ? "" : PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
     }
 
     /// <summary>Whether the changes are between the levels of an environment, among which nobody chooses.</summary>
-    private bool AreLevels => result.Curve is { Levels: [] };
+    private bool ComparesLevels => result.Curve is { Levels: [] };
 
-    /// <summary>The Answer judges a metric that ranks no set by its limit alone. Null for other metrics.</summary>
+    /// <summary>Whether a row meets its limits; null without limits, or if the metric ranks the sets.</summary>
     private string? LimitVerdict(EstimateKey key)
     {
         if (cells.Deciding.Contains(PeriodMetrics.Plain(key.Metric))) return null;
@@ -60,7 +61,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow WithValue(string label, EstimateKey key)
     {
         BlockRow row = new(label, Unmeasured) { Key = key };
-        if (Obstacle(key) is { } obstacle) return row with { Value = obstacle };
+        if (Placeholder(key) is { } placeholder) return row with { Value = placeholder };
         if (CellOf(key) is not { } cell) return row;
         return row with
         {
@@ -72,8 +73,9 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         };
     }
 
-    /// <summary>Why a value would mislead; null if it would not.</summary>
-    private string? Obstacle(EstimateKey key)
+    /// <summary>The text that replaces a misleading value, such as <c>not reached</c>; null to print the
+    /// value.</summary>
+    private string? Placeholder(EstimateKey key)
     {
         if (result.IsCancelled(key.Set, key.Condition)) return ContrastText.NotTested;
         if (!RunPeriods.Has(key.Metric)) return null;
@@ -100,7 +102,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     /// <summary>The comparison behind a row's verdict; null if it has none.</summary>
     private Contrast? ContrastOf(BlockRow row)
     {
-        if (row.Value is Unmeasured || Obstacle(row.Key!) is not null) return null;
+        if (row.Value is Unmeasured || Placeholder(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not VerdictKind.NotMeasured } change) return null;
         return change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null
             ? null : change;
@@ -121,10 +123,10 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     private BlockRow VersusBaseline(BlockRow row, Contrast? change, bool isInPercent)
     {
         if (change is null) return row;
-        if (!AreLevels) row = row with { Verdict = ContrastText.Word(change) };
-        if (!AreLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
+        if (!ComparesLevels) row = row with { Verdict = ContrastText.Word(change) };
+        if (!ComparesLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
-        return With(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));
+        return WithChange(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));
     }
 
     private bool HasChange(BlockRow row, Contrast? change)
@@ -135,7 +137,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return row.Bar is not null && IsPrinted(change);
     }
 
-    /// <summary>In Results, an upgrade's counts speak for themselves, and so does the state of the schedule.</summary>
+    /// <summary>Whether a change is printed. It never is for the schedule's state, and only in the details for an
+    /// upgrade's counts and shares.</summary>
     private bool IsPrinted(Contrast change)
     {
         if (change.Metric == ScheduleDrift.Drift.Name) return false;
@@ -145,7 +148,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private Contrast ForDisplay(Contrast change) => ExposureValues.ForDisplay(result, change);
 
-    /// <summary>No test compares a set with itself under another condition, so only the details have that.</summary>
+    /// <summary>Adds a lone set's change from the base case. No test covers that change, so only the details show
+    /// it.</summary>
     private BlockRow VersusBaseCase(BlockRow row)
     {
         EstimateKey key = row.Key!;
@@ -154,7 +158,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         if (ReportedMetrics.IsAboutNodes(key.Metric) || row.Bar is null) return row;
         FormattedValue value = new MetricFormatter(key.Metric, [metricEstimate.Estimate?.Value],
             change.Value).Format(change, isSigned: true);
-        return With(row, value) with { Verdict = ContrastText.NotTested };
+        return WithChange(row, value) with { Verdict = ContrastText.NotTested };
     }
 
     private static BlockRow WithoutInterval(BlockRow row) => row with
@@ -163,7 +167,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         Interval = "",
     };
 
-    private static BlockRow With(BlockRow row, FormattedValue change) =>
+    private static BlockRow WithChange(BlockRow row, FormattedValue change) =>
         row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };
 
     private static string Interval(KeyCell cell)

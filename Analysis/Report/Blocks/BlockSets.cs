@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses, orders and labels the sets of the blocks.</summary>
+/// <summary>Chooses, orders and labels the sets that are the rows of the tables in Results and in the
+/// details.</summary>
 internal sealed class BlockSets(ScenarioResult result)
 {
     public const string NotInFlowGo = "°";
@@ -38,8 +39,8 @@ internal sealed class BlockSets(ScenarioResult result)
     {
         if (result.Tune is { } tune)
         {
-            IEnumerable<string> troubled = All.Where(set => result.SymptomsOf(set).Any());
-            return [.. tune.Chosen.Select(proposedSet => proposedSet.Set).Prepend(tune.Today).Union(troubled)];
+            IEnumerable<string> withSymptoms = All.Where(set => result.SymptomsOf(set).Any());
+            return [.. tune.Chosen.Select(proposedSet => proposedSet.Set).Prepend(tune.Today).Union(withSymptoms)];
         }
 
         if (result.Decision is not { } decision) return All;
@@ -75,8 +76,8 @@ internal sealed class BlockSets(ScenarioResult result)
         }
     }
 
-    /// <summary>A set that can be chosen keeps the name that the Answer gives it. A point of a curve has its levels.
-    /// </summary>
+    /// <summary>The levels that label a point of a curve. Empty for a set that users choose among, which keeps its
+    /// name.</summary>
     private IEnumerable<FactorLevel> LevelsIn(string set) =>
         result is { Curve: null, Committees: null } ? [] : result.LevelsOf(set);
 
@@ -96,7 +97,8 @@ internal sealed class BlockSets(ScenarioResult result)
         };
     }
 
-    /// <summary>What rules a set out. The Answer ranks the others.</summary>
+    /// <summary>The remark after a set's name, such as <c>ruled out</c>; empty for most eligible sets, which the Answer
+    /// ranks.</summary>
     private string Standing(string set)
     {
         if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The one definition of a set's change from another, and of the margin that it must exceed.</summary>
+/// <summary>Formats a set's paired change from the baseline, and the equivalence margin that it must exceed.</summary>
 internal static class PairedChange
 {
     public const string Definition =
@@ -12,10 +12,11 @@ internal static class PairedChange
     /// <summary>A reader who divides two medians notices a gap of this share of the baseline.</summary>
     private const double NoticeableGap = 0.05;
 
-    /// <summary>A change of more times the baseline says nothing in percent.</summary>
+    /// <summary>A change of this many times the baseline is not given in percent.</summary>
     private const int MaxTimes = 10;
 
-    /// <summary>A share changes by points, and a baseline that is censored or near 0 in its own unit.</summary>
+    /// <summary>Whether a change can be given in percent. It cannot for a share, or if the baseline is censored or near
+    /// 0.</summary>
     public static bool HasPercent(Contrast change) =>
         change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
         && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MaxTimes * baseline.Value;

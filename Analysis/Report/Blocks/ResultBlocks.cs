@@ -6,8 +6,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the blocks of Results and of the details, for every format. A study adds rows, never columns.
-/// </summary>
+/// <summary>Builds the Results section and the details, for every output format. A block is a small table of one
+/// metric, with a row per set or condition. All blocks have the same columns, whatever the study.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 {
@@ -31,13 +31,13 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         string[] shown = sets.Leading();
         ResultBlock[] all = Blocks(choice.OfResults(), shown);
-        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !OnlyRepeatsPlan(block));
+        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !IsUnrequestedZero(block));
         if (blocks is []) blocks = [.. all.OrderByDescending(HasValue).Take(1)];
         List<string> notes = [];
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
         int omitted = sets.All.Except(shown).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
-        if (OnSlowness(result) is { } slowness) notes.Add(slowness);
+        if (SlownessNote(result) is { } slowness) notes.Add(slowness);
         return new KeyTable(Caption(blocks), [], [], notes)
         {
             Blocks = UnderOneHeading(blocks),
@@ -141,7 +141,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private static bool HasValue(BlockRow row) => row.Value is not BlockRows.Unmeasured;
 
     /// <summary>A zero by construction is left to the details, unless the file asks for its metric.</summary>
-    private bool OnlyRepeatsPlan(ResultBlock block) => IsZeroByConstruction(block)
+    private bool IsUnrequestedZero(ResultBlock block) => IsZeroByConstruction(block)
         && !(result.NamesMetric && result.KeyMetrics.Contains(block.Rows[0].Key!.Metric));
 
     private static bool IsZeroByConstruction(ResultBlock block) =>
@@ -186,7 +186,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private static string[] MetricsOf(ResultBlock[] blocks) => [.. blocks.Select(block => block.Rows[0].Key!.Metric)];
 
     /// <summary>The note under Results; null for none.</summary>
-    private static string? OnSlowness(ScenarioResult result)
+    private static string? SlownessNote(ScenarioResult result)
     {
         if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;
         return ReportedMetrics.ForQuestion(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words on the runs that are too short for a high quantile.</summary>
+/// <summary>Finds and words the runs that are too short to estimate a high quantile, such as a p99.</summary>
 internal static class ShortTailText
 {
     /// <summary>The note under a block; null if its runs are long enough.</summary>

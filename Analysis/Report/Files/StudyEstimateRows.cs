@@ -17,7 +17,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
 
     public IEnumerable<EstimateRow> All() =>
     [
-        .. result.Estimates.SelectMany(Beside),
+        .. result.Estimates.SelectMany(RowsBeside),
         .. result.Map?.Cells.Select(cell => RowOf(cell.Set, result.Map.Metric).Share("within-limits", cell.Met)) ?? [],
         .. result.Scoreboard.Select(score =>
             OfShare(score.Strategy, BaseCase, $"criterion:{score.Criterion}", AmongRuns(score.Met, score.Seeds))),
@@ -40,7 +40,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
     private EstimateRow RowOf(string set, string metric) => Of(set, BaseCase, MetricCatalogue.Named(metric));
 
     /// <summary>What Results can print beside a metric's estimate, or instead of it.</summary>
-    private IEnumerable<EstimateRow> Beside(MetricEstimate estimate)
+    private IEnumerable<EstimateRow> RowsBeside(MetricEstimate estimate)
     {
         EstimateRow row = Of(estimate);
         if (row.Source!.Criterion.Preferred is PreferredDirection.Zero)
@@ -77,20 +77,20 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         EstimateRow row = RowOf(worst.Set, worst.Metric) with { Condition = condition };
         yield return row.Part("worst-case", worst.Estimate);
         yield return row.Share("worst-case:halted", AmongRuns(worst.HaltedRuns, worst.Runs));
-        yield return Tally(worst.Set, "cases-lost", robustness.LossesOf(worst.Set).Count(), robustness.Cases.Count);
+        yield return Fraction(worst.Set, "cases-lost", robustness.LossesOf(worst.Set).Count(), robustness.Cases.Count);
     }
 
     private IEnumerable<EstimateRow> Orderings(MechanismResult mechanism)
     {
         int all = mechanism.Orderings.Count;
-        yield return Tally(mechanism.Name, "orderings:unsafe", mechanism.With(OrderingOutcome.Diverges).Length, all);
-        yield return Tally(mechanism.Name, "orderings:stuck", mechanism.With(OrderingOutcome.Stuck).Length, all);
+        yield return Fraction(mechanism.Name, "orderings:unsafe", mechanism.With(OrderingOutcome.Diverges).Length, all);
+        yield return Fraction(mechanism.Name, "orderings:stuck", mechanism.With(OrderingOutcome.Stuck).Length, all);
         if (mechanism.ExecutionPausedSeconds is { } paused)
             yield return RowOf(mechanism.Name, WindowMetrics.Paused.Name)
                 .Part("as-planned", new(paused, Statistic.Mean, 1));
     }
 
     /// <summary>A share of cases that were all tried. They are no random sample, so it has no interval.</summary>
-    private EstimateRow Tally(string set, string name, int events, int total) => OfShare(set, BaseCase, name,
+    private EstimateRow Fraction(string set, string name, int events, int total) => OfShare(set, BaseCase, name,
         total == 0 ? null : new(events, total, new((double)events / total, Statistic.Share, result.Seeds)));
 }

@@ -8,7 +8,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The rows of <see cref="EstimatesCsv"/> for the tables that an upgrade can have as its Results.</summary>
+/// <summary>The rows of <see cref="EstimatesCsv"/> that only upgrade studies have, such as halt risks and exposed
+/// starts.</summary>
 internal sealed class UpgradeEstimateRows(ScenarioResult result)
 {
     private string BaseCase => result.Conditions[0];
@@ -50,12 +51,12 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
     private static IEnumerable<EstimateRow> KindsOfStart(DivergenceArm arm, string condition)
     {
-        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } ownExposure) yield break;
-        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in ownExposure.Kinds)
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } exposure) yield break;
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in exposure.Kinds)
         {
             string name = Strings.NameOf(kind);
             yield return PerUpgrade(ExposureMetrics.Diverged, name, nodes);
-            if (ownExposure.IsSplit) yield return PerUpgrade(ExposureMetrics.Starts, name, starts);
+            if (exposure.IsSplit) yield return PerUpgrade(ExposureMetrics.Starts, name, starts);
             yield return Of(arm.Set, condition, ExposureMetrics.Risk.Metric).Share(name, RateResult.Of(risk));
         }
 
@@ -63,7 +64,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
         EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
             .Part(name,
-                new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = ownExposure.Diverged.Censoring });
+                new((double)count / arm.Runs, Statistic.Mean, arm.Runs) { Censoring = exposure.Diverged.Censoring });
     }
 
     private static EstimateRow[] Impact(string set, string condition, ImpactEstimate measure)
@@ -87,12 +88,12 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
     {
         Measurement[] runs = [.. sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null)];
         if (runs is []) yield break;
-        LivenessRow seen = new(sample.Scope.Set!, runs);
+        LivenessRow liveness = new(sample.Scope.Set!, runs);
         FormattedValue longest =
-            FormattedValue.Longest(seen.Stalls is [] ? runs.Select(LivenessRow.StallOf) : seen.Stalls);
+            FormattedValue.Longest(liveness.Stalls is [] ? runs.Select(LivenessRow.StallOf) : liveness.Stalls);
         yield return Extreme(WindowMetrics.FinalizationStall, "max", longest.Value, longest.Censoring);
-        yield return WithAny(WindowMetrics.FinalizationStall, seen.Stalls.Length);
-        if (seen.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, seen.Missed);
+        yield return WithAny(WindowMetrics.FinalizationStall, liveness.Stalls.Length);
+        if (liveness.HasSwitchover) yield return WithAny(WindowMetrics.MissedEpoch, liveness.Missed);
         foreach (MetricDefinition late in (MetricDefinition[])[WindowMetrics.LateNodes, WindowMetrics.LateWeight])
         {
             double[] values = [.. runs.Select(run => run[late.Name]).OfType<double>()];
@@ -101,7 +102,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
             yield return Extreme(late, "max", values.Max());
         }
 
-        EstimateRow RowOf(MetricDefinition metric) => Of(seen.Set, sample.Scope.Condition ?? BaseCase, metric);
+        EstimateRow RowOf(MetricDefinition metric) => Of(liveness.Set, sample.Scope.Condition ?? BaseCase, metric);
 
         EstimateRow WithAny(MetricDefinition metric, int affected) =>
             RowOf(metric).Share("runs-with-any", AmongRuns(affected, runs.Length));
@@ -153,7 +154,7 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         static IntervalEstimate WithoutRuns(double share) => new(share, Statistic.Share, Runs: 0);
     }
 
-    /// <summary>The same for <see cref="EstimatesCsv"/>.</summary>
+    /// <summary>The rows for each latency's change from before the disturbance to a later period.</summary>
     public static IEnumerable<EstimateRow> OfPeriodChanges(ScenarioResult result) =>
         from sample in PeriodChanges.SamplesOf(result)
         from latency in LatencySubject.OfImpact(result)

@@ -5,7 +5,9 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds the runs behind a finding, counts their causes, and chooses those to explain.</summary>
+/// <summary>Finds the runs behind a finding, counts their causes, and picks runs for <c>flowsim explain</c>. An
+/// occurrence is a finding in one scope: a set and condition, or the whole study. A run's blocker is the cause of its
+/// stall, with the block and the nodes involved.</summary>
 internal static class AffectedRuns
 {
     private const string Unknown = "not identified";
@@ -21,13 +23,13 @@ internal static class AffectedRuns
     /// <summary>An occurrence's causes, the most frequent first; null if it has none, or none were stored.</summary>
     public static FindingCause[]? Causes(FindingRule rule, Occurrence occurrence)
     {
-        IEnumerable<FindingCause> each = rule.OwnCauses is { } ownCauses ? occurrence.Runs.SelectMany(ownCauses)
-            : Blockers(rule, occurrence).Select(found => new FindingCause(NameOf(found.Obstacle.Cause), 1, found.Run,
-                found.Obstacle.Height > 0 ? found.Obstacle.Height : null,
-                [.. found.Obstacle.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
-        return each.GroupBy(found => found.Cause)
-            .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)
-            .ToArray() is [_, ..] causes ? causes : null;
+        IEnumerable<FindingCause> perRun = rule.OwnCauses is { } ownCauses ? occurrence.Runs.SelectMany(ownCauses)
+            : Blockers(rule, occurrence).Select(found => new FindingCause(NameOf(found.Blocker.Cause), 1, found.Run,
+                found.Blocker.Height > 0 ? found.Blocker.Height : null,
+                [.. found.Blocker.Nodes.Select(node => new CauseNode(node.Name, NameOf(node.How), node.Image))]));
+        FindingCause[] causes = [.. perRun.GroupBy(found => found.Cause)
+            .Select(same => same.First() with { Runs = same.Count() }).OrderByDescending(found => found.Runs)];
+        return causes is [] ? null : causes;
     }
 
     /// <summary>A sentence on the causes of stalls, after a space; empty for other findings. It counts runs only
@@ -37,9 +39,9 @@ internal static class AffectedRuns
         (string Name, RunKey[] Runs)[] causes = ByCause(rule, all);
         if (causes is [])
         {
-            bool isOld = rule.Rank is OutcomeRank.Halt
+            bool lacksCauses = rule.Rank is OutcomeRank.Halt
                 && all.Any(occurrence => occurrence.Runs.Any(run => run.Digest is not null));
-            return isOld ? " The build that simulated these runs stored no causes." : "";
+            return lacksCauses ? " The build that simulated these runs stored no causes." : "";
         }
 
         if (causes is [var only] && !all.SelectMany(occurrence => occurrence.Keys).Except(only.Runs).Any())
@@ -49,20 +51,23 @@ internal static class AffectedRuns
             + $"{string.Join(", ", causes.Select(cause => $"{cause.Name} ({Count(cause.Runs.Length, "run")})"))}.";
     }
 
-    /// <summary>What held up most of the affected runs, after a comma; null if that is not known.</summary>
+    /// <summary>A clause on the commonest cause in the affected runs, which begins with a comma; null if it is not
+    /// known.</summary>
     public static string? Because(FindingRule rule, Occurrence[] occurrences)
     {
-        string?[] reasons = [.. occurrences.SelectMany(occurrence => Blockers(rule, occurrence))
-            .GroupBy(found => CauseText.InGeneral(found.Obstacle)).OrderByDescending(same => same.Count())
+        string?[] clauses = [.. occurrences.SelectMany(occurrence => Blockers(rule, occurrence))
+            .GroupBy(found => CauseText.InGeneral(found.Blocker)).OrderByDescending(same => same.Count())
             .Select(same => same.Key)];
-        return reasons is [{ } commonest, _, ..] ? $", mostly{commonest[1..]}" : reasons.FirstOrDefault();
+        if (clauses is not [{ } commonest, _, ..]) return clauses.FirstOrDefault();
+        string withoutComma = commonest[1..];
+        return $", mostly{withoutComma}";
     }
 
     /// <summary>The runs that have each cause, the most frequent first.</summary>
     public static (string Name, RunKey[] Runs)[] ByCause(FindingRule rule, IEnumerable<Occurrence> all) =>
     [
         .. all.SelectMany(occurrence => Blockers(rule, occurrence))
-            .GroupBy(found => found.Obstacle.Cause is StallCause.NotIdentified ? Unknown : found.Obstacle.Row().Name,
+            .GroupBy(found => found.Blocker.Cause is StallCause.NotIdentified ? Unknown : found.Blocker.Row().Name,
                 found => found.Run)
             .Select(same => (Name: same.Key, Runs: same.Distinct().ToArray()))
             .OrderBy(cause => (-cause.Runs.Length, cause.Name is Unknown)),
@@ -75,8 +80,8 @@ internal static class AffectedRuns
             $"Story of a run ({string.Join(", ", example.Of.Select(finding => finding.Code))}): "
                 + $"{command(example.Run)}");
 
-    /// <summary>The run that <c>explain</c> takes for the worst, among those that have a symptom or a finding; null
-    /// if no finding is about runs.</summary>
+    /// <summary>The worst run with a symptom or a finding, as <c>explain</c> ranks them; null if no finding is about
+    /// runs.</summary>
     public static RunKey? Worst(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
         Occurrence[] all = [.. ProblemRows.InOrder(findings).SelectMany(finding => finding.Occurrences)];
@@ -93,20 +98,22 @@ internal static class AffectedRuns
     /// <summary>An affected run for each warning about runs. Warnings share a run where they can.</summary>
     private static IEnumerable<(RunKey Run, FindingGroup[] Of)> Examples(IEnumerable<FindingGroup> findings)
     {
-        List<(FindingGroup Warning, RunKey[] Runs)> left = [.. findings
-            .Select(finding => (finding, finding.Occurrences.Where(found => !found.FollowsDivergence)
+        List<(FindingGroup Warning, RunKey[] Runs)> remaining = [.. findings
+            .Select(finding => (finding, Runs: finding.Occurrences.Where(found => !found.FollowsDivergence)
                 .SelectMany(found => found.Keys).ToArray()))
-            .Where(entry => entry.Item2.Length > 0)];
-        while (left.Count > 0)
+            .Where(entry => entry.Runs.Length > 0)];
+        while (remaining.Count > 0)
         {
-            Dictionary<RunKey, int> counts = new(left.SelectMany(entry => entry.Runs.Distinct()).CountBy(run => run));
-            RunKey shown = left[0].Runs.MaxBy(run => counts[run]);
-            yield return (shown, [.. left.Where(entry => entry.Runs.Contains(shown)).Select(entry => entry.Warning)]);
-            left.RemoveAll(entry => entry.Runs.Contains(shown));
+            Dictionary<RunKey, int> counts =
+                new(remaining.SelectMany(entry => entry.Runs.Distinct()).CountBy(run => run));
+            RunKey shown = remaining[0].Runs.MaxBy(run => counts[run]);
+            yield return (shown,
+                [.. remaining.Where(entry => entry.Runs.Contains(shown)).Select(entry => entry.Warning)]);
+            remaining.RemoveAll(entry => entry.Runs.Contains(shown));
         }
     }
 
-    private static IEnumerable<(RunKey Run, Blocker Obstacle)> Blockers(FindingRule rule, Occurrence occurrence)
+    private static IEnumerable<(RunKey Run, Blocker Blocker)> Blockers(FindingRule rule, Occurrence occurrence)
     {
         if ((occurrence.CauseIn ?? rule.CauseIn) is not { } causeIn) return [];
         return occurrence.Runs.Where(run => !run.Lacks(NotStored.Causes))

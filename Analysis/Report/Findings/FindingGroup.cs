@@ -10,7 +10,7 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
 {
     public string Text => Content.Text;
 
-    /// <summary>Its kind. Free text has one that says nothing.</summary>
+    /// <summary>The rule that detected it. Free text gets an empty rule.</summary>
     public FindingRule Rule { get; private init; } = new(Code, null, Severity, _ => [], text => text.Each(), "");
 
     public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];

@@ -13,7 +13,7 @@ internal static class HaltFindings
 {
     public const string FormatChange = "after a change of the message format";
 
-    /// <summary>Ends the cause of an outage that outlasted its run.</summary>
+    /// <summary>The suffix of an outage's cause if it outlasted its run, as in <c>sealing-to-the-end</c>.</summary>
     private const string Open = "-to-the-end";
 
     /// <summary>
@@ -22,7 +22,7 @@ internal static class HaltFindings
     /// </summary>
     public static IEnumerable<Occurrence> Halts(ScenarioResult result)
     {
-        Occurrence[] listed = Listed(result);
+        Occurrence[] listed = ListedHalts(result);
         // A result that was evaluated without its scenario lists no problems.
         return result.Runs == 0 ? listed : listed.Concat(
             from found in SymptomFindings.In(result, SymptomKind.Halt)
@@ -33,19 +33,19 @@ internal static class HaltFindings
             select occurrence with
             {
                 Evidence = occurrence.Evidence with { Cause = NameOf(kind.Value) },
-                Detail = Repaired(found.Symptom.Runs),
+                Detail = RepairedLength(found.Symptom.Runs),
             });
     }
 
     /// <summary>The length of the halts that operators repaired; null for none.</summary>
-    private static RichText? Repaired(IEnumerable<Measurement> runs)
+    private static RichText? RepairedLength(IEnumerable<Measurement> runs)
     {
         CensoredValue[] lengths = [.. runs.Select(RunStalls.HaltOf).OfType<RunStall>()
             .Where(halt => halt.Ending is StallEnding.Repaired).Select(halt => halt.Length.Seconds)];
         return lengths is [] ? null : Say($"for {FormattedValue.Longest(lengths).Plainly}");
     }
 
-    /// <summary>Whether a scope has a sample's runs. Without a set or stratum, it has those of all.</summary>
+    /// <summary>Whether a scope includes a sample's runs. A null set or stratum in the scope matches any.</summary>
     private static bool Covers(FindingScope scope, FindingScope sample) => sample == scope with
     {
         Set = scope.Set ?? sample.Set,
@@ -53,7 +53,7 @@ internal static class HaltFindings
         LostNodes = scope.LostNodes ?? sample.LostNodes,
     } || sample == new FindingScope(scope.Set ?? sample.Set, scope.Condition);
 
-    private static Occurrence[] Listed(ScenarioResult result) =>
+    private static Occurrence[] ListedHalts(ScenarioResult result) =>
     [
         .. from problem in result.Problems
            where !problem.IsInDivergence || result is { Divergence: null, RareCause: null }
@@ -65,7 +65,7 @@ internal static class HaltFindings
                Evidence = occurrence.Evidence with { Cause = NameOf(kind.Value) },
                IsIn = run => KindOf(run) == kind,
                Proviso = kind is HaltKind.Sealing ? problem.Detail : null,
-               Detail = FindingText.Details(Unreadable(problem.UnreadableMessages), occurrence.Detail),
+               Detail = FindingText.Details(UnreadableText(problem.UnreadableMessages), occurrence.Detail),
            },
         .. from arm in UpgradeFindings.Arms(result)
            from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
@@ -119,8 +119,8 @@ internal static class HaltFindings
             + $"{FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
     }
 
-    /// <summary>The longest outage of each stage, in each set and condition. Sealing has its own if only execution
-    /// explains it.</summary>
+    /// <summary>The longest outage of each stage, in each set and condition. An outage that follows from another
+    /// stage's is left out, unless that stage is execution.</summary>
     public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
         from sample in result.Samples
         from same in sample.Runs.SelectMany(RunStalls.Outages)
@@ -189,11 +189,11 @@ internal static class HaltFindings
                 kind is HaltKind.ExecutionFork && !hasCauses ? $"an execution fork in {Count(halts.Length, "run")}"
                     : kind is HaltKind.SealPoolOverflow ? $"too many candidate seals in {Count(halts.Length, "run")}"
                     : kind is HaltKind.Recovered
-                        ? RecoveryText.Outages(recovery) ?? Repaired(halts.Select(halt => halt.Stall!.Run))
+                        ? RecoveryText.Outages(recovery) ?? RepairedLength(halts.Select(halt => halt.Stall!.Run))
                     : null,
                 EndedByItself(halts),
                 late > 0 ? UpgradeFindings.Late(late) : null,
-                Unreadable(halts.Sum(halt => halt.UnreadableMessages))),
+                UnreadableText(halts.Sum(halt => halt.UnreadableMessages))),
         };
     }
 
@@ -207,7 +207,7 @@ internal static class HaltFindings
         return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.Alone()}";
     }
 
-    private static string? Unreadable(long? messages) => messages > 0
+    private static string? UnreadableText(long? messages) => messages > 0
         ? Invariant($"{FormatChange}: nodes dropped {messages:N0} messages that they cannot decode")
         : null;
 

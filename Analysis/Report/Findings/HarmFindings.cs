@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Detects the harms of a network that keeps finalizing and sealing blocks.</summary>
 internal static class HarmFindings
 {
-    /// <summary>A size differs from one that is smaller by more than this factor.</summary>
+    /// <summary>Two sizes count as different if their ratio exceeds this.</summary>
     public const double SizeFactor = 1.25;
 
     /// <summary>The length of mainnet's epochs.</summary>
@@ -49,7 +49,7 @@ internal static class HarmFindings
         return $"the epoch was on course to end {ProblemLabels.LargestShare(occurrences)} {side}";
     }
 
-    /// <summary>The drift is pooled over a set's runs, which would hide a much worse one. Null without one.</summary>
+    /// <summary>A remark on the worst run's drift if the pooled drift would hide it; otherwise empty.</summary>
     public static Sequel? WorstDrift(Occurrence[] occurrences)
     {
         if (FindEpochError(occurrences) is not null) return null;
@@ -59,7 +59,8 @@ internal static class HarmFindings
             : null;
     }
 
-    /// <summary>The measured end says more than a rate. Null unless every drifting run has one.</summary>
+    /// <summary>The largest measured error of the epoch's end, which says more than a drift rate; null unless every
+    /// drifting run has one.</summary>
     private static FormattedValue? FindEpochError(Occurrence[] occurrences)
     {
         CensoredValue?[] errors =

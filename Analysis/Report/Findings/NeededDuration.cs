@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The one duration that an answer suggests, whatever its runs were too short for.</summary>
+/// <summary>Computes the <c>duration</c> that a report suggests if runs were too short: the longest that any part of it
+/// needs.</summary>
 internal static class NeededDuration
 {
     /// <summary>The key and its value, in quotes; null if the runs are long enough.</summary>
@@ -46,7 +47,8 @@ internal static class NeededDuration
         result.Decision is not { Unfinished: [_, ..] sets } ? []
             : SamplePeriods.All(result).Where(sample => sample.HasUnfinishedRollout && sets.Contains(sample.Set));
 
-    /// <summary>What Next says; null if the runs are long enough for Results and the limits.</summary>
+    /// <summary>The advice if runs are too short for a high quantile in Results or in a limit; otherwise
+    /// null.</summary>
     public static string? AdviceOnTails(ScenarioResult result)
     {
         if (ShortTailText.All(result) is []) return null;

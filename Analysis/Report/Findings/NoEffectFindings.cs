@@ -32,18 +32,18 @@ internal static class NoEffectFindings
         })
         { Unchanged = input };
 
-    /// <summary>The sentences on idle keys, and then those on unchanged runs.</summary>
+    /// <summary>The sentences on keys without effect, and then those on unchanged runs.</summary>
     public static RichText Say(FindingText text)
     {
-        ILookup<bool, Occurrence> isKey = text.All.ToLookup(occurrence => occurrence.Unchanged is null);
-        IReadOnlyList<IneffectiveKey> reported = isKey[true].Any() ? text.Result.IdleKeys : [];
+        ILookup<bool, Occurrence> byIsKey = text.All.ToLookup(occurrence => occurrence.Unchanged is null);
+        IReadOnlyList<IneffectiveKey> reported = byIsKey[true].Any() ? text.Result.IdleKeys : [];
         IEnumerable<RichText> runs =
-            from input in isKey[false].Select(found => found.Unchanged!)
+            from input in byIsKey[false].Select(found => found.Unchanged!)
             where !IsExplained(input, reported)
             group input by (IsVariant(input), input.CannotApply, Reason: Reason(input, text.Result)) into same
             select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
                 : Sentence([.. same]);
-        return RichText.Join(" ", isKey[true].Select(occurrence => occurrence.Detail!).Concat(runs));
+        return RichText.Join(" ", byIsKey[true].Select(occurrence => occurrence.Detail!).Concat(runs));
     }
 
     /// <summary>Why an input that applies changed no run; null if that is not known.</summary>

@@ -30,8 +30,8 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>Whether its runs had the problem only after the counted period.</summary>
     public bool IsLate { get; init; }
 
-    /// <summary>The same within the counted period and after it; null if only the runs' metrics tell these apart.
-    /// </summary>
+    /// <summary>The occurrence split into its runs within the counted period and those after it; null if only the runs'
+    /// metrics tell these apart.</summary>
     public Occurrence[]? Parts { get; init; }
 
     /// <summary>Whether a rollout's health gate is the cause in all affected runs.</summary>

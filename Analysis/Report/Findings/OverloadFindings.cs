@@ -5,8 +5,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The finding <c>overload</c>: the symptom of each stage, and the trends of latency that none explains.
-/// </summary>
+/// <summary>Detects and words the finding <c>overload</c>: each stage that cannot keep up, and any growing latency (a
+/// trend) that no such stage explains.</summary>
 internal static class OverloadFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result)
@@ -21,7 +21,8 @@ internal static class OverloadFindings
             {
                 Occurrence found = OfStage(sample, stage.ToDictionary());
                 Occurrence? trend = trends.Find(occurrence => result.AsSampled(occurrence.Scope) == sample.Scope
-                    && found.Evidence.Metric is { } load && occurrence.Evidence.Metric?.Equals(load) != false);
+                    && found.Evidence.Metric is { } load
+                    && (occurrence.Evidence.Metric is null || occurrence.Evidence.Metric == load));
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -51,7 +52,7 @@ internal static class OverloadFindings
         occurrences.Any(found => found.Overload is null)
             ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
 
-    /// <summary>The same with the capacity.</summary>
+    /// <summary>Names the stages, with their capacity if all have the same.</summary>
     public static RichText? Overloaded(Occurrence[] occurrences)
     {
         if (Name(occurrences) is not { } stages) return null;
@@ -65,18 +66,18 @@ internal static class OverloadFindings
 
     private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
     {
-        Overload middle = byRun.Values.OrderBy(overload => overload.Load).ElementAt(byRun.Count / 2);
+        Overload median = byRun.Values.OrderBy(overload => overload.Load).ElementAt(byRun.Count / 2);
         FindingEvidence evidence = new(byRun.Count, sample.Runs.Count)
         {
-            Metric = middle.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(middle.Stage).Name,
-            Value = middle.Load,
+            Metric = median.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(median.Stage).Name,
+            Value = median.Load,
         };
         return new Occurrence(sample.Scope, evidence)
         {
             IsIn = run => byRun.ContainsKey(run.Key),
             CauseIn = run => byRun[run.Key].Obstacle,
-            Overload = middle,
-            Detail = OverloadText.Rates(middle),
+            Overload = median,
+            Detail = OverloadText.Rates(median),
         };
     }
 

@@ -52,7 +52,8 @@ internal static class ProblemFindings
             Fails(result.AsSampled(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
 
         bool Fails(FindingScope scope) =>
-            failing.Any(problem => (problem.Set ?? scope.Set, problem.Condition) == (scope.Set, scope.Condition));
+            failing.Any(problem =>
+                (problem.Set is null || problem.Set == scope.Set) && problem.Condition == scope.Condition);
     }
 
     public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>

@@ -21,7 +21,7 @@ internal sealed record ProblemRow(FindingGroup Finding, string Label,
     public string Event { get; init; } = Finding.Code;
 }
 
-/// <summary>Counts the runs that have each finding.</summary>
+/// <summary>Counts the runs that have each finding, by set and condition, for the rows of "What happened".</summary>
 internal static class ProblemRows
 {
     /// <summary>Errors, then symptoms by their gravity, then other findings. Losses are last, as most restarts have

@@ -3,7 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Gives findings the sets by which an answer counts them.</summary>
+/// <summary>Regroups findings by the sets that the report shows. It splits findings that pool several sets, and merges
+/// the sets that are orderings of one mechanism, or grid cells with the same runs.</summary>
 internal static class ProblemScopes
 {
     public static (ScenarioResult, FindingGroup[]) Group(ScenarioResult result, IEnumerable<FindingGroup> findings)
@@ -29,30 +30,30 @@ internal static class ProblemScopes
             : [.. finding.Occurrences.SelectMany(occurrence => Split(result, occurrence))],
     };
 
-    private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence whole)
+    private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence pooled)
     {
-        if (whole.Scope.Set is not null || whole.Affected.Length != whole.Evidence.Runs || whole.Affected is [])
-            return [whole];
+        if (pooled.Scope.Set is not null || pooled.Affected.Length != pooled.Evidence.Runs || pooled.Affected is [])
+            return [pooled];
         var labels = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
-        var sets = whole.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
+        var sets = pooled.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
         return
             from set in sets
-            let scope = whole.Scope with { Set = set.Key }
+            let scope = pooled.Scope with { Set = set.Key }
             let runs = result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.AsSampled(scope))?.Runs
                 ?? []
-            select whole with
+            select pooled with
             {
                 Scope = scope,
-                Evidence = whole.Evidence with
+                Evidence = pooled.Evidence with
                 {
                     Runs = set.Count(),
                     OfRuns = set.Union(runs.Select(run => run.Key)).Count(),
-                    FirstSeconds = sets.Count == 1 ? whole.Evidence.FirstSeconds : null,
+                    FirstSeconds = sets.Count == 1 ? pooled.Evidence.FirstSeconds : null,
                 },
                 Runs = [.. runs.Where(run => set.Contains(run.Key))],
                 Affected = [.. set],
-                Unmeasured = whole.Unmeasured is null ? null : set.First(),
-                Detail = sets.Count > 1 && whole.Evidence.Count is not null ? null : whole.Detail,
+                Unmeasured = pooled.Unmeasured is null ? null : set.First(),
+                Detail = sets.Count > 1 && pooled.Evidence.Count is not null ? null : pooled.Detail,
             };
     }
 
@@ -61,7 +62,7 @@ internal static class ProblemScopes
         ScenarioResult result, FindingGroup[] findings, Func<string, string?> nameOf)
     {
         ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
-            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Wider(sample.Scope), run))
+            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Regroup(sample.Scope), run))
             .ToLookup(entry => entry.Scope, entry => entry.run);
         ScenarioResult merged = result with
         {
@@ -73,16 +74,16 @@ internal static class ProblemScopes
             Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(Moved)],
         })]);
 
-        bool IsKept(FindingScope scope) => Wider(scope).Set is not null;
+        bool IsKept(FindingScope scope) => Regroup(scope).Set is not null;
 
-        FindingScope Wider(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
+        FindingScope Regroup(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
 
         Occurrence Moved(Occurrence occurrence) => occurrence with
         {
-            Scope = Wider(occurrence.Scope),
+            Scope = Regroup(occurrence.Scope),
             Evidence =
                 occurrence.Evidence with
-                { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Wider(occurrence.Scope)].Count()) },
+                { OfRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[Regroup(occurrence.Scope)].Count()) },
         };
     }
 }

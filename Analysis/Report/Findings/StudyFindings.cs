@@ -55,11 +55,11 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> LowHeadroom(ScenarioResult result) =>
         from set in result.Tune?.Chosen ?? []
         where set.LowHeadroom is not null
-        let room = set.LowHeadroom!
-        select new Occurrence(new FindingScope(set.Set), new FindingEvidence { Value = room.Seconds })
+        let headroom = set.LowHeadroom!
+        select new Occurrence(new FindingScope(set.Set), new FindingEvidence { Value = headroom.Seconds })
         {
-            Detail = Invariant($"{set.Set} leaves {1000 * room.Seconds:0.#} ms between the longest view and the ")
-                + Invariant($"timeout. Broadcast and validation need about {1000 * room.AdvisedSeconds:0} ms, so ")
+            Detail = Invariant($"{set.Set} leaves {1000 * headroom.Seconds:0.#} ms between the longest view and the ")
+                + Invariant($"timeout. Broadcast and validation need about {1000 * headroom.AdvisedSeconds:0} ms, so ")
                 + "expect more local timeouts.",
         };
 
@@ -71,7 +71,7 @@ internal static class StudyFindings
         });
 
     public static IEnumerable<Occurrence> IgnoredFlags(ScenarioResult result) =>
-        result.IgnoredFlags.Select(sentence => Whole(new FindingEvidence(), sentence));
+        result.IgnoredFlags.Select(sentence => ForWholeStudy(new FindingEvidence(), sentence));
 
     public static IEnumerable<Occurrence> Caveats(ScenarioResult result) => result.Caveats.Select(caveat =>
         new Occurrence(new FindingScope(Condition: caveat.Condition), new FindingEvidence { Cause = caveat.Cause })
@@ -81,13 +81,13 @@ internal static class StudyFindings
 
     public static IEnumerable<Occurrence> FewOutages(ScenarioResult result) =>
         result is { SeedsWithOutage: < MinOutages and { } seeds, Runs: > 0 } && seeds < result.Seeds
-            ? [Whole(new FindingEvidence(seeds, result.Seeds),
+            ? [ForWholeStudy(new FindingEvidence(seeds, result.Seeds),
                 Invariant($"A random node outage occurred with {seeds} of {Count(result.Seeds, "seed")}, which is too ")
                 + "few to show its impact; add seeds, or make 'outages' more frequent.")]
             : [];
 
     public static IEnumerable<Occurrence> MissingRuns(ScenarioResult result) => result.Runs < result.PlannedRuns
-        ? [Whole(new FindingEvidence(result.PlannedRuns - result.Runs, result.PlannedRuns),
+        ? [ForWholeStudy(new FindingEvidence(result.PlannedRuns - result.Runs, result.PlannedRuns),
             Invariant($"{result.Runs} of {result.PlannedRuns} planned runs have a result."))]
         : [];
 
@@ -101,11 +101,11 @@ internal static class StudyFindings
     public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
         Gaps(result, gap => gap > Measures.NotStored.TimeCompression);
 
-    private static IEnumerable<Occurrence> Gaps(ScenarioResult result, Func<NotStored, bool> isMeant) =>
-        (result.NotStored ?? []).Where(isMeant)
-            .Select(gap => Whole(new FindingEvidence { Cause = NameOf(gap) }, NotStoredText.Lines([gap])[0]));
+    private static IEnumerable<Occurrence> Gaps(ScenarioResult result, Func<NotStored, bool> matches) =>
+        (result.NotStored ?? []).Where(matches)
+            .Select(gap => ForWholeStudy(new FindingEvidence { Cause = NameOf(gap) }, NotStoredText.Lines([gap])[0]));
 
-    private static Occurrence Whole(FindingEvidence evidence, string sentence) =>
+    private static Occurrence ForWholeStudy(FindingEvidence evidence, string sentence) =>
         new(new FindingScope(), evidence) { Detail = sentence };
 
     /// <summary>

@@ -15,8 +15,8 @@ internal static class SymptomFindings
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
     {
         Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
-        HashSet<FindingScope> told = [.. arms.Select(occurrence => result.AsSampled(occurrence.Scope))];
-        return arms.Concat(In(result, kind).Where(entry => !told.Contains(entry.Sample.Scope))
+        HashSet<FindingScope> coveredScopes = [.. arms.Select(occurrence => result.AsSampled(occurrence.Scope))];
+        return arms.Concat(In(result, kind).Where(entry => !coveredScopes.Contains(entry.Sample.Scope))
             .Select(entry => Detect(entry.Sample, entry.Symptom)));
     };
 
@@ -46,8 +46,8 @@ internal static class SymptomFindings
         return Sequel.Ending(ended == runs.Length ? "later ended" : $"ended in {Count(ended, "run")}");
     }
 
-    /// <summary>A missed deadline alone does not say what was late. Null unless a DKG failed in each run. A halt
-    /// stops a DKG too, and is then the cause of both.</summary>
+    /// <summary>Names a failed DKG as the cause of epoch fallback mode; null unless one failed in each run. Halted runs
+    /// do not count, as a halt causes both.</summary>
     public static string? BlameFailedDkg(Occurrence[] occurrences) => occurrences.All(found =>
         found.Runs is [_, ..] runs && runs.All(run => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
             && run.ForkedSince is null && !CensoredValues.EndsHalted(run)

@@ -3,7 +3,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The finding on what the runs ended too early for.</summary>
+/// <summary>Detects and words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
+/// return.</summary>
 internal static class UnfinishedFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>

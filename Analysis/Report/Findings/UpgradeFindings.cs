@@ -53,9 +53,9 @@ internal static class UpgradeFindings
         from nodeCase in run.Divergence?.Cases ?? []
         where nodeCase.Divergence is not null
         group nodeCase by nodeCase.Kind into same
-        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(candidate => candidate.Divergence!.Height),
-            [.. same.Select(candidate =>
-                new CauseNode(candidate.Node, NameOf(NodeStallState.Diverged), candidate.Image)).Distinct()]);
+        select new FindingCause(NameOf(same.Key), 1, run.Key, same.Min(diverged => diverged.Divergence!.Height),
+            [.. same.Select(diverged =>
+                new CauseNode(diverged.Node, NameOf(NodeStallState.Diverged), diverged.Image)).Distinct()]);
 
     public static IEnumerable<Occurrence> StuckNodes(ScenarioResult result) =>
         OfNodes(result, arm => arm.Cases.Where(windowed => windowed.Case.IsStuck), windowed => !windowed.StuckInWindow);
@@ -126,11 +126,11 @@ internal static class UpgradeFindings
 
     /// <summary>One occurrence per arm with affected runs.</summary>
     public static IEnumerable<Occurrence> InArms(ScenarioResult result, Func<DivergenceArm, int> runs,
-        Func<DivergenceArm, Occurrence, Occurrence>? complete = null) =>
+        Func<DivergenceArm, Occurrence, Occurrence>? addDetails = null) =>
         from arm in Arms(result)
         where runs(arm.Arm) > 0
         let occurrence = arm.Place with { Evidence = arm.Place.Evidence with { Runs = runs(arm.Arm) } }
-        select complete?.Invoke(arm.Arm, occurrence) ?? occurrence;
+        select addDetails?.Invoke(arm.Arm, occurrence) ?? occurrence;
 
     public static (string What, Occurrence Where) Deviation(Occurrence occurrence) => occurrence switch
     {

@@ -4,20 +4,21 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The charts of an upgrade study that compares arms, and the cards beside its sliders.</summary>
+/// <summary>The charts of an upgrade study that compares arms (its strategies or sets), and the cards beside its
+/// sliders.</summary>
 internal sealed class ArmOverview(ScenarioResult result)
 {
-    private static readonly string[] Prices = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+    private static readonly string[] CostMetrics = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
 
     private readonly string metric = result switch
     {
         { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
-        { RankingMetrics: [] } => Prices[0],
+        { RankingMetrics: [] } => CostMetrics[0],
         _ => ReportedMetrics.MainMetric(result),
     };
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
-    private IEnumerable<string> Charted => result.Subject is AnswerSubject.Liveness
+    private IEnumerable<string> ChartedMetrics => result.Subject is AnswerSubject.Liveness
         ? SweepTable.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
         : SweepTable.Metrics(result);
 
@@ -42,7 +43,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     public Overview OfLiveness(FigureCharts figures) =>
         figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences());
 
-    /// <summary>The overview of the upgrade's price.</summary>
+    /// <summary>The overview of the upgrade's costs: the pause of execution and the operators' actions.</summary>
     public Overview OfPrice(FigureCharts figures) =>
         figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Price());
 
@@ -50,7 +51,7 @@ internal sealed class ArmOverview(ScenarioResult result)
     public Overview At(IReadOnlyList<string> sets)
     {
         StudyArm[] arms = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
-        return Overview.From([.. Charted.Select(Chart)])
+        return Overview.From([.. ChartedMetrics.Select(Chart)])
             .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, null)));
 
         Intervals Chart(string shown)
@@ -98,8 +99,8 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     /// <summary>An arm's key number in one metric.</summary>
     /// <param name="change">The paired difference from another arm; null for none.</param>
-    /// <param name="which">Why this level of a sweep was chosen; null outside a sweep.</param>
-    private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? which = null)
+    /// <param name="reason">Why this level of a sweep was chosen; null outside a sweep.</param>
+    private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? reason = null)
     {
         string? zero = shown == WindowMetrics.Diverged.Name
             && PrintedRates.ArmOf(result, arm.Set, null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null
@@ -107,18 +108,18 @@ internal sealed class ArmOverview(ScenarioResult result)
                 : null;
         shown = ExposureValues.ForDisplay(result, shown);
         if (change is not null) change = ExposureValues.ForDisplay(result, change);
-        string called = result.Labelled(shown).DisplayName;
+        string metricName = result.Labelled(shown).DisplayName;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
             : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
                 + ContrastText.Word(change);
-        return new KeyNumber(which is null ? Marked(arm.Label, arm) : $"{which}, at {levels}",
-            which is null
-                ? called + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
+        return new KeyNumber(reason is null ? Marked(arm.Label, arm) : $"{reason}, at {levels}",
+            reason is null
+                ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set, null)
                 : null,
             result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-",
             string.Join(" · ",
-                ((string?[])[which is null ? null : $"{Marked(arm.Series, arm)}: {called}", zero, versus])
+                ((string?[])[reason is null ? null : $"{Marked(arm.Series, arm)}: {metricName}", zero, versus])
                 .OfType<string>()), startsWithName: true)
         {
             Set = arm.Set,
@@ -128,8 +129,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         };
     }
 
-    private Intervals? Differences() => DifferenceChart.Build(result, "Differences", result.Decides.Union(Prices));
+    private Intervals? Differences() => DifferenceChart.Build(result, "Differences", result.Decides.Union(CostMetrics));
 
     private Intervals? Price() => DifferenceChart.Build(result, "Price",
-        result.Subject is AnswerSubject.Price ? [.. Prices, .. LatencySubject.BlockFinality] : Prices);
+        result.Subject is AnswerSubject.Price ? [.. CostMetrics, .. LatencySubject.BlockFinality] : CostMetrics);
 }

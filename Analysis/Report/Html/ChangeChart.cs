@@ -29,11 +29,12 @@ internal static class ChangeChart
     public static Overview AddedTo(Overview overview, ScenarioResult result)
     {
         if (Build(result) is not { } chart) return overview;
-        bool leads = LatencySubject.IsAboutLatency(result)
+        bool isShownFirst = LatencySubject.IsAboutLatency(result)
             && result.Samples.Any(sample => sample.Scope.Condition is null
             && sample.Runs.Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.Matter(result))));
-        // Whoever names a period of undisturbed runs asks about their switchovers.
-        if (!leads && PeriodTopic.OfWholeRun(result) is []) return overview with { More = [.. overview.More, chart] };
+        // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
+        if (!isShownFirst && PeriodTopic.OfWholeRun(result) is [])
+            return overview with { More = [.. overview.More, chart] };
         return overview with
         {
             Charts = [chart, .. overview.Charts.Take(1)],
@@ -46,7 +47,7 @@ internal static class ChangeChart
     {
         ScopedRuns[] tested = Array.FindAll(sets, set => !result.IsCancelled(set.Scope.Set!, condition));
         TimeChart[] panes =
-            [.. Courses(result, sets, only).SelectMany(course => Panes(result, condition, course, tested))];
+            [.. Latencies(result, sets, only).SelectMany(latency => Panes(result, condition, latency, tested))];
         if (panes is []) return new("", "", 0, 0, []);
         TimeBand[] bands = [.. Disturbances(tested), .. Switchovers(tested)];
         double end = panes.Select(pane => pane.Until).Concat(bands.Select(band => band.Until)).Max();
@@ -61,7 +62,7 @@ internal static class ChangeChart
         string NameOf(ScopedRuns set) => Series.LabelOf(result, set.Scope.Set!);
     }
 
-    private static IEnumerable<LatencyTimeline> Courses(ScenarioResult result, ScopedRuns[] sets, string? only)
+    private static IEnumerable<LatencyTimeline> Latencies(ScenarioResult result, ScopedRuns[] sets, string? only)
     {
         bool hasWaits = sets.SelectMany(set => set.Runs)
             .All(run => run.Periods?.Curves is not null && !run.Lacks(NotStored.UnfinishedWaits));
@@ -73,14 +74,14 @@ internal static class ChangeChart
     }
 
     private static IEnumerable<TimeChart> Panes(
-        ScenarioResult result, string condition, LatencyTimeline course, ScopedRuns[] sets)
+        ScenarioResult result, string condition, LatencyTimeline latency, ScopedRuns[] sets)
     {
         List<TimeLine> waits = [], unfinished = [];
         List<Callout> dropouts = [];
         double end = 0;
         foreach (ScopedRuns sample in sets)
         {
-            if (course.MeanOf(sample.Runs) is not var (seconds, points)) continue;
+            if (latency.MeanOf(sample.Runs) is not var (seconds, points)) continue;
             string set = sample.Scope.Set!, name = Series.LabelOf(result, set);
             string[] label = Array.FindAll([name, SymptomLabel.InLegend(result, set, condition)], row => row is not "");
             TimeLine line = new(name, Pen.OfSet(Series.OfSet(result, set, name)), []) { Label = label };
@@ -95,9 +96,9 @@ internal static class ChangeChart
             end = Math.Max(end, seconds * points.Length);
         }
 
-        string unit = course.IsInSeconds ? " s" : "";
+        string unit = latency.IsInSeconds ? " s" : "";
         if (waits is not [])
-            yield return new("", course.Axis, 0, end, waits) { Spans = [0], Unit = unit, Callouts = dropouts };
+            yield return new("", latency.Axis, 0, end, waits) { Spans = [0], Unit = unit, Callouts = dropouts };
         if (unfinished is not []) yield return new("", UnfinishedAxis, 0, end, unfinished) { Spans = [0], Unit = "%" };
     }
 

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Rows that share an axis.</summary>
+/// <summary>One panel of a chart: rows that share an axis.</summary>
 /// <param name="Title">May be empty.</param>
 /// <param name="Axis">The axis label, with the unit.</param>
 internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> Rows)
@@ -40,6 +40,7 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
 /// <summary>A shaded axis range for an equivalence margin, limit or expectation. A null end is open.</summary>
 internal sealed record Zone(string Label, double? Low, double? High);
 
+/// <summary>One labelled row of a chart, usually for one set.</summary>
 /// <param name="Text">The value, printed to the right.</param>
 /// <param name="Marks">Empty if nothing was measured.</param>
 internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> Marks)
@@ -47,7 +48,7 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     /// <summary>The verdict, printed after the value.</summary>
     public string Badge { get; init; } = "";
 
-    /// <summary>That of the verdict.</summary>
+    /// <summary>The colour of the verdict.</summary>
     public Tone Tone { get; init; }
 
     /// <summary>What went wrong in the row's runs, printed in red after the verdict.</summary>

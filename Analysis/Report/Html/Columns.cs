@@ -17,7 +17,7 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
 {
     private const double Thousand = 1000;
 
-    private static readonly double[] Shares = [0.05, 0.5, 0.95];
+    private static readonly double[] Quantiles = [0.05, 0.5, 0.95];
 
     /// <summary>Bins views into columns.</summary>
     /// <param name="views">The views, sorted by start time.</param>
@@ -27,7 +27,7 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
     public static Columns Of(
         SeenView[] views, IReadOnlyList<Func<ViewRow, double>> quantities, double seconds, int count)
     {
-        int?[][] bands = [.. quantities.Select(_ => new int?[count * Shares.Length])];
+        int?[][] bands = [.. quantities.Select(_ => new int?[count * Quantiles.Length])];
         ulong?[] longest = new ulong?[count];
         ulong[] seeds = new ulong[count];
         int[] lasted = new int[count];
@@ -41,17 +41,17 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
             int until = from;
             while (until < views.Length && views[until].Row.EnteredSeconds * count < seconds * (column + 1)) until++;
             if (until == from) continue;
-            ReadOnlySpan<SeenView> here = views.AsSpan(from..until);
+            ReadOnlySpan<SeenView> inColumn = views.AsSpan(from..until);
             from = until;
-            for (int i = 0; i < bands.Length; i++) Fill(bands[i], column, here, quantities[i]);
-            SeenView slowest = here[0];
-            foreach (SeenView view in here)
+            for (int i = 0; i < bands.Length; i++) Fill(bands[i], column, inColumn, quantities[i]);
+            SeenView slowest = inColumn[0];
+            foreach (SeenView view in inColumn)
             {
                 if (view.Length > slowest.Length) slowest = view;
                 if (view.IsLost) lost[column]++;
             }
 
-            lost[column] = (int)Math.Ceiling(Thousand * lost[column] / here.Length);
+            lost[column] = (int)Math.Ceiling(Thousand * lost[column] / inColumn.Length);
 
             (longest[column], seeds[column]) = (slowest.Row.View, slowest.Seed);
             lasted[column] = (int)Math.Round(slowest.Length * Thousand);
@@ -70,21 +70,21 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
     private static void Fill(int?[] band, int column, ReadOnlySpan<SeenView> views, Func<ViewRow, double> quantity)
     {
         double[] values = new double[views.Length];
-        int known = 0;
+        int filled = 0;
         foreach (SeenView view in views)
         {
             double value = quantity(view.Row);
             // Skip values that would overflow an int (weeks off schedule).
-            if (Math.Abs(value) * Thousand < int.MaxValue) values[known++] = value;
+            if (Math.Abs(value) * Thousand < int.MaxValue) values[filled++] = value;
         }
 
-        if (known == 0) return;
-        Array.Sort(values, 0, known);
-        for (int i = 0; i < Shares.Length; i++)
+        if (filled == 0) return;
+        Array.Sort(values, 0, filled);
+        for (int i = 0; i < Quantiles.Length; i++)
         {
-            double value = i == 1 && quantity == TimeSeriesChart.ViewTime ? values.Take(known).Average()
-                : Share(values.AsSpan(0, known), Shares[i]);
-            band[column * Shares.Length + i] = (int)Math.Round(value * Thousand);
+            double value = i == 1 && quantity == TimeSeriesChart.ViewTime ? values.Take(filled).Average()
+                : Share(values.AsSpan(0, filled), Quantiles[i]);
+            band[column * Quantiles.Length + i] = (int)Math.Round(value * Thousand);
         }
     }
 }

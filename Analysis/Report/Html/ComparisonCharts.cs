@@ -88,11 +88,12 @@ internal sealed record EffectSizeChart(
     {
         HashSet<MetricDefinition> listed = [.. study.Study.Metrics.Where(SummaryTable.IsListed)
             .Select(comparison => comparison.Metric)];
-        ComparedMetric[] main = [.. SetEvaluation.InOrder(study, named)];
-        IEnumerable<ComparedMetric> others = study.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(main);
+        ComparedMetric[] leading = [.. SetEvaluation.InOrder(study, named)];
+        IEnumerable<ComparedMetric> others =
+            study.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(leading);
         IReadOnlyList<string> sets = study.Study.Sets;
         return new EffectSizeChart(sets[0], sets.Count == 1 ? sets : [.. sets.Skip(1)],
-            [.. main.Concat(others).Select(MarginRow.Of)], Math.Min(MaxShown, main.Length));
+            [.. leading.Concat(others).Select(MarginRow.Of)], Math.Min(MaxShown, leading.Length));
     }
 }
 
@@ -108,18 +109,18 @@ internal sealed record MarginRow(
 
     public static MarginRow Of(ComparedMetric metric)
     {
-        MetricDefinition sourceMetric = metric.Metric;
-        MetricFormatter format = new(sourceMetric.Name,
+        MetricDefinition definition = metric.Metric;
+        MetricFormatter format = new(definition.Name,
             [ForDisplay(metric.Baseline)?.Value, .. metric.Others.Select(other => ForDisplay(other.Figure)?.Value)],
             metric.Others.Max(other => (double?)Math.Abs(other.Difference?.Value ?? 0)));
-        return new MarginRow(sourceMetric.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
-            sourceMetric.Meaning,
-            $"Equivalence margin {metric.Criterion.Margin.Text(sourceMetric.Unit)}, {metric.Criterion.Direction}",
+        return new MarginRow(definition.Name, metric.Others.Count == 0 ? format.Label : format.ComparedLabel,
+            definition.Meaning,
+            $"Equivalence margin {metric.Criterion.Margin.Text(definition.Unit)}, {metric.Criterion.Direction}",
             metric.Others.Count == 0
                 ? [new MarginCell("", ValueOf(metric.Baseline), null)]
                 : [.. metric.Others.Select(other => new MarginCell(CompareTable.Name(other),
                     format.Paired(
-                        IntervalEstimate.Of(other.Difference, sourceMetric)?.Between(other.Figure, metric.Baseline))
+                        IntervalEstimate.Of(other.Difference, definition)?.Between(other.Figure, metric.Baseline))
                         .Text, PlaceOf(metric, other))
                 {
                     Label = ContrastText.Verdict(metric, other)
@@ -133,11 +134,11 @@ internal sealed record MarginRow(
         { Baseline = ValueOf(metric.Baseline) };
 
         string ValueOf(SetEstimate estimate) => estimate.Any is { } any
-            ? CountText.Short(estimate, any, sourceMetric) + CountText.Censoring(estimate, sourceMetric)
+            ? CountText.Short(estimate, any, definition) + CountText.Censoring(estimate, definition)
             : format.Cell(ForDisplay(estimate)).Text;
 
         IntervalEstimate? ForDisplay(SetEstimate estimate) =>
-            IntervalEstimate.Of(metric.Others.Count == 0 ? estimate.Estimate : estimate.Compared, sourceMetric);
+            IntervalEstimate.Of(metric.Others.Count == 0 ? estimate.Estimate : estimate.Compared, definition);
     }
 
     /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
@@ -191,14 +192,14 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
             : new ConditionChart(studies[0].Scenario, [studies[0].Here, .. studies[0].Conditions],
                 [.. studies.Select(study => ConditionMetric.Of(study, shortlist, robustness))]);
 
-    /// <summary>The same without the values of the sets that a condition does not reach.</summary>
+    /// <summary>The chart with "not tested" instead of the values of each set that overrides a condition.</summary>
     internal ConditionChart With(ScenarioResult result)
     {
         ConditionPoint untested = new(ContrastText.NotTested, null, "", 0, MayBeChance: false);
         return this with
-        { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(Tested)] })] };
+        { Metrics = [.. Metrics.Select(metric => metric with { Sets = [.. metric.Sets.Select(MarkUntested)] })] };
 
-        ConditionRow Tested(ConditionRow row) => row with
+        ConditionRow MarkUntested(ConditionRow row) => row with
         {
             There =
                 [.. row.There.Zip(Conditions, (point, name) => result.IsCancelled(row.Set, name) ? untested : point)],
@@ -232,13 +233,13 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
         double[]? RangeOf(string set, string condition)
         {
             if (robustness is null || robustness.Metric != metric) return null;
-            double[] figures =
+            double[] estimates =
             [
                 .. robustness.Sets.Single(entry => entry.Set == set).ByVariant
                     .Where(variant => variant.Variant.Condition == condition)
                     .Select(variant => variant.Figure.Estimate?.Value).OfType<double>(),
             ];
-            return figures.Length < 2 ? null : [figures.Min(), figures.Max()];
+            return estimates.Length < 2 ? null : [estimates.Min(), estimates.Max()];
         }
     }
 }
@@ -280,10 +281,10 @@ internal sealed record StageLatencyChart(IReadOnlyList<string> Stages, IReadOnly
     /// <summary>Builds the chart; null if the study has no transactions.</summary>
     public static StageLatencyChart? Of(Study study)
     {
-        var figures = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets);
+        var estimates = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets);
         SetStageLatencies[] sets = [.. study.Sets.Select((set, i) => new SetStageLatencies(set,
         [
-            .. All.Select(stage => stage.Times.Select(time => figures[time.Name][i].Estimate?.Value).ToArray()),
+            .. All.Select(stage => stage.Times.Select(time => estimates[time.Name][i].Estimate?.Value).ToArray()),
         ]))];
         return sets.All(set => set.Times.All(times => times.All(time => time is null)))
             ? null

@@ -116,9 +116,9 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
 /// <summary>A string table that stores each distinct text once.</summary>
 internal sealed class TextTable
 {
-    private readonly OrderedDictionary<string, int> places = new();
+    private readonly OrderedDictionary<string, int> indexes = new();
 
-    public IReadOnlyList<string> All => [.. places.Keys];
+    public IReadOnlyList<string> All => [.. indexes.Keys];
 
-    public int PlaceOf(string text) => places.TryAdd(text, places.Count) ? places.Count - 1 : places[text];
+    public int PlaceOf(string text) => indexes.TryAdd(text, indexes.Count) ? indexes.Count - 1 : indexes[text];
 }

@@ -13,24 +13,24 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     public IReadOnlyList<KeyNumber> All =>
     [
         .. result.KeyMetrics.Intersect(CruiseMetrics.All).Select(metric =>
-            Is(metric, ScheduleDrift.Drift) ? Schedule()
-            : Is(metric, Recovery.Time) ? Recovering()
+            Is(metric, ScheduleDrift.Drift) ? ScheduleCard()
+            : Is(metric, Recovery.Time) ? RecoveryCard()
             : Is(metric, Recovery.Overshoot) ? null
-            : Latency(metric)).OfType<KeyNumber>(),
+            : LatencyCard(metric)).OfType<KeyNumber>(),
     ];
 
     /// <summary>The schedule under the worst condition.</summary>
-    private KeyNumber? Schedule()
+    private KeyNumber? ScheduleCard()
     {
         MetricEstimate? worst = result.Estimates
             .Where(estimate => (estimate.Metric, estimate.Set) == (ScheduleDrift.Drift.Name, set))
             .Where(estimate => RunsOf(estimate).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
         if (worst is null) return null;
         string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
-        bool isAlways =
+        bool isAlwaysOnTime =
             result.Conditions.All(
                 condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
-        string? where = isAlways && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
+        string? where = isAlwaysOnTime && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
         return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
     }
 
@@ -50,13 +50,14 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     };
 
     /// <summary>The latency in the base case, and in the note under each condition.</summary>
-    private KeyNumber? Latency(string metric) =>
+    private KeyNumber? LatencyCard(string metric) =>
         Measured(result.RankedAs(metric)) is not [var first, .. var others] ? null
-        : Compared(first,
-            [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {Judged(estimate)}"), Limit(metric)]);
+        : CardWithChange(first,
+            [Versus(first), .. others.Select(estimate => $"{estimate.Condition}: {WithCost(estimate)}"),
+                Limit(metric)]);
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
-    private KeyNumber? Recovering()
+    private KeyNumber? RecoveryCard()
     {
         if (Largest(Recovery.Time) is not { } time) return null;
         // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
@@ -65,18 +66,19 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
             (schedule, time) = ($"on schedule after {Text(time)}", whole);
         Measurement[] runs = RunsOf(time);
-        int open = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
-        string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {Judged(lead)}"
+        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
+        string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {WithCost(lead)}"
             + (lead.Condition == time.Condition ? "" : $" {Where(lead)}");
-        return Compared(time, Versus(time), schedule, overshoot, Where(time),
-            open == 0 ? null : Invariant($"{open} of {Strings.Count(runs.Length, "run")} did not recover"),
+        return CardWithChange(time, Versus(time), schedule, overshoot, Where(time),
+            unrecovered == 0 ? null
+                : Invariant($"{unrecovered} of {Strings.Count(runs.Length, "run")} did not recover"),
             Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
 
         MetricEstimate? Largest(MetricDefinition metric) =>
             Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
     }
 
-    private KeyNumber Compared(MetricEstimate estimate, params string?[] notes)
+    private KeyNumber CardWithChange(MetricEstimate estimate, params string?[] notes)
     {
         KeyNumber card = Card(estimate, Text(estimate), notes);
         return estimate.VersusBaseline is not { } contrast ? card : card with
@@ -101,7 +103,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private static string? Versus(MetricEstimate estimate) => estimate.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
 
-    private static string Judged(MetricEstimate estimate) =>
+    private static string WithCost(MetricEstimate estimate) =>
         Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
     private static string Text(MetricEstimate metricEstimate) =>

@@ -25,15 +25,15 @@ internal static class DifferenceChart
         if (all.Select(contrast => contrast.Difference)
             .MaxBy(estimate => estimate?.Level ?? (estimate is null ? -1 : 0)) is not { } sample)
             yield break;
-        MetricFormatter names = new(result.Labelled(all[0].Metric), []);
+        MetricFormatter format = new(result.Labelled(all[0].Metric), []);
         MetricMarks values = new(result, null, metric);
-        string axis = names.DifferenceAxis + PeriodText.Over(result, metric)
+        string axis = format.DifferenceAxis + PeriodText.Over(result, metric)
             + (sample.Statistic is Statistic.Median ? ": median" : ": mean")
             + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
         foreach (string condition in values.Conditions)
         {
-            var lookup = all.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
-            double? margin = lookup.SelectMany(set => set).Min(contrast => contrast.Margin) * names.Scale;
+            var bySet = all.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
+            double? margin = bySet.SelectMany(set => set).Min(contrast => contrast.Margin) * format.Scale;
             yield return new Facet(values.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
             {
                 IsDifference = true,
@@ -47,24 +47,24 @@ internal static class DifferenceChart
                 if (series == 0)
                     return row is { Badge: "", Problems: "" } ? [] : [row with { Text = "baseline", Marks = [] }];
                 bool isPaired = row.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
-                if (isPaired && lookup[set].FirstOrDefault() is { Difference: not null } change)
-                    return [RowOf(result, row, change, names)];
+                if (isPaired && bySet[set].FirstOrDefault() is { Difference: not null } change)
+                    return [RowOf(result, row, change, format)];
                 return [row.Marks is [] ? row : row with { Text = "not compared", Marks = [] }];
             }
         }
     }
 
     /// <param name="row">The row of the set's own value.</param>
-    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter names)
+    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter format)
     {
         FormattedValue value =
-            names.IsWindowMetric
+            format.IsWindowMetric
                 ? ArmTable.FigureOf(change) : new MetricFormatter(change).Format(change.Difference!, true);
         string verdict = ContrastText.Verdict(change);
         string story =
             $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
-            + $"{names.Label}: {value.Wide.Text}; {verdict}.";
-        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, names.Scale, story) with
+            + $"{format.Label}: {value.Wide.Text}; {verdict}.";
+        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, format.Scale, story) with
         {
             Set = change.Set,
             Scenario = row.Marks[0].Scenario,

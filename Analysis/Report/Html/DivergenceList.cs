@@ -127,12 +127,14 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
         foreach (DrawnPeriod[] waves in log.Waves.Where(wave => wave.From < end).GroupBy(wave => wave.Rollout)
             .Select(rollout => rollout.Select(wave => WaveOf(wave, end)).ToArray()).OrderBy(waves => -waves.Length))
         {
-            if (!drawn.Any(other => waves[^1].Until <= other[^1].Until + Slack(other[^1])
-                && waves.All(wave => other.Any(period => Math.Abs(period.From - wave.From) <= Slack(period)))))
-                drawn.Add(waves);
+            if (!drawn.Any(other => Covers(other, waves))) drawn.Add(waves);
         }
 
         return drawn.OrderBy(waves => waves[0].From);
+
+        static bool Covers(DrawnPeriod[] rollout, DrawnPeriod[] other) =>
+            other[^1].Until <= rollout[^1].Until + Slack(rollout[^1])
+            && other.All(wave => rollout.Any(period => Math.Abs(period.From - wave.From) <= Slack(period)));
 
         static double Slack(DrawnPeriod wave) => (wave.Until - wave.From) / 10;
     }

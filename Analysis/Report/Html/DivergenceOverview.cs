@@ -8,23 +8,24 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The charts of divergence rates.</summary>
-internal sealed class DivergenceOverview(ScenarioResult whole)
+/// <summary>Builds the HTML report's charts of divergence rates. An arm is one parameter set under one
+/// condition.</summary>
+internal sealed class DivergenceOverview(ScenarioResult scenario)
 {
-    /// <summary>More arms are not split by cause.</summary>
+    /// <summary>With more arms than this, the rates are not split by cause.</summary>
     private const int MaxColumns = 4;
 
     /// <summary>The name of the chart by cause.</summary>
     private const string Causes = "Divergence";
 
-    private readonly DivergenceResult result = whole.Divergence!;
+    private readonly DivergenceResult result = scenario.Divergence!;
 
     /// <summary>Whether no node could diverge, in any arm.</summary>
-    public bool IsZeroByConstruction => !Measured.Any();
+    public bool IsZeroByConstruction => !MeasuredArms.Any();
 
     private bool HasRates => DivergenceTable.HasRates(result);
 
-    private IEnumerable<DivergenceArm> Measured =>
+    private IEnumerable<DivergenceArm> MeasuredArms =>
         result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
@@ -35,23 +36,23 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         ? Chart
         : BySet();
 
-    /// <summary>The rates per case that decide, unless the diverged nodes come first.</summary>
-    private RatePerCase[] NamedRates => whole.Decides is [var first, ..] && CountsNodes(MetricCatalogue.Named(first))
+    /// <summary>The per-case rates under <c>decides</c>; empty if its first metric counts diverged nodes.</summary>
+    private RatePerCase[] NamedRates => scenario.Decides is [var first, ..] && CountsNodes(MetricCatalogue.Named(first))
         ? []
-        : [.. whole.Decides.Select(RateMetrics.Find).OfType<RatePerCase>()];
+        : [.. scenario.Decides.Select(RateMetrics.Find).OfType<RatePerCase>()];
 
     private static bool CountsNodes(MetricDefinition metric) =>
         metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
 
     /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
-    private bool IsInNodes => ReportedMetrics.CountsExposure(whole);
+    private bool ShowsNodeCounts => ReportedMetrics.CountsExposure(scenario);
 
-    private string Level => HasRates ? " (95% CI)" : "";
+    private string CiSuffix => HasRates ? " (95% CI)" : "";
 
     /// <summary>
     /// The chart of performance changes after the rollout; null unless the release has its own processing times.
     /// </summary>
-    public Intervals? Impact => field ??= Changes();
+    public Intervals? Impact => field ??= BuildImpact();
 
     /// <summary>Whether a chart is that of divergence by set, and the chart of values has all its metrics.</summary>
     public bool Repeats(Chart chart, Intervals values)
@@ -63,11 +64,11 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             : NamedRates.All(rate => drawn.Contains(rate.Metric));
     }
 
-    /// <summary>Adds what the chart by set tells to a row of values: counts, stuck nodes, and the link to the cases.
-    /// </summary>
+    /// <summary>Adds to a row of values what the chart by set shows: counts, stuck nodes, and the link to the
+    /// cases.</summary>
     public ChartRow WithCases(ChartRow row, string metric, string condition)
     {
-        if (row.Marks is not [{ Set: { } set } mark] || PrintedRates.ArmOf(whole, set, condition) is not { } arm)
+        if (row.Marks is not [{ Set: { } set } mark] || PrintedRates.ArmOf(scenario, set, condition) is not { } arm)
             return row;
         RatePerCase? rate = RateMetrics.Find(metric);
         if (rate is null && !CountsNodes(MetricCatalogue.Named(metric))) return row;
@@ -83,10 +84,10 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         };
     }
 
-    private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{Level}, by cause",
+    private Intervals ByCause() => OfRates(Causes, $"Nodes that diverged{CiSuffix}, by cause",
         result.Arms.Select((arm, i) => OfNodes(result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "",
             Rows(arm, i).Select(row => IsTested(arm) ? row : Untested(row.Label)),
-            (IsInNodes ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
+            (ShowsNodeCounts ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
                 + PeriodText.Over(result, result.Arms))));
 
     /// <summary>Each condition has a facet, so that no row is read against one under other assumptions.</summary>
@@ -96,28 +97,28 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         IEnumerable<Facet> facets = NamedRates is []
             ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
             : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
-                new MetricMarks(whole, null, rate.Metric.Name).Axis,
+                new MetricMarks(scenario, null, rate.Metric.Name).Axis,
                 [.. RowsOf(arms, (arm, i) => Cases(arm, i, rate))])
             { Spans = [HasRates ? 1 : 100] });
-        return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{Level}", facets);
+        return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{CiSuffix}", facets);
 
-        string TitleOf(string condition) => conditions.Length > 1 ? BugTable.Heading(whole, condition) : "";
+        string TitleOf(string condition) => conditions.Length > 1 ? BugTable.Heading(scenario, condition) : "";
     }
 
-    private string NodesAxis => IsInNodes ? new ExposureTable(whole).DivergedHeading
+    private string NodesAxis => ShowsNodeCounts ? new ExposureTable(scenario).DivergedHeading
         : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
 
     /// <summary>Without an interval, the axis spans all nodes, so that one of a hundred fills no bar.</summary>
     private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
     {
-        double all = IsInNodes ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
+        double all = ShowsNodeCounts ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
         return new Facet(title, axis, [.. rows]) { Spans = [HasRates ? 1 : all] };
     }
 
     private string ConditionOf(DivergenceArm arm) =>
-        arm.Scenario == whole.Scenario ? whole.Conditions[0] : arm.Condition ?? whole.Conditions[0];
+        arm.Scenario == scenario.Scenario ? scenario.Conditions[0] : arm.Condition ?? scenario.Conditions[0];
 
-    private bool IsTested(DivergenceArm arm) => !whole.IsCancelled(arm.Set, ConditionOf(arm));
+    private bool IsTested(DivergenceArm arm) => !scenario.IsCancelled(arm.Set, ConditionOf(arm));
 
     private static ChartRow Untested(string label) => new(label, "", []) { Badge = ContrastText.NotTested };
 
@@ -126,7 +127,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     {
         foreach ((int index, DivergenceArm arm) in arms)
         {
-            string label = whole.Conditions.Count > 1 ? Series.LabelOf(whole, arm.Set) : ArmLabels.Qualified(arm);
+            string label = scenario.Conditions.Count > 1 ? Series.LabelOf(scenario, arm.Set) : ArmLabels.Qualified(arm);
             yield return IsTested(arm) ? row(arm, index).With(ProblemsOf(arm)) with { Label = label } : Untested(label);
         }
     }
@@ -134,41 +135,41 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
     /// <summary>An arm's symptoms, or only its halts if its runs are not known.</summary>
     private string ProblemsOf(DivergenceArm arm)
     {
-        if (whole.SamplesOf(arm.Set).Any()) return SymptomLabel.In(whole, arm.Set, ConditionOf(arm));
+        if (scenario.SamplesOf(arm.Set).Any()) return SymptomLabel.In(scenario, arm.Set, ConditionOf(arm));
         return arm.Halts is [] ? "" : Invariant($"halts {arm.Halts.Count}/{arm.Runs}");
     }
 
     private Intervals OfRates(string name, string title, IEnumerable<Facet> facets) =>
-        new(name, title, [.. result.Arms.Select(arm => Series.OfSet(whole, arm.Set, arm.Name))], [.. facets])
+        new(name, title, [.. result.Arms.Select(arm => Series.OfSet(scenario, arm.Set, arm.Name))], [.. facets])
         { IsRates = true };
 
     /// <summary>An arm's diverged nodes. A zero comes with any divergence in another role.</summary>
     private ChartRow Nodes(DivergenceArm arm, int index)
     {
-        RoleDivergence? ownDivergence = arm.Find(result.MainRole);
-        ChartRow row = WithStuck(Row(index, arm.Name, ownDivergence?.Nodes, NodesOf(result.MainRole), result.MainRole,
-            zero: ownDivergence?.ByConstruction), ownDivergence?.Stuck?.Events ?? 0);
-        if (arm.Exposure is { IsZero: false } exposure && IsInNodes && ExposureValues.CommonNodes(result) is null)
+        RoleDivergence? mainRole = arm.Find(result.MainRole);
+        ChartRow row = WithStuck(Row(index, arm.Name, mainRole?.Nodes, NodesOf(result.MainRole), result.MainRole,
+            zero: mainRole?.ByConstruction), mainRole?.Stuck?.Events ?? 0);
+        if (arm.Exposure is { IsZero: false } exposure && ShowsNodeCounts && ExposureValues.CommonNodes(result) is null)
             row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
-        if (ownDivergence?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
+        if (mainRole?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
         return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
     }
 
     private ChartRow Cases(DivergenceArm arm, int index, RatePerCase rate) => Row(index, arm.Name,
         PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Find(rate)?.ByConstruction);
 
-    private Intervals? Changes()
+    private Intervals? BuildImpact()
     {
         Facet[] facets =
         [
-            .. ImpactText.ArmsOf(whole)
+            .. ImpactText.ArmsOf(scenario)
                 .SelectMany(arm => arm.Impact!.Measures, (arm, impact) => (Row: ImpactRow(arm, impact),
                     Axis: $"change in {ImpactText.Label(impact)} ({impact.Change.Unit})"))
                 .GroupBy(entry => entry.Axis, entry => entry.Row)
                 .Select(rows => new Facet("", rows.Key, [.. rows]) { IsDifference = true }),
         ];
         return facets.Length == 0 ? null : new Intervals("Impact",
-            "After the rollout minus before: median of runs, 90% CI", [Series.OfOther(whole, "change", 0)], facets);
+            "After the rollout minus before: median of runs, 90% CI", [Series.OfOther(scenario, "change", 0)], facets);
 
         static ChartRow ImpactRow(DivergenceArm arm, MeasureImpact impact)
         {
@@ -237,7 +238,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
         if (frequency?.ForDisplay is null) return new ChartRow(label, "", []) { Badge = "no cases" };
         DivergenceArm arm = result.Arms[index];
         bool isCensored = frequency.Censored > 0 && zero is null;
-        bool isCount = IsInNodes && role is not null;
+        bool isCount = ShowsNodeCounts && role is not null;
         FormattedValue value = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
         double scale = isCount ? 1 : 100;
         Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged"
@@ -251,7 +252,7 @@ internal sealed class DivergenceOverview(ScenarioResult whole)
             Set = arm.Set,
             Scenario = arm.Scenario,
             Opens = frequency.Events == 0
-                ? null : new CaseFilter(index, role is { } candidate ? Strings.NameOf(candidate) : null,
+                ? null : new CaseFilter(index, role is { } countedRole ? Strings.NameOf(countedRole) : null,
                 cases?.KindLabel, cases?.GroupLabel),
         };
         if (zero is not null)

@@ -4,7 +4,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A square for each set and seed, above the heights that one diverged node executed.</summary>
+/// <summary>The main picture of a divergence study: a square per set and seed, coloured by outcome, above charts of the
+/// heights that one diverged node executed.</summary>
 /// <param name="Groups">The sets under each condition.</param>
 /// <param name="Panes">The node in a set in which it did not diverge, if there is one, and then in the other. Empty if
 /// no execution node diverged, or the records lack the heights.</param>
@@ -39,6 +40,7 @@ internal sealed record DivergencePicture(
     }
 }
 
+/// <summary>The sets under one condition.</summary>
 /// <param name="Title">The condition; empty without conditions.</param>
 internal sealed record SeedGroup(string Title, IReadOnlyList<SeedRow> Rows);
 
@@ -104,6 +106,7 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     }
 }
 
+/// <summary>One run in the picture.</summary>
 /// <param name="Name">Its seed or its ordering, in words.</param>
 internal sealed record SeedSquare(string Name, string Set, ulong Seed, RunOutcome Outcome);
 

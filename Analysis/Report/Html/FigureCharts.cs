@@ -25,7 +25,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     public TradeOff[] DecidingTradeOffs => result.Decision?.Outcome is DecisionOutcome.TradeOff ? TradeOffs : [];
 
     /// <summary>A chart for each metric of a sweep; none without one.</summary>
-    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, comparison, Swept()) : [];
+    public Curves[] Sweep => field ??= HasSets ? SweepCurves.Build(result, comparison, SweptMetrics()) : [];
 
     public Distribution? Latency => HasSets && result.Arms is [] ? Sets.Latency : null;
 
@@ -38,7 +38,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
 
     /// <summary>The metrics of an upgrade study's Answer.</summary>
-    private IEnumerable<string> OfStudy => result.Subject switch
+    private IEnumerable<string> StudyMetrics => result.Subject switch
     {
         AnswerSubject.Price => ReportedMetrics.OfPrice(result),
         AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
@@ -50,11 +50,11 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     {
         if (!HasSets) return null;
         if (result.Arms is []) return Sets.Values;
-        bool isUsual = OfStudy.SequenceEqual(WindowMetrics.Primary) || !OfStudy.Any();
-        return isUsual ? null : new ValueCharts(result, comparison).Values(OfStudy);
+        bool areDefaults = StudyMetrics.SequenceEqual(WindowMetrics.Primary) || !StudyMetrics.Any();
+        return areDefaults ? null : new ValueCharts(result, comparison).Values(StudyMetrics);
     }
 
-    private IEnumerable<string> Swept()
+    private IEnumerable<string> SweptMetrics()
     {
         IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())
             .Select(setLimit => setLimit.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
@@ -69,7 +69,7 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
 
         // The sweep's tables have halts only if there are any.
         IEnumerable<string> tabled = result.Decides is [] ? [] : SweepTable.Metrics(result);
-        IEnumerable<string> requested = result.Curve is null ? OfStudy : SweepCurve.ByPeriod(result, OfStudy);
+        IEnumerable<string> requested = result.Curve is null ? StudyMetrics : SweepCurve.ByPeriod(result, StudyMetrics);
         return requested.Take(1).Concat(tabled).Concat(requested.Concat(limited).Except([WindowMetrics.Halted.Name]));
     }
 }

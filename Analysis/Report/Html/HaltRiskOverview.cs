@@ -35,11 +35,11 @@ internal static class HaltRiskOverview
     private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
-        (string called, MetricFormatter format) =
+        (string quantity, MetricFormatter format) =
             (isRisk ? "halt risk" : "downtime", new MetricFormatter(points[0].Metric.Name, []));
         Notation notation = isRisk ? Notation.Risk : Notation.Downtime;
         string[] sets = [.. points.Select(point => point.Arm.Set).Distinct()];
-        return new Curves($"{MetricFormatter.Capitalized(called)} by share", $"Estimated {called} (95% CI)",
+        return new Curves($"{MetricFormatter.Capitalized(quantity)} by share", $"Estimated {quantity} (95% CI)",
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [
                 .. points.GroupBy(point => point.Arm.Condition).Select(group =>
@@ -54,7 +54,7 @@ internal static class HaltRiskOverview
         };
 
         Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
-            $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {called} "
+            $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {quantity} "
             + $"{FormattedValue.Of(at.Mean, notation)} "
             + $"({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
     }

@@ -12,10 +12,10 @@ internal static class LagChart
     {
         TimeChart[] charts =
         [
-            .. from there in result.Samples.Where(sample => sample.Runs.Any(HasLags))
+            .. from ofCondition in result.Samples.Where(sample => sample.Runs.Any(HasLags))
                    .Where(sample => !result.IsCancelled(sample.Scope.Set!, sample.Scope.Condition ?? ""))
                    .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun)
-               from chart in TimeCharts.InGroups(result, there.Key, there, run => run.Key.Set, Chart)
+               from chart in TimeCharts.InGroups(result, ofCondition.Key, ofCondition, run => run.Key.Set, Chart)
                select chart,
         ];
         return charts is [] ? null : new("Sealing lag", "Sealing lag over time (run with the median peak)", charts);

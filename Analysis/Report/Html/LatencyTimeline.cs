@@ -9,8 +9,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
 {
     public bool IsInSeconds { get; private init; } = true;
 
-    /// <summary>A point has too few waits for a quantile. So the mean stands for a median, and the longest wait for a
-    /// high quantile.</summary>
+    /// <summary>The timeline of a latency quantile. One point has too few samples for a quantile, so the mean stands
+    /// for a median, and the maximum for a high quantile.</summary>
     public static LatencyTimeline Of(string latency)
     {
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
@@ -51,7 +51,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
             .Select(at => Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, at, width))]))]);
     }
 
-    /// <summary>Tells a run that has dropped out from one that merely had nothing to time.</summary>
+    /// <summary>One run's point. It counts the run as dropped if that halted or ended, but not if it had nothing to
+    /// measure.</summary>
     private static TimelinePoint PointOfRun(Measurement run, TimelinePoint[] points, int at, int width)
     {
         TimelinePoint point = points.ElementAtOrDefault(at);

@@ -12,7 +12,7 @@ internal sealed class LevelAxis
     /// <summary>Beyond this ratio of levels, a linear axis would crowd the small ones.</summary>
     private const double WidestRatio = 30;
 
-    private static readonly (string Name, double Size)[] Times =
+    private static readonly (string Name, double Size)[] TimeUnits =
         [("d", 86_400), ("h", 3_600), ("min", 60), ("s", 1), ("ms", 0.001)];
 
     public LevelAxis(IEnumerable<FactorLevel> levels, int columns)
@@ -21,7 +21,7 @@ internal sealed class LevelAxis
         double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
         (string Name, double Size)? unit = UnitOf(values);
         Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? TextOf(value) : stop.Text)];
-        (Places, Spacing) = Spread(values, columns);
+        (Places, Spacing) = PlaceLevels(values, columns);
         string[] remarks = [.. ((string[])[unit?.Name ?? "", Spacing]).Where(remark => remark.Length > 0)];
         Title = Stops[0].Label + (remarks.Length > 0 ? $" ({string.Join(", ", remarks)})" : "");
     }
@@ -50,29 +50,30 @@ internal sealed class LevelAxis
         string[] texts = [.. Stops.Where(stop => stop.Value is not null).Select(stop => stop.Text)];
         if (texts.Any(text => text.EndsWith('%'))) return ("%", 0.01);
         if (!texts.Any(text => Regex.IsMatch(text, @"\d *([nuµm]?s|m|min|h|d)$"))) return null;
-        (string Name, double Size) unit = Times.FirstOrDefault(
-            time => values.All(value => Math.Abs(Math.IEEERemainder(value / time.Size, 1)) < 1e-9), Times[^1]);
+        (string Name, double Size) unit = TimeUnits.FirstOrDefault(
+            time => values.All(value => Math.Abs(Math.IEEERemainder(value / time.Size, 1)) < 1e-9), TimeUnits[^1]);
         // Levels from seconds to days are clearer as written.
         return values[^1] / unit.Size < 10_000 ? unit : null;
     }
 
     /// <summary>Levels are evenly spaced only if they are names, or reach from 0 over orders of magnitude.</summary>
-    private (double[] Places, string Scale) Spread(double[] values, int columns)
+    private (double[] Places, string Scale) PlaceLevels(double[] values, int columns)
     {
         double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
         if (values.Length < 3 || values[0] == values[^1]) return (even, "");
-        double min = Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
-        double[] linear = Placed(values);
+        double minGap =
+            Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
+        double[] linear = Positions(values);
         if (AreApart(linear)) return (linear, "");
         bool isNarrow = values[^1] <= WidestRatio * values.FirstOrDefault(value => value > 0);
         if (values[0] <= 0) return isNarrow ? (linear, "") : (even, "not to scale");
-        double[] log = Placed([.. values.Select(Math.Log10)]);
+        double[] log = Positions([.. values.Select(Math.Log10)]);
         return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
 
-        double[] Placed(double[] all) =>
+        double[] Positions(double[] all) =>
             [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])),
                 .. even.Skip(all.Length)];
 
-        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= min);
+        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= minGap);
     }
 }

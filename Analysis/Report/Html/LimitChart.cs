@@ -70,7 +70,8 @@ internal static class LimitChart
             format.Cell(worst.Estimate).Text, $"limit {(limit with { In = [], Set = null }).Text}"
                 + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : ""))
         {
-            Change = breach is not null ? breach.IsSignificant ? "breaks limit" : "may break limit"
+            Change = breach is { IsSignificant: true } ? "breaks limit"
+                : breach is not null ? "may break limit"
                 : rare is null ? "within limit"
                 : FormattableString.Invariant($"{rare.Runs}/{rare.Total} past limit"),
             Tone = (breach, rare) is (null, null) ? Tone.Good : breach is { IsSignificant: true }

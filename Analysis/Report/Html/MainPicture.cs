@@ -10,8 +10,8 @@ internal static class MainPicture
     /// <summary>The name of its figure.</summary>
     public const string Name = "answer";
 
-    /// <summary>The picture of what decides. If the runs lack its data, the next one takes its place; null if nothing
-    /// was measured.</summary>
+    /// <summary>The picture of the primary metric or outcome. If the runs lack its data, the next best is taken; null
+    /// if nothing was measured.</summary>
     /// <param name="overview">The study's leading charts.</param>
     public static Chart? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
@@ -24,7 +24,7 @@ internal static class MainPicture
             return SchedulePicture.Errors(both);
         Chart? leading = overview.Charts.FirstOrDefault(chart =>
             chart is not (Settings or Curves { IsZeroByConstruction: true }));
-        return (leading is Intervals ? StagesOfOneSet(result) : null) ?? Deciding(leading);
+        return (leading is Intervals ? StagesOfOneSet(result) : null) ?? KeepFirstMetric(leading);
     }
 
     /// <summary>Whether a chart of some metrics may lead: one of them decides, or the file names none that does.
@@ -32,8 +32,8 @@ internal static class MainPicture
     public static bool MayShow(ScenarioResult result, Func<string, bool> isDrawn) =>
         !result.NamesMetric || result.HasDefaultMetric || result.PrimaryMetrics.Any(isDrawn);
 
-    /// <summary>The squares if the gravest outcome is one that they show, and otherwise the wait over time. Null if
-    /// the sets' metrics tell them apart, or the runs have no such wait.</summary>
+    /// <summary>The <see cref="DivergencePicture"/> if it shows the most severe outcome, and otherwise latency over
+    /// time. Null if the sets' metrics show their difference, or the runs have no such latency.</summary>
     private static Chart? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
     {
         ScenarioResult labelled = new ArmLabels(result).Labelled();
@@ -57,7 +57,7 @@ internal static class MainPicture
 
     /// <summary>A chart of several metrics keeps only the first, which decides. One that is zero in all runs, as
     /// symptoms should be, shows nothing and yields to the next.</summary>
-    private static Chart? Deciding(Chart? chart)
+    private static Chart? KeepFirstMetric(Chart? chart)
     {
         if (chart is not Intervals { Facets: [{ Metric: not null } first, ..] } values) return chart;
         Facet shown = values.Facets.FirstOrDefault(

@@ -13,7 +13,7 @@ internal sealed record Mechanisms(
     public static Overview OverviewOf(LimitationsResult result)
     {
         string[] columns = [.. result.Mechanisms.Select(mechanism => mechanism.Name)];
-        IReadOnlyList<MechanismRow> rows = LimitationsTables.Main(result);
+        IReadOnlyList<MechanismRow> rows = LimitationsTables.SummaryRows(result);
         Mechanisms table =
             new("Limitations", "The four limitations of height-coordinated upgrades (HCUs)", columns, rows);
         return new Overview([], [table])

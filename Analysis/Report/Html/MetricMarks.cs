@@ -7,61 +7,62 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>One metric's estimates for any chart: as Results gives them, with the problems of their runs.</summary>
+/// <summary>Turns one metric's estimates into chart rows and marks. They have the same values as the Results table, and
+/// name the problems of their runs.</summary>
 /// <param name="comparison">The runs and limits; null if only the result is known.</param>
-internal sealed class MetricMarks(ScenarioResult result, StudyComparison? comparison, string asked)
+internal sealed class MetricMarks(ScenarioResult result, StudyComparison? comparison, string requestedMetric)
 {
     /// <summary>The most runs drawn as dots; more would hide the estimate.</summary>
     private const int MaxDots = 200;
 
-    private readonly string metric = ExposureValues.ForDisplay(result, asked);
+    private readonly string metric = ExposureValues.ForDisplay(result, requestedMetric);
 
-    private readonly double? step = asked != result.RankingMetrics.FirstOrDefault() ? null
-        : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == asked));
+    private readonly double? step = requestedMetric != result.RankingMetrics.FirstOrDefault() ? null
+        : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == requestedMetric));
 
     private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
 
-    public string Label => (IsAbsolute ? Names.Absolute : "") + Names.DisplayName;
+    public string Label => (IsAbsolute ? Formatter.Absolute : "") + Formatter.DisplayName;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
-    public string Summary => StatisticName + (All.Max(estimate => estimate.Level) is { } level && result.Seeds > 1
+    public string Summary => StatisticName + (Estimates.Max(estimate => estimate.Level) is { } level && result.Seeds > 1
         ? Invariant($", {100 * level:0}% CI")
         : "");
 
     public string Axis => Quantity + CompressionText.ClockOf(result, metric) + PeriodText.Over(result, metric);
 
-    public bool IsMeasured => All.Length > 0;
+    public bool IsMeasured => Estimates.Length > 0;
 
     /// <summary>Whether every set's value is zero by construction.</summary>
-    public bool IsAlwaysZero => IsMeasured && All.All(IsZeroByConstruction);
+    public bool IsAlwaysZero => IsMeasured && Estimates.All(IsZeroByConstruction);
 
     /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
-    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(Occurs);
+    public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(ExistsUnder);
 
     public bool IsWeighted => MetricFormatter.IsWeighted(result, metric);
 
-    private MetricFormatter Names => field ??= new(result.Labelled(metric), []);
+    private MetricFormatter Formatter => field ??= new(result.Labelled(metric), []);
 
-    private bool IsAbsolute => Names.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
+    private bool IsAbsolute => Formatter.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
 
-    private string StatisticName => All.FirstOrDefault()?.Statistic switch
+    private string StatisticName => Estimates.FirstOrDefault()?.Statistic switch
     {
         Statistic.Share => "share over all runs",
         Statistic.Mean => "mean",
         _ => "median",
     };
 
-    private IntervalEstimate[] All => field ??=
+    private IntervalEstimate[] Estimates => field ??=
         [.. Conditions.SelectMany(_ => result.Sets, (condition, set) => EstimateOf(set, condition))
             .OfType<IntervalEstimate>()];
 
     /// <summary>Stalls are given in seconds, minutes or hours, so the longest sets the unit of the axis.</summary>
     private string? StallUnit => metric != WindowMetrics.FinalizationStall.Name ? null
-        : Notation.ForDuration(All.Select(estimate => estimate.Value).DefaultIfEmpty().Max()).Unit.Trim();
+        : Notation.ForDuration(Estimates.Select(estimate => estimate.Value).DefaultIfEmpty().Max()).Unit.Trim();
 
-    private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Names.Scale };
+    private double Scale => StallUnit switch { "min" => 1 / 60d, "h" => 1 / 3_600d, _ => Formatter.Scale };
 
-    private int? Nodes =>
+    private int? NodeCount =>
         metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
 
     private string Quantity
@@ -69,8 +70,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         get
         {
             if (StallUnit is { } unit) return $"{Label} ({unit})";
-            return Nodes is { } nodes ? Invariant($"{Label} (of {nodes})")
-                : (IsAbsolute ? Names.Absolute : "") + Names.Axis;
+            return NodeCount is { } nodes ? Invariant($"{Label} (of {nodes})")
+                : (IsAbsolute ? Formatter.Absolute : "") + Formatter.Axis;
         }
     }
 
@@ -80,8 +81,9 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     {
         get
         {
-            if (Names.IsWindowMetric || All is []) return [0];
-            (double min, double max) = (All.Min(estimate => estimate.Value), All.Max(estimate => estimate.Value));
+            if (Formatter.IsWindowMetric || Estimates is []) return [0];
+            (double min, double max) =
+                (Estimates.Min(estimate => estimate.Value), Estimates.Max(estimate => estimate.Value));
             double margin = comparison?.Metrics.FirstOrDefault(compared => compared.Metric.Name == metric)?.Margin ?? 0;
             double middle = (min + max) / 2, from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
             return [Scale * from, Scale * (middle + margin)];
@@ -96,13 +98,13 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
             : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
     }
 
-    /// <summary>Gives some rows the title, axis and limit that hold under a condition.</summary>
+    /// <summary>Builds a panel of the rows, with the title, axis and limit of a condition.</summary>
     public Facet FacetOf(string condition, IEnumerable<ChartRow> rows)
     {
         string title = IsWeighted ? "all conditions, by their chances" : BugTable.Heading(result, condition);
         return new Facet(result.Conditions is [VariantComparison.BaseCase] ? "" : title, Axis, [.. rows])
         {
-            Band = Allowed(condition) ?? Expected(condition),
+            Band = LimitZone(condition) ?? ExpectedZone(condition),
             Spans = Spans,
             Metric = metric,
         };
@@ -130,14 +132,14 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
             Scenario = condition == result.Conditions[0] ? null : $"{result.Scenario}@{condition}",
             Symptoms = problems,
         };
-        bool lacksRuns = !Names.IsWindowMetric && estimate.Runs != result.Seeds;
+        bool lacksRuns = !Formatter.IsWindowMetric && estimate.Runs != result.Seeds;
         return row with { Text = text + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
     }
 
     /// <summary>The values of the single runs behind an estimate; none for a rate, or if there are too many.</summary>
     public double[] RunsOf(string set, string condition)
     {
-        if (Names.IsWindowMetric) return [];
+        if (Formatter.IsWindowMetric) return [];
         double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
             .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
         return values.Length is < 2 or > MaxDots ? []
@@ -149,8 +151,9 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         ? new MetricFormatter(part.Latency.Name, []).Axis
         : Axis;
 
-    /// <summary>An undisturbed condition has no recovery, and only one latency, which "after" stands for.</summary>
-    private bool Occurs(string condition)
+    /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its single
+    /// latency is shown as that of the period "after".</summary>
+    private bool ExistsUnder(string condition)
     {
         if (disturbed is [] || IsDisturbed(condition)) return true;
         if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
@@ -165,7 +168,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private FormattedValue FigureOf(IntervalEstimate estimate) => Names.IsWindowMetric
+    private FormattedValue FigureOf(IntervalEstimate estimate) => Formatter.IsWindowMetric
         ? MetricFormatter.FigureOf(metric, estimate)
         : new MetricFormatter(metric, [estimate.Value], step).Format(estimate);
 
@@ -190,12 +193,12 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         && (setLimit.Limit.Metric.Name == metric || IsOnShare(setLimit.Limit)));
 
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
-    private bool IsOnShare(Limit limit) => Nodes is not null && limit.Metric == WindowMetrics.Diverged;
+    private bool IsOnShare(Limit limit) => NodeCount is not null && limit.Metric == WindowMetrics.Diverged;
 
-    private Zone? Allowed(string condition) =>
+    private Zone? LimitZone(string condition) =>
         ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
 
-    private Zone? Expected(string condition) => ZoneOf("expected",
+    private Zone? ExpectedZone(string condition) => ZoneOf("expected",
         from expectation in result.Expectations
         where expectation.Metric == metric && condition == result.Conditions[0]
         where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
@@ -210,6 +213,6 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         double? high = drawn.Min(limit => limit.Max * ScaleOf(limit));
         return low > high ? null : new Zone(label, low, high);
 
-        double ScaleOf(Limit limit) => IsOnShare(limit) ? Nodes!.Value : Scale;
+        double ScaleOf(Limit limit) => IsOnShare(limit) ? NodeCount!.Value : Scale;
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="processes">The node's processes that executed a block, in order.</param>
 internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Process[] processes)
 {
-    /// <summary>The least room around the events, in seconds.</summary>
+    /// <summary>The minimum time shown before and after the events, in seconds.</summary>
     private const double Margin = 20;
 
     /// <summary>The charts of a diverged node beside the same seed of a set in which it did not diverge.</summary>
@@ -24,17 +24,17 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             .Where(windowed => windowed.Case.Role is Role.Execution)];
         WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null)
             ?? cases.FirstOrDefault();
-        if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } harmed) return [];
+        if (chosen is null || Read(runs.Play(chosen.Run), chosen.Case.Node) is not { } diverged) return [];
 
         NodeDivergence divergence = (chosen.Simulated ?? chosen).Case.Divergence!;
         NodeHeights? unaffected = UnaffectedRun(rates, chosen) is { } key
             ? Read(runs.Play(key), chosen.Case.Node) : null;
 
-        // A node that never got to the block was not spared by its set.
+        // If the node never reached the block in the other run, that run does not show that its set is safe.
         if (unaffected?.ReachedAfter(0, divergence.Height) is null) unaffected = null;
-        (double from, double until) = harmed.Window(divergence, unaffected);
+        (double from, double until) = diverged.Window(divergence, unaffected);
         TimeChart[] charts = [.. unaffected is null ? [] : (TimeChart[])[unaffected.Chart(result, from, until, null)],
-            harmed.Chart(result, from, until, divergence)];
+            diverged.Chart(result, from, until, divergence)];
         double[] heights =
             [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, at) => at[1])];
         return [.. charts.Select(chart => chart with { Spans = [heights.Min(), heights.Max()] })];
@@ -42,10 +42,10 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>The first run of the same seed and condition in which a node never diverged and the chain went on,
     /// preferably one in which no node diverged; null for none.</summary>
-    private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase harmed) =>
-        rates.Arms.Where(arm => arm.Scenario == harmed.Run.Scenario).SelectMany(arm => arm.Counted)
-            .Where(run => run.Key.Seed == harmed.Run.Seed && !run.IsHalted)
-            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == harmed.Case.Node
+    private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase diverged) =>
+        rates.Arms.Where(arm => arm.Scenario == diverged.Run.Scenario).SelectMany(arm => arm.Counted)
+            .Where(run => run.Key.Seed == diverged.Run.Seed && !run.IsHalted)
+            .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == diverged.Case.Node
                 && windowed.Case.Divergence is not null))
             .MinBy(run => run.HasDiverged)?.Key;
 
@@ -86,20 +86,20 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         yield return process.Line.Between(from + 0.001, double.PositiveInfinity);
     }
 
-    private static double[] Middle(TimeLine line)
+    private static double[] Midpoint(TimeLine line)
     {
         double at = (line.Points[0][0] + line.Points[^1][0]) / 2;
         return [at, line.ValueAt(at)];
     }
 
-    /// <summary>From the node's last stop before its divergence, until the spared node has passed that block and the
-    /// change of the rules. If that is much later, it is left out, as the divergence would be too small to see.
-    /// </summary>
+    /// <summary>The time range to draw: from the node's last stop before its divergence, until it has passed that block
+    /// and the rule change in the unaffected run. A much later end is ignored, as the divergence would be too small to
+    /// see.</summary>
     private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? unaffected)
     {
         double at = divergence.At.TotalSeconds;
         double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[0] ?? at;
-        ulong height = Math.Max(divergence.Height, unaffected?.ChangeNear(divergence.Height)?.Height ?? 0);
+        ulong height = Math.Max(divergence.Height, unaffected?.NearestChange(divergence.Height)?.Height ?? 0);
         double last = Math.Max(at, unaffected?.ReachedAfter(first, height) ?? at);
         if (last - at > 2 * Math.Max(Margin, at - first)) last = at;
         double margin = Math.Max(Margin, (last - first) / 4);
@@ -111,7 +111,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
         .FirstOrDefault(point => point[0] >= seconds && point[1] >= height)?[0];
 
-    private RuleChange? ChangeNear(double height) => played.Run.Upgrade!.Changes
+    private RuleChange? NearestChange(double height) => played.Run.Upgrade!.Changes
         .Where(change => change.Height is not null).MinBy(change => Math.Abs(change.Height!.Value - height));
 
     /// <param name="divergence">Null for the run that spared the node.</param>
@@ -137,7 +137,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         return new TimeChart(title, "executed height (blocks)", from, until, [chain, .. idle, .. executed])
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
-            Zone = OldRules(Middle(chain)[1], highest: chain.Points[^1][1]),
+            Zone = OldRules(Midpoint(chain)[1], highest: chain.Points[^1][1]),
             Callouts = callouts,
         };
     }
@@ -146,7 +146,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private ValueZone? OldRules(double near, double highest)
     {
         if (played.Run.Upgrade!.Changes is []) return null;
-        ulong? height = ChangeNear(near)?.Height;
+        ulong? height = NearestChange(near)?.Height;
         if (height > highest)
             return new ValueZone(null, height) { Inside = Invariant($"old rules, up to block {height - 1}") };
         return new ValueZone(null, height)
@@ -161,17 +161,18 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private IEnumerable<TimeLine> Pauses()
     {
         (Process Before, Process After)[] pairs = [.. processes.Zip(processes.Skip(1))];
-        double longest = pairs.Select(Offline).DefaultIfEmpty().Max();
+        double longest = pairs.Select(OfflineSeconds).DefaultIfEmpty().Max();
         foreach ((Process before, Process after) in pairs)
         {
             double gap = after.First[0] - before.Last[0];
             yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[0], before.Last[1]]])
             {
-                Label = Offline((before, after)) == longest && longest >= Margin ? [PauseText(longest, gap)] : [],
+                Label = OfflineSeconds((before, after)) == longest && longest >= Margin ? [PauseText(longest, gap)]
+                    : [],
             };
         }
 
-        double Offline((Process Before, Process After) pair) => played.Run.Starts
+        double OfflineSeconds((Process Before, Process After) pair) => played.Run.Starts
             .First(start => start.Node == node && start.StartedAtSeconds >= pair.Before.Start.EndedAtSeconds)
             .StartedAtSeconds - pair.Before.Start.EndedAtSeconds;
     }
@@ -209,7 +210,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         {
             TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
             bool catchesUp = Lag(line) >= StartRecorder.Near;
-            double[] at = catchesUp ? CatchingUp(line) : Middle(line);
+            double[] at = catchesUp ? CatchingUp(line) : Midpoint(line);
             string verb = hasCaughtUp ? "then switches to" : catchesUp ? "catches up on" : "runs";
             string[] remark = hasBothRules && line.Pen == Pen.NewImage ? ["which has both rules"] : [];
             yield return new Callout(at[0], at[1], [$"{verb} {image.Key}", .. remark], line.Pen);
@@ -222,7 +223,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         {
             double end = line.Points.FirstOrDefault(point => chain.ValueAt(point[0]) - point[1] < StartRecorder.Near,
                 line.Points[^1])[0];
-            return Middle(line.Between(double.NegativeInfinity, end)!);
+            return Midpoint(line.Between(double.NegativeInfinity, end)!);
         }
     }
 

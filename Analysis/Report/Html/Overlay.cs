@@ -19,14 +19,14 @@ internal sealed record OverlaidCondition(
     /// <summary>Draws until every run has recovered, or else to the end; null without per-view data.</summary>
     public static OverlaidCondition? Of(string name, IReadOnlyList<(Measurement Run, RunSpec? Spec)> runs)
     {
-        (Measurement Run, RunSpec? Spec)[] known = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
-        if (known.Length == 0) return null;
-        double until = known.Max(entry => new ControllerRun(entry.Run, entry.Spec).Settled?.EnteredSeconds
+        (Measurement Run, RunSpec? Spec)[] withViews = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
+        if (withViews.Length == 0) return null;
+        double until = withViews.Max(entry => new ControllerRun(entry.Run, entry.Spec).Settled?.EnteredSeconds
             ?? entry.Run.Views.Rows.Select(row => row.EnteredSeconds).LastOrDefault(double.IsFinite));
         if (until <= 0) return null;
         double[][] faults =
         [
-            .. known.Select(entry => entry.Spec).OfType<RunSpec>()
+            .. withViews.Select(entry => entry.Spec).OfType<RunSpec>()
                 .SelectMany(spec => spec.NodeFaults.Select(fault => fault.During)
                     .Concat(spec.LinkFaults.Select(fault => fault.During)))
                 .Where(during => during.Until != SimTime.Never && during.From.TotalSeconds < until).Distinct()
@@ -34,15 +34,15 @@ internal sealed record OverlaidCondition(
         ];
 
         // The longest recovery may follow a disturbance that precedes the faults, such as a start off schedule.
-        bool hasOnlyFaults = known.All(entry => RecoveryTimes.HasOneStart(entry.Run.Periods?.Disturbances ?? []));
+        bool hasOnlyFaults = withViews.All(entry => RecoveryTimes.HasOneStart(entry.Run.Periods?.Disturbances ?? []));
         double first = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
         double from = Math.Max(0, first - (until - first) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [
-            .. SetSample.Group([.. known.Select(entry => entry.Run)])
+            .. SetSample.Group([.. withViews.Select(entry => entry.Run)])
                 .Select(set => OverlaidSet.Of(set, from, until) with
             {
-                RecoveryStart = RecoveryStart(known.Where(entry => entry.Run.Key.Set == set.Name)),
+                RecoveryStart = RecoveryStart(withViews.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
         ]);
     }

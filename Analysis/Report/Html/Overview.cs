@@ -114,7 +114,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         FigureCharts figures = new(result, comparison);
         DivergenceOverview? rates = figures.Rates;
         Heatmap? scores = Scores(result);
-        Overview ownOverview = result.Subject switch
+        Overview overview = result.Subject switch
         {
             AnswerSubject.RareCause => RiskOverview.Build(result.RareCause!),
             AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
@@ -131,12 +131,12 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         };
         // Each of these has a tab, unless the overview shows it already.
         Chart?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.Limitations is null ? scores : null];
-        ownOverview = ChangeChart.AddedTo(ownOverview.WithRisk(result), result).WithLag(result);
-        Chart[] charts = [.. ownOverview.Charts.Select(figures.PageOf).Distinct()];
-        IEnumerable<Chart> more = ownOverview.More.Concat(others.OfType<Chart>()).Select(figures.PageOf);
-        ownOverview = (ownOverview with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
-        Curves[] curves = [.. ownOverview.Charts.Concat(ownOverview.More).OfType<Curves>()];
-        return ownOverview with { OfSweep = SweepPicture.Choose(result, comparison, curves) };
+        overview = ChangeChart.AddedTo(overview.WithRisk(result), result).WithLag(result);
+        Chart[] charts = [.. overview.Charts.Select(figures.PageOf).Distinct()];
+        IEnumerable<Chart> more = overview.More.Concat(others.OfType<Chart>()).Select(figures.PageOf);
+        overview = (overview with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
+        Curves[] curves = [.. overview.Charts.Concat(overview.More).OfType<Curves>()];
+        return overview with { OfSweep = SweepPicture.Choose(result, comparison, curves) };
     }
 
     /// <summary>An overview of some charts; null ones are skipped.</summary>
@@ -208,23 +208,23 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// </summary>
     private static Overview Compared(ScenarioResult result, FigureCharts figures, IReadOnlyList<Chart> pictures)
     {
-        Overview usual = figures.Sets.Whole(pictures.OfType<TimeSeriesChart>().FirstOrDefault(), figures.Sweep);
-        if (result.Curve is not null) return usual;
+        Overview standard = figures.Sets.Whole(pictures.OfType<TimeSeriesChart>().FirstOrDefault(), figures.Sweep);
+        if (result.Curve is not null) return standard;
         IEnumerable<Chart> schedules = pictures.OfType<Overlay>()
             .Where(_ => MainPicture.MayShow(result, CruiseMetrics.MovesOnlySchedule))
             .Select(overlay => new SchedulePicture(result, overlay).Charts());
         Chart[] first = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
-        return first is [] ? usual : usual with { Charts = first, More = [.. usual.Charts, .. usual.More] };
+        return first is [] ? standard : standard with { Charts = first, More = [.. standard.Charts, .. standard.More] };
     }
 
     private static Overview Search(ScenarioResult result, TuneResult tune, FigureCharts figures)
     {
         TuneText text = new(result, tune);
         Settings? settings = text.Values().FirstOrDefault() is { } table ? new Settings(table, null) : null;
-        if (settings is not null && RankingLeaders.RecommendedByTune(result) is { } taken)
+        if (settings is not null && RankingLeaders.RecommendedByTune(result) is { } recommended)
         {
-            int column = taken == tune.Today ? 1 : 2;
-            settings = settings with { Recommended = column, Badge = SetBadge.Of(result, taken) };
+            int column = recommended == tune.Today ? 1 : 2;
+            settings = settings with { Recommended = column, Badge = SetBadge.Of(result, recommended) };
         }
 
         return From([settings, .. figures.DecidingTradeOffs, figures.Values, figures.Sets.Differences]);

@@ -28,9 +28,9 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// <summary>The results with fresh seeds, pooled across checks; null if none were ever run.</summary>
     public SeedPools? NewSeeds { get; init; }
 
-    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Plain(Answer)}</p>"
-        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Plain(Opens ?? "")}\">"
-            + $"{string.Concat(Changes.Select(line => $"<li>{Plain(line)}</li>"))}</ul>")
+    internal string Markup => $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Escape(Answer)}</p>"
+        + (Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Escape(Opens ?? "")}\">"
+            + $"{string.Concat(Changes.Select(line => $"<li>{Escape(line)}</li>"))}</ul>")
         + "\n  <script type=\"text/plain\" id=\"check\">"
         + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
 
@@ -80,7 +80,7 @@ internal sealed record PageNews(string Answer, bool IsBad)
 
     public static string NameOf(MetricDefinition metric) => new MetricFormatter(metric.Name, []).LabelInText;
 
-    private static string Plain(string text) => WebUtility.HtmlEncode(text);
+    private static string Escape(string text) => WebUtility.HtmlEncode(text);
 }
 
 /// <summary>A before-and-after chart of one metric: a dot per run, and the median or mean.</summary>
@@ -92,22 +92,22 @@ internal sealed record BeforeAfterChart(
     /// <summary>Whether the medians are only bounds, because runs halted or ended first.</summary>
     public (CensoringKind Before, CensoringKind Now) Censoring { get; init; }
 
-    internal Facet Facet => new(Caption, Amounts.Axis,
+    internal Facet Facet => new(Caption, Formatter.Axis,
         [Row("before", 0, Before, Censoring.Before), Row("now", 1, Current, Censoring.Now)]);
 
     internal string Centre => MetricHistory.CentreOf(Metric);
 
-    private MetricFormatter Amounts => new(Metric.Name, [.. Before, .. Current]);
+    private MetricFormatter Formatter => new(Metric.Name, [.. Before, .. Current]);
 
     private ChartRow Row(string label, int series, IReadOnlyList<double> runs, CensoringKind censoring)
     {
         double centre = Centre is "mean" ? runs.Average() : Median.Compute([.. runs], Metric.Unit)!.Value;
-        string text = Amounts.Marked(centre, censoring).Text;
+        string text = Formatter.Marked(centre, censoring).Text;
         return new ChartRow(label, text,
         [
-            new Mark(series, centre * Amounts.Scale, $"{Caption}, {label}: {Centre} {text}")
+            new Mark(series, centre * Formatter.Scale, $"{Caption}, {label}: {Centre} {text}")
             {
-                Runs = [.. runs.Select(run => run * Amounts.Scale)],
+                Runs = [.. runs.Select(run => run * Formatter.Scale)],
                 IsCensored = censoring is not CensoringKind.None,
             },
         ]);

@@ -85,13 +85,14 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     internal PageScenario With(ScenarioResult result, StudyComparison? comparison, AnswerContext context)
     {
         ComposedAnswer answer = ResultText.Of(result, context);
-        string[] favoured = [.. answer.Recommended.Select(new ArmLabels(result).SetOf).OfType<string>()];
-        IReadOnlyList<string> leading = favoured.Length > 0 ? favoured : result.Sets;
-        string? rival = result.Sets.Take(1).Contains(Subject) ? null : Subject;
+        string[] recommended = [.. answer.Recommended.Select(new ArmLabels(result).SetOf).OfType<string>()];
+        IReadOnlyList<string> leading = recommended.Length > 0 ? recommended : result.Sets;
+        bool isBaseline = result.Sets.Take(1).Contains(Subject);
+        string? rival = isBaseline ? null : Subject;
         Overview charts = Overview.Of(result, comparison, Pictures), overview = Budget.AddedTo(charts, result, rival);
         if (Subject is not null && comparison is not null) overview = overview.About(Subject, result, comparison);
         SubjectText? text = Subject is null || comparison is null ? null
-            : SubjectText.Of(result, comparison, overview, favoured.FirstOrDefault());
+            : SubjectText.Of(result, comparison, overview, recommended.FirstOrDefault());
         (AnswerParts parts, AnswerDetails details) = (answer.Parts, answer.Appendix);
         IEnumerable<SummaryTable> byRole = result.Divergence is { } rates ? DivergenceTable.Details(rates) : [];
         return this with
@@ -107,10 +108,7 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
             Overview = overview with { More = [] },
             Pictures =
             [
-                .. Pictures.Select(Completed).Where(candidate => !overview.Charts.Concat(overview.More).Any(chart =>
-                    candidate is TimeCharts timeCharts ? timeCharts.Name == (chart as TimeCharts)?.Name
-                        : candidate is Map or TimeSeriesChart or StageLatencyChart
-                            && chart.GetType() == candidate.GetType())),
+                .. Pictures.Select(Complete).Where(picture => !IsInOverview(picture)),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Chart[])[],
                 .. overview.More,
             ],
@@ -124,7 +122,11 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
             Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
         };
 
-        Chart Completed(Chart picture) => picture switch
+        bool IsInOverview(Chart picture) => overview.Charts.Concat(overview.More).Any(chart =>
+            picture is TimeCharts timeCharts ? timeCharts.Name == (chart as TimeCharts)?.Name
+            : picture is Map or TimeSeriesChart or StageLatencyChart && chart.GetType() == picture.GetType());
+
+        Chart Complete(Chart picture) => picture switch
         {
             Sliders sweep when comparison is not null => sweep.With(result, comparison),
             Overlay schedules => new SchedulePicture(result, schedules).Charts(),

@@ -21,9 +21,9 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
         if (run is not { Course: { } timeline, Story: { } story }) return null;
         StoryEvent key = story.KeyEvent;
         Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
-        HashSet<StoryEvent?> opened = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
+        HashSet<StoryEvent?> linked = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
         StoryEvent[] kept = [.. story.Events.Index()
-            .OrderBy(entry => (!opened.Contains(entry.Item), entry.Item.Kind)).Take(MaxChapters)
+            .OrderBy(entry => (!linked.Contains(entry.Item), entry.Item.Kind)).Take(MaxChapters)
             .OrderBy(entry => entry.Index).Select(entry => entry.Item)];
         var indexes = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
         return new Playback(story.Headline,

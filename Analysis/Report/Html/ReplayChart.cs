@@ -14,10 +14,11 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     /// </summary>
     private const int MaxProcesses = 60_000;
 
-    /// <summary>Whether the records have the runs' courses.</summary>
+    /// <summary>Whether the run records include their timelines.</summary>
     public bool IsStored { get; init; }
 
-    /// <summary>The upgrades of the first seeds, whose timelines need no course.</summary>
+    /// <summary>The upgrade runs of the first seeds that fit the report. They can be drawn without a recorded
+    /// timeline.</summary>
     internal static List<Measurement> WithTimeline(IReadOnlyList<Measurement> runs)
     {
         List<Measurement> shown = [];
@@ -39,8 +40,8 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
         Func<string, IReadOnlyList<string>> valuesOf, string? baseCase = null)
     {
         RunKey[] keys = [.. shown.Select(playedRun => playedRun.Run.Key)];
-        string ownBaseCase = baseCase ?? keys[0].Scenario;
-        bool hasConditions = !keys.All(IsOwn);
+        string baseScenario = baseCase ?? keys[0].Scenario;
+        bool hasConditions = !keys.All(IsBaseCase);
         string[] present = [.. sets.Intersect(keys.Select(key => key.Set))];
         Choice[] choices =
         [
@@ -51,12 +52,12 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
         return new ReplayChart(
             choices, [.. shown.Select(playedRun => RunReplay.Of(playedRun, PlaceOf(playedRun.Run.Key)) with
         {
-            Scenario = IsOwn(playedRun.Run.Key) ? null : playedRun.Run.Key.Scenario,
+            Scenario = IsBaseCase(playedRun.Run.Key) ? null : playedRun.Run.Key.Scenario,
         })]);
 
-        bool IsOwn(RunKey key) => key.Scenario == ownBaseCase;
+        bool IsBaseCase(RunKey key) => key.Scenario == baseScenario;
 
-        string ConditionOf(RunKey key) => IsOwn(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
+        string ConditionOf(RunKey key) => IsBaseCase(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
 
         int[] PlaceOf(RunKey key) =>
         [
@@ -89,7 +90,7 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
     /// <summary>The run's epoch phases, switchovers, rollout waves and divergences.</summary>
     public RunEvents? Events { get; init; }
 
-    /// <summary>Null for a run without its course.</summary>
+    /// <summary>Null for a run without a recorded timeline.</summary>
     public Playback? Played { get; init; }
 
     /// <summary>The scenario's name with the run's condition; null in the base case.</summary>
@@ -198,7 +199,8 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
         foreach (NodeMoment state in node.States)
         {
             (double at, bool isUp) = (state.At / 1e3, !state.Flags.HasFlag(NodeFlags.Offline));
-            if (isUp == all is [.., { Until: null }]) continue;
+            bool wasUp = all is [.., { Until: null }];
+            if (isUp == wasUp) continue;
             if (isUp) all.Add(new DrawnProcess(0, at, null, "", "", at, [], []));
             else all[^1] = all[^1] with { Until = at };
         }

@@ -42,7 +42,7 @@ internal static class ResultPage
     /// <param name="news">The regression check's result; null outside a check.</param>
     public static void Write(Stream stream, string file, string program, IEnumerable<PageBlock> blocks,
         PageNews? news = null) =>
-        Template.Write(stream, "page.html", place => place switch
+        Template.Write(stream, "page.html", placeholder => placeholder switch
         {
             "title" => WebUtility.HtmlEncode(file),
             "program" => WebUtility.HtmlEncode(program),
@@ -53,7 +53,7 @@ internal static class ResultPage
             "style" => Style,
             "script" => Script,
             "scenarios" => string.Join('\n', blocks.Select(block => block.Markup)),
-            _ => throw new InvalidOperationException($"{place} has no text"),
+            _ => throw new InvalidOperationException($"{placeholder} has no text"),
         });
 }
 
@@ -67,7 +67,7 @@ internal static partial class Template
     public static void Write(Stream stream, string name, Func<string, string> textOf)
     {
         using StreamWriter page = new(stream, new UTF8Encoding(), bufferSize: 1 << 14, leaveOpen: true);
-        foreach ((int index, string piece) in Place().Split(Resource(name)).Index())
+        foreach ((int index, string piece) in Placeholder().Split(Resource(name)).Index())
         {
             bool isPlaceholder = index % 2 == 1;
             page.Write(isPlaceholder ? textOf(piece) : piece);
@@ -87,7 +87,7 @@ internal static partial class Template
         $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)))}'";
 
     [GeneratedRegex(@"\{\{(\w+)\}\}")]
-    private static partial Regex Place();
+    private static partial Regex Placeholder();
 }
 
 /// <summary>The shell-quoted arguments that all replay commands share.</summary>

@@ -5,8 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>The schedule error of the sets over time, with each set's recovery, above their view time.
-/// </summary>
+/// <summary>Charts how far each set is from the epoch's schedule over time, and when it recovers. A second pane below
+/// shows the view time.</summary>
 internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 {
     public const string Tab = "Schedule";
@@ -16,10 +16,9 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
     public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
     [
-        .. from condition in overlay.Conditions.OrderByDescending(
-            overlaidCondition => overlaidCondition.In(result) == reason?.Condition)
-           from chart in TimeCharts.InGroups(result, condition.In(result), condition.Sets, set => set.Set,
-               sets => Chart(condition, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+        .. from data in overlay.Conditions.OrderByDescending(data => data.In(result) == reason?.Condition)
+           from chart in TimeCharts.InGroups(result, data.In(result), data.Sets, set => set.Set,
+               sets => Chart(data, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
            select chart,
     ]);
 
@@ -37,39 +36,39 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
-    private TimeChart Chart(OverlaidCondition overlaidCondition, OverlaidSet[] sets)
+    private TimeChart Chart(OverlaidCondition data, OverlaidSet[] sets)
     {
-        string condition = overlaidCondition.In(result);
+        string condition = data.In(result);
         DrawnSet[] drawn =
-            [.. sets.Select(set => Draw(set, overlaidCondition, condition)).Where(set => set.Line.Points is not [])];
+            [.. sets.Select(set => Draw(set, data, condition)).Where(set => set.Line.Points is not [])];
         Callout?[] callouts = [.. drawn.Select(set => set.Recovered), .. drawn.Select(set => set.Overshot)];
-        TimeChart errors = new("", "schedule error (s), late is positive", overlaidCondition.From,
-            overlaidCondition.Until, [.. drawn.Select(set => set.Line)])
+        TimeChart errors = new("", "schedule error (s), late is positive", data.From,
+            data.Until, [.. drawn.Select(set => set.Line)])
         {
             Unit = " s",
             Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
             Zone = new ValueZone(-Recovery.BandSeconds, Recovery.BandSeconds),
-            Bands = [.. overlaidCondition.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
+            Bands = [.. data.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
             Callouts = [.. callouts.OfType<Callout>()],
             Notes = [Note(sets, drawn.Any(set => set.Recovered is not null))
                 + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
         };
-        return errors with { Below = [ViewTimePane(overlaidCondition, sets) with { Bands = errors.Bands }] };
+        return errors with { Below = [ViewTimePane(data, sets) with { Bands = errors.Bands }] };
     }
 
-    private TimeChart ViewTimePane(OverlaidCondition condition, OverlaidSet[] sets)
+    private TimeChart ViewTimePane(OverlaidCondition data, OverlaidSet[] sets)
     {
         double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
-        TimeLine[] lines = [.. sets.Select(set => LineOf(set, condition.PointsOf(set.ViewTimes)))
+        TimeLine[] lines = [.. sets.Select(set => LineOf(set, data.PointsOf(set.ViewTimes)))
             .Where(line => line.Points is not [])];
         // A stall's views would flatten the others.
         double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
         double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[1]);
-        IEnumerable<TimeLine> levels = targets.Select((target, i) =>
-            new TimeLine("", Pen.Idle, [[condition.From, target], [condition.Until, target]])
+        IEnumerable<TimeLine> targetLines = targets.Select((target, i) =>
+            new TimeLine("", Pen.Idle, [[data.From, target], [data.Until, target]])
             { Label = i == 0 ? ["target"] : [] });
-        return new TimeChart("", "mean view time (s)", condition.From, condition.Until,
-            [.. lines.Select(line => line with { Label = [line.Name] }), .. levels])
+        return new TimeChart("", "mean view time (s)", data.From, data.Until,
+            [.. lines.Select(line => line with { Label = [line.Name] }), .. targetLines])
         {
             Unit = " s",
             Spans = [0],
@@ -90,9 +89,9 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
     }
 
-    private DrawnSet Draw(OverlaidSet set, OverlaidCondition overlaidCondition, string condition)
+    private DrawnSet Draw(OverlaidSet set, OverlaidCondition data, string condition)
     {
-        TimeLine line = LineOf(set, overlaidCondition.PointsOf(set.Errors));
+        TimeLine line = LineOf(set, data.PointsOf(set.Errors));
         if (line.Points is []) return new DrawnSet(line, null, null);
 
         IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
@@ -101,20 +100,20 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         string[] rows = [line.Name, time is null ? "" : RecoveryText(time),
             SymptomLabel.InLegend(result, set.Set, condition)];
         rows = Array.FindAll(rows, row => row is not "");
-        Callout? overshot = Overshot(line, set, condition);
+        Callout? overshot = OvershootCallout(line, set, condition);
 
         // A recovery whose start varies has no place on the time axis.
         if (set.RecoveryStart + time?.Value is not { } at)
             return new DrawnSet(line with { Label = rows }, null, overshot);
 
         // One that did not end is labelled at its bound, without a mark.
-        at = Math.Clamp(at, overlaidCondition.From, overlaidCondition.Until);
+        at = Math.Clamp(at, data.From, data.Until);
         Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
         return new DrawnSet(line, recovered, overshot);
     }
 
     /// <summary>Points at the overshoot of a set that the Answer's reason names; null for other sets.</summary>
-    private Callout? Overshot(TimeLine line, OverlaidSet set, string condition)
+    private Callout? OvershootCallout(TimeLine line, OverlaidSet set, string condition)
     {
         if (reason?.Condition != condition) return null;
         if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named)

@@ -33,7 +33,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     private string BaseCase => result.Conditions[0];
 
     /// <summary>The comparisons that the report's conclusion rests on, the largest effect first.</summary>
-    private Contrast[] Basis => result.Decision is not { } decision ? [] :
+    private Contrast[] KeyContrasts => result.Decision is not { } decision ? [] :
     [
         .. ((Contrast?[])[Improvement]).OfType<Contrast>()
             .Union([.. decision.Gains, .. decision.Costs, .. decision.Open])
@@ -50,7 +50,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         .. ((string?[])
         [
             .. LoadText.IsRequested(result) ? LoadObserver.AlwaysReported : [],
-            result.Sets.Count > 1 ? Basis.Select(contrast => result.RankedAs(contrast.Metric)).FirstOrDefault()
+            result.Sets.Count > 1 ? KeyContrasts.Select(contrast => result.RankedAs(contrast.Metric)).FirstOrDefault()
                 : result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] } ? expected.Metric
                 : SingleSetText.MainOf(result)?.Metric,
             .. result.RankingMetrics, .. Limits.Select(limit => limit.Limit.Metric.Name),
@@ -77,18 +77,18 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
-        (Distribution? latency, Intervals? limited) = (Latency, LimitChart.Build(result, comparison, result.Sets));
+        (Distribution? latency, Intervals? limits) = (Latency, LimitChart.Build(result, comparison, result.Sets));
         bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
         Chart?[] charts = result switch
         {
             _ when hasHalt =>
-                [lanes, Values, Differences, limited, latency],
-            { Sets.Count: 1 } => [Values, limited, Stages(), latency],
+                [lanes, Values, Differences, limits, latency],
+            { Sets.Count: 1 } => [Values, limits, Stages(), latency],
             _ when result.Committees is not null || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
-                [Values, limited, Differences, latency],
+                [Values, limits, Differences, latency],
             { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
-                [latency, Differences, Values, limited],
-            _ => [Values, Differences, limited, latency],
+                [latency, Differences, Values, limits],
+            _ => [Values, Differences, limits, latency],
         };
         if (result.Curve is not null && sweep.Length > 0)
             return Overview.From(sweep[0]) with { More = [.. charts.OfType<Chart>()] };
@@ -108,9 +108,9 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         foreach (string metric in Metrics)
         {
             if (!result.RankingMetrics.Contains(metric)
-                && LimitChart.Number(result, comparison, metric, set) is { } limited)
+                && LimitChart.Number(result, comparison, metric, set) is { } limits)
             {
-                yield return limited with { Set = set };
+                yield return limits with { Set = set };
                 continue;
             }
 
@@ -150,10 +150,11 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
                 : "");
 
     /// <summary>The chart of the leading metrics' estimates.</summary>
-    public Intervals? Values => field ??= Metrics is [] ? null : new ValueCharts(result, comparison).Values(Charted);
+    public Intervals? Values =>
+        field ??= Metrics is [] ? null : new ValueCharts(result, comparison).Values(ChartedMetrics);
 
     /// <summary>The chart of their paired differences from the baseline.</summary>
-    public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", Charted);
+    public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", ChartedMetrics);
 
     /// <summary>The latency distributions of the leading sets.</summary>
     public Distribution? Latency => field ??= LatencyOf(null);
@@ -165,19 +166,20 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
     public Distribution? LatencyOf(string? only)
     {
-        string condition = (only is null ? Basis.FirstOrDefault()?.Condition : null) ?? BaseCase;
+        string condition = (only is null ? KeyContrasts.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select(text => CurveOf(Series.OfCondition(result, text), Baseline, text))]
-            : [.. (only is null ? Drawn() : [Baseline, only]).Distinct()
+            : [.. (only is null ? DrawnSets() : [Baseline, only]).Distinct()
                 .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
-        return curves.All(curve => curve.Seconds.Count < 2) ? null : new Distribution(
+        if (curves.All(curve => curve.Seconds.Count < 2)) return null;
+        return new Distribution(
             "Finality latency"
             + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, result.Sets.Count > 1 ? condition : null)
             + (result.Sets.Count > 1 ? MetricFormatter.Under(condition, result) : "")
             + (only is null && curves.Length < result.Sets.Count ? Invariant($" of {curves.Length} of the sets") : "")
             + $"{(only is null ? ": distribution" : "")} (median of runs)", Measurement.LatencyShares, curves);
 
-        IEnumerable<string> Drawn()
+        IEnumerable<string> DrawnSets()
         {
             if (result.Sets.Count <= MaxSetsWithCurves) return result.Sets;
             string[] order = [Baseline, Subject, .. Ranked];
@@ -208,12 +210,12 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         // if both extremes give the same value.
         double MedianAt(int at)
         {
-            double min = Middle(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
-            double max = Middle(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
+            double min = MedianOf(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
+            double max = MedianOf(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
             return min == max ? min / 1e3 : double.NaN;
         }
 
-        static double Middle(IEnumerable<double> values)
+        static double MedianOf(IEnumerable<double> values)
         {
             double[] sorted = [.. values.Order()];
             return (sorted[(sorted.Length - 1) / 2] + sorted[sorted.Length / 2]) / 2;
@@ -225,7 +227,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(comparison.Study) : null;
 
     /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
-    private IEnumerable<string> Charted
+    private IEnumerable<string> ChartedMetrics
     {
         get
         {
@@ -241,11 +243,11 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     private string Marked(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
-    private SetSample? RunsOf(string set, string condition) => comparison?.Variants
-        .FirstOrDefault(under => under.Name == condition)?.Judged is { } variant
-        && variant.IndexOf(set) is >= 0 and var at
-        ? variant.Groups[at]
-        : null;
+    private SetSample? RunsOf(string set, string condition)
+    {
+        var variant = comparison?.Variants.FirstOrDefault(under => under.Name == condition)?.Judged;
+        return variant?.IndexOf(set) is >= 0 and int index ? variant.Groups[index] : null;
+    }
 
     private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format) =>
         metricEstimate.RunsWithAny is { } any ? Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}")

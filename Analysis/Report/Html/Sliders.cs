@@ -24,6 +24,8 @@ internal sealed record Sliders : Chart
         (string Set, IReadOnlyList<FactorLevel> Levels)[] swept = [.. sets.Where(set => set.Levels.Count > 0)];
         if (swept.Length < 2) return null;
         Slider[] factors = [.. swept[0].Levels.Select((_, i) => Slider.Of([.. swept.Select(set => set.Levels[i])]))];
+
+        // A point's rank has its slider positions as digits, so the first slider varies slowest.
         return new Sliders(factors,
         [
             .. from set in swept
@@ -47,15 +49,15 @@ internal sealed record Sliders : Chart
         {
             Points = [.. Points.Select(point => point with
             {
-                Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] ownSets ? At(ownSets) : null,
+                Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] pointSets ? At(pointSets) : null,
             })],
             Start = Math.Max(0, Points.ToList().FindIndex(point =>
                 point.Sets.Contains(subject))),
         };
 
-        Overview At(string[] own) => result.Arms.Count > 0 ? new ArmOverview(result).At(own)
-            : Overview.From(sets.LatencyOf(own[0])).WithCards(result,
-                sets.Cards(own[0])
+        Overview At(string[] pointSets) => result.Arms.Count > 0 ? new ArmOverview(result).At(pointSets)
+            : Overview.From(sets.LatencyOf(pointSets[0])).WithCards(result,
+                sets.Cards(pointSets[0])
                     .Select(number => number with { Label = MetricFormatter.Capitalized(number.Parts![0]) }));
     }
 }

@@ -4,11 +4,12 @@ using static FlowSim.Analysis.Measures.TimelineEventKind;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>A simulated time, and the chapter that tells it, if any.</summary>
+/// <summary>A simulated time, and the story event that describes it, if any.</summary>
 /// <param name="Node">The node whose history tells it instead; null for none.</param>
 internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
 
-/// <summary>Finds in a run the events that the cells of "What happened" open.</summary>
+/// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of "What happened" is
+/// clicked.</summary>
 internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
 {
     private readonly Measurement run = played.Run;
@@ -24,8 +25,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         StageStalls.List(run).OrderByDescending(stall => stall.Length.Seconds.Value)
             .Select(stall => (StageStalls.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
 
-    /// <summary>Transactions have no chapters. Their event is what disrupted the run in its worst two minutes.
-    /// </summary>
+    /// <summary>Transactions have no story events, so their cells open what disrupted the run in its worst two
+    /// minutes.</summary>
     private IEnumerable<(string Event, StoryMoment? Moment)> ListLosses()
     {
         StoryMoment? worst = Find(run.Health?.WorstLoss);
@@ -75,14 +76,15 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     ];
 
     private StoryMoment? Find(SimTime? time) => time is not { } at ? null
-        : Show(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble))
+        : MomentOf(story.Events.Where(storyEvent => storyEvent.At == at).MinBy(storyEvent => !storyEvent.IsTrouble))
             ?? new(at);
 
-    /// <summary>A stall that only follows from another stage's has no chapter of its own.</summary>
+    /// <summary>A stall that only follows from another stage's has no event of its own.</summary>
     private StoryMoment? Find(RunStall? stall)
     {
         if (stall?.Simulated.From is not { } from) return null;
-        StoryMoment? cause = FindLongest(told => ReferenceEquals(told.Obstacle, stall.Disruption?.Obstacle));
+        StoryMoment? cause =
+            FindLongest(disruption => ReferenceEquals(disruption.Obstacle, stall.Disruption?.Obstacle));
         if (stall.OwnDisruption is not null && cause is not null) return cause;
         StoryMoment start = Find(from)!;
         return start.StoryEvent is null && cause?.At >= from ? cause : start;
@@ -92,8 +94,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
             ?? FindOverload() ?? Find(window.During?.From);
 
-    /// <summary>Of a disruption's chapters, the one that tells its cause.</summary>
-    private StoryMoment? FindLongest(Predicate<Disruption> matches) => Show((
+    /// <summary>Of a disruption's events, the one that tells its cause.</summary>
+    private StoryMoment? FindLongest(Predicate<Disruption> matches) => MomentOf((
         from storyEvent in story.Events
         let disruption = storyEvent.Episode as Disruption
         where disruption is not null && matches(disruption)
@@ -127,6 +129,6 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
-    private static StoryMoment? Show(StoryEvent? storyEvent) =>
+    private static StoryMoment? MomentOf(StoryEvent? storyEvent) =>
         storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);
 }

@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="arms">The points, in the order of the first factor.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
-    /// <summary>Of more panels under one condition, a chart has the first ones and that of the lowest cell.</summary>
+    /// <summary>With more panels under one condition, a chart keeps the first ones and that of the lowest
+    /// value.</summary>
     private const int MaxPanels = 24;
 
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
@@ -18,19 +19,19 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
     public static Curves[] Build(ScenarioResult result, StudyComparison? comparison, IEnumerable<string> metrics) =>
-        Along(result) is not { } sweep ? [] :
+        FromSweep(result) is not { } sweep ? [] :
         [
             .. metrics.Select(metric => new MetricMarks(result, comparison, metric))
                 .Where((metric, i) => i == 0 || metric.IsMeasured).DistinctBy(metric => metric.Axis)
                 .Select(sweep.Build),
         ];
 
-    /// <summary>A chart of what is no metric, such as an outcome; null without a sweep.</summary>
+    /// <summary>A chart of a quantity that is not a metric, such as an outcome; null without a sweep.</summary>
     /// <param name="markOf">Gives a sample's value, with that value in words as its story; null if it is unknown.
     /// </param>
     public static Curves? Build(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
     {
-        return Along(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
+        return FromSweep(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
             new Facet(result.Conditions is [_] ? "" : BugTable.Heading(result, condition), axis, [.. rows]));
 
         ChartRow RowOf(int series, string set, string condition)
@@ -49,7 +50,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         }
     }
 
-    private static SweepCurves? Along(ScenarioResult result)
+    private static SweepCurves? FromSweep(ScenarioResult result)
     {
         StudyArm[] arms = result.Arms is [] ? SweepLabels.Arms(result)
             : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => set == arm.Set))
@@ -73,7 +74,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 
     /// <param name="rowOf">Gives the value of a series' set under a condition.</param>
     /// <param name="facetOf">Gives a condition's rows their axis.</param>
-    private Curves Chart(string called, string summary, IEnumerable<string> conditions,
+    private Curves Chart(string name, string summary, IEnumerable<string> conditions,
         Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
     {
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
@@ -86,8 +87,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         IEnumerable<Facet> facets = from condition in conditions
                                     from panel in drawn
                                     select FacetOf([.. panel], condition, rowOf, facetOf);
-        string title = summary is "" ? $"{called}, by {factor}{part}" : $"{called} by {factor} ({summary}{part})";
-        return new Curves(called, title, factor, [.. series.Select(SeriesOf)], [.. facets])
+        string title = summary is "" ? $"{name}, by {factor}{part}" : $"{name} by {factor} ({summary}{part})";
+        return new Curves(name, title, factor, [.. series.Select(SeriesOf)], [.. facets])
         { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }
 

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report.Html;
 
-/// <summary>Chooses the main picture of a sweep: what decides, against the factor.</summary>
+/// <summary>Chooses the main picture of a sweep: the primary metric or outcome, plotted against the swept
+/// factor.</summary>
 internal static class SweepPicture
 {
     /// <summary>Null unless some factor is a number, and something that was measured can be drawn.</summary>
@@ -48,7 +49,7 @@ internal static class SweepPicture
         string axis = isOfStalls ? "stall or pause (s)" : scale > 1 ? "%" : "s";
         return SweepCurves.Build(result, title, axis, sample =>
             facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size
-                ? Sized(size) with { Value = scale * size.Value }
+                ? MarkOf(size) with { Value = scale * size.Value }
                 : isOfStalls && IsKnown(sample, StageStalls.CanShow) ? new Mark(0, 0, SymptomText.None) : null);
     }
 
@@ -61,11 +62,12 @@ internal static class SweepPicture
             return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
         });
 
-    /// <summary>A halt, or a record that lacks the outcome, says nothing about it.</summary>
+    /// <summary>Whether every run would have shown an outcome. A halted run or an incomplete record would
+    /// not.</summary>
     private static bool IsKnown(ScopedRuns sample, Func<Measurement, bool> canShow) =>
         sample.Runs.All(run => canShow(run) && !RunStalls.HasHalt(run));
 
-    private static Mark Sized(FormattedValue size) => new(0, size.Value, size.Words.Text)
+    private static Mark MarkOf(FormattedValue size) => new(0, size.Value, size.Words.Text)
     {
         IsCensored = size.Censoring is not CensoringKind.None,
         Sign = CensoredValue.Sign(size.Censoring).Trim(),

@@ -16,9 +16,9 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
         Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
     {
         IEnumerable<string> ranked = result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? [];
-        List<string?> byInterest = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
+        List<string?> byPriority = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
         T[] all = [.. sets];
-        T[][] groups = [.. all.OrderBy(set => byInterest.IndexOf(nameOf(set))).Chunk(MaxSets)];
+        T[][] groups = [.. all.OrderBy(set => byPriority.IndexOf(nameOf(set))).Chunk(MaxSets)];
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
         return groups.Select((group, i) => draw([.. all.Intersect(group)]) with
         {
@@ -80,6 +80,7 @@ internal sealed record Pen(string Look, int? Colour = null)
     public static Pen OfSet(Series series) => new("set", series.Colour);
 }
 
+/// <summary>One line of a <see cref="TimeChart"/>.</summary>
 /// <param name="Name">What a reading of its value is called; empty for a line that has none.</param>
 /// <param name="Points">Seconds and values.</param>
 internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Points)
@@ -100,7 +101,8 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
         return double.Lerp(before[1], after[1], (seconds - before[0]) / (after[0] - before[0]));
     }
 
-    /// <summary>Its unbroken parts through a value for each interval. The longest has the label.</summary>
+    /// <summary>Draws one value per interval of <c>seconds</c>, and splits the line at nulls. The longest part has the
+    /// label.</summary>
     public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
     {
         List<List<double[]>> parts = [[]];
@@ -139,10 +141,10 @@ internal sealed record Callout(double At, double Value, IReadOnlyList<string> Ro
 /// <summary>A range of values with a meaning. A null end is open.</summary>
 internal sealed record ValueZone(double? Low, double? High)
 {
-    /// <summary>What its upper part says; empty for nothing.</summary>
+    /// <summary>The label inside the range, at its top; empty for none.</summary>
     public string Inside { get; init; } = "";
 
-    /// <summary>What stands above it; empty for nothing.</summary>
+    /// <summary>The label above the range; empty for none.</summary>
     public string Above { get; init; } = "";
 }
 

@@ -39,7 +39,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         Func<ViewRow, double>[] values = [.. All.Select(entry => entry.Value)];
         double[][] ends = [.. views.Select(EndsOf)];
         SeenView[][] typical =
-            [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MostEnded(ends[i])).ToArray())];
+            [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MedianEnd(ends[i])).ToArray())];
         double seconds = typical.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
         // A halted chain has no more views, so extend the axis to show the halt.
         seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.SinceOf(run)?.Seconds) ?? 0));
@@ -52,7 +52,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         return new TimeSeriesChart([.. All.Select(entry => entry.Name)], seconds,
         [
             .. sets.Select((set, i) => new Lane(
-                set.Name, LostOf(views[i]), [.. values.Select(value => SpreadOf(views[i], value))],
+                set.Name, LostShare(views[i]), [.. values.Select(value => SpreadOf(views[i], value))],
             [
                 .. Enumerable.Range(0, levels)
                     .Select(level => Columns.Of(typical[i], values, seconds, coarsest << level)),
@@ -60,7 +60,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
             {
                 Halt = LaneHalt.Of(set),
                 Target = set.Runs[0].Views.Settings is [var first, ..] ? first.TargetSeconds : null,
-                Later = LaterOf(ends[i]),
+                Later = EndNote(ends[i]),
             }),
         ]);
     }
@@ -72,13 +72,13 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     /// <summary>
     /// The runs' median end time, where the percentile band stops: later it would describe only the longest runs.
     /// </summary>
-    private static double MostEnded(double[] ends) => ends[ends.Length / 2];
+    private static double MedianEnd(double[] ends) => ends[ends.Length / 2];
 
-    private static string LaterOf(double[] ends) => ends.Count(end => end > 1.02 * MostEnded(ends)) is > 0 and var late
+    private static string EndNote(double[] ends) => ends.Count(end => end > 1.02 * MedianEnd(ends)) is > 0 and var late
         ? FormattableString.Invariant($"band ends with most runs; {late} of {ends.Length} ran on, up to {ends[^1]:0} s")
         : "";
 
-    private static double LostOf(SeenView[] views) =>
+    private static double LostShare(SeenView[] views) =>
         views.Length == 0 ? 0 : (double)views.Count(view => view.IsLost) / views.Length;
 
     private static double[] SpreadOf(SeenView[] views, Func<ViewRow, double> quantity)
@@ -147,13 +147,13 @@ internal readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, s
     internal static IEnumerable<SeenView> List(Measurement run)
     {
         IReadOnlyList<ViewRow> rows = run.Views.Rows;
-        int final = rows.Count - 1;
-        while (final >= 0 && !rows[final].Finalized) final--;
+        int lastFinalized = rows.Count - 1;
+        while (lastFinalized >= 0 && !rows[lastFinalized].Finalized) lastFinalized--;
         for (int i = 0; i < rows.Count; i++)
         {
             if (double.IsNaN(rows[i].EnteredSeconds)) continue;
             ViewRow? next = i + 1 < rows.Count && rows[i + 1].View == rows[i].View + 1 ? rows[i + 1] : null;
-            bool isLost = i < final && !rows[i].Finalized;
+            bool isLost = i < lastFinalized && !rows[i].Finalized;
             yield return new SeenView(run.Key.Seed, rows[i], isLost, StoryOf(rows[i], next, isLost));
         }
     }

@@ -40,11 +40,11 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
     {
         MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
         if (result.Sets.Count < 2 || all.Length < 2) return [];
-        string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => Pairs(other, condition)))];
+        string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => HasBoth(other, condition)))];
         return [.. all.Skip(1).Select(other => new TradeOff("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
-            AllSeries, [.. drawn.Where(condition => Pairs(other, condition)).Select(text => ViewOf(other, text))]))];
+            AllSeries, [.. drawn.Where(condition => HasBoth(other, condition)).Select(text => ViewOf(other, text))]))];
 
-        bool Pairs(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
+        bool HasBoth(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
 
         TradeView ViewOf(MetricMarks other, string condition)
         {
@@ -78,10 +78,10 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         Facet facet = metric.FacetOf(condition, RowsOf(metric, condition, isRanked));
         facet = facet with { Axis = metric.AxisUnder(condition) };
         if (metric.IsWeighted) facet = facet with { Axis = $"{facet.Axis}, {facet.Title}" };
-        Facet log = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
+        Facet logFacet = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
         double[] values = [.. facet.Marks.Select(mark => mark.Value)];
         bool isWide = values.Length > 2 && values.Max() > LogRatio * values.Min() && values.Max() >= facet.Spans.Max();
-        return isWide && log.Extent.Min() > 0 ? log : facet;
+        return isWide && logFacet.Extent.Min() > 0 ? logFacet : facet;
     }
 
     private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition, bool isRanked) =>

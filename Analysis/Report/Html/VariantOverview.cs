@@ -48,22 +48,22 @@ internal static class VariantOverview
         if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
         MetricFormatter format =
             new(first.Metric,
-                robustness.Cases.SelectMany(ForDisplay).Select(metricEstimate => metricEstimate.Estimate?.Value));
-        ChartRow[] rows = [.. robustness.Counted.OrderByDescending(variant => Lost(variant).Any()).Select(Row)];
+                robustness.Cases.SelectMany(EstimatesIn).Select(metricEstimate => metricEstimate.Estimate?.Value));
+        ChartRow[] rows = [.. robustness.Counted.OrderByDescending(variant => Losers(variant).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {format.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
             [new Facet("", format.Axis, rows)]));
 
-        IEnumerable<MetricEstimate> ForDisplay(RobustnessCase variant) =>
+        IEnumerable<MetricEstimate> EstimatesIn(RobustnessCase variant) =>
             variant.Estimates.Where(estimate => estimate.Metric == first.Metric);
 
-        IEnumerable<string> Lost(RobustnessCase variant) =>
+        IEnumerable<string> Losers(RobustnessCase variant) =>
             variant.Losses.Select(loss => loss.Set).Intersect(robustness.Tested);
 
         ChartRow Row(RobustnessCase variant) => new(MetricFormatter.Heading(variant.Name), "",
         [
-            .. from estimate in ForDisplay(variant)
+            .. from estimate in EstimatesIn(variant)
                where estimate.Estimate is not null
                select Mark.Of(SetOverview.IndexIn(result.Sets, estimate.Set), estimate.Estimate!, format.Scale,
                    $"{estimate.Set}, {MetricFormatter.Heading(variant.Name)}: "
@@ -75,7 +75,7 @@ internal static class VariantOverview
         {
             string winners = string.Join(", ", variant.Winners);
             string symptoms = SymptomLabel.Format(variant.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));
-            if (Lost(variant).Any()) return ($"lost by {string.Join(", ", Lost(variant))}", Tone.Plain);
+            if (Losers(variant).Any()) return ($"lost by {string.Join(", ", Losers(variant))}", Tone.Plain);
             if (variant.Winners.Count == 0) return (result.Sets.Count > 1 ? "no winner" : "", Tone.Plain);
             return symptoms.Length > 0 ? ($"led by {winners}; {symptoms}", Tone.Plain) : ($"★ {winners}", Tone.Good);
         }

@@ -20,7 +20,7 @@ internal sealed class ArmLabels
     {
         (this.result, this.marks) = (result, marks);
         labels = result.Sets.Union(result.Arms.Select(arm => arm.Set))
-            .Select(set => (Set: set, Label: Mark(set,
+            .Select(set => (Set: set, Label: WithMark(set,
                 result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)))
             .Where(entry => entry.Set != entry.Label)
             .ToDictionary(entry => entry.Set, entry => entry.Label);
@@ -50,24 +50,25 @@ internal sealed class ArmLabels
         SetsWithRules = Relabel(result.SetsWithRules),
         SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(rollout => rollout with { Set = Relabel(rollout.Set) }).ToArray(),
-        Arms = [.. result.Arms.Select(arm => arm with { Set = Relabel(arm.Set), Series = Mark(arm.Set, arm.Series) })],
+        Arms = [.. result.Arms.Select(arm =>
+            arm with { Set = Relabel(arm.Set), Series = WithMark(arm.Set, arm.Series) })],
         Samples = [.. result.Samples.Select(
-            sample => sample with { Scope = sample.Scope with { Set = OfAny(sample.Scope.Set) } })],
+            sample => sample with { Scope = sample.Scope with { Set = RelabelOrNull(sample.Scope.Set) } })],
         Problems = [.. result.Problems.Select(problem => problem with
         {
-            Set = OfAny(problem.Set),
+            Set = RelabelOrNull(problem.Set),
             Challenged = problem.Challenged is { } answer ? Relabel(answer) : null,
             Bound = problem.Bound?.Labelled(Relabel),
         })],
         Bounds = [.. result.Bounds.Select(bound => bound.Labelled(Relabel))],
         Expectations =
-            [.. result.Expectations.Select(expectation => expectation with { Set = OfAny(expectation.Set) })],
+            [.. result.Expectations.Select(expectation => expectation with { Set = RelabelOrNull(expectation.Set) })],
         OverriddenConditions =
             [.. result.OverriddenConditions.Select(cancelled => cancelled with { Set = Relabel(cancelled.Set) })],
         Unchanged = result.Unchanged with
         {
             Inputs = [.. result.Unchanged.Inputs.Select(input => input.Kind is not VariedKind.Set ? input
-                : input with { Name = Relabel(input.Name), Reference = OfAny(input.Reference) })],
+                : input with { Name = Relabel(input.Name), Reference = RelabelOrNull(input.Reference) })],
         },
         Decision = Relabel(result.Decision),
         BestInFlowGo = Relabel(result.BestInFlowGo),
@@ -113,20 +114,20 @@ internal sealed class ArmLabels
         },
     };
 
-    private string Mark(string set, string name) => marks && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
+    private string WithMark(string set, string name) => marks && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
 
     private string Relabel(string set) => labels.GetValueOrDefault(set, set);
 
-    private string? OfAny(string? set) => set is null ? null : Relabel(set);
+    private string? RelabelOrNull(string? set) => set is null ? null : Relabel(set);
 
     private string[] Relabel(IEnumerable<string> sets) => [.. sets.Select(Relabel)];
 
     private SensitivityAnswer Relabel(SensitivityAnswer answer) =>
-        answer with { Set = Relabel(answer.Set), Reference = OfAny(answer.Reference) };
+        answer with { Set = Relabel(answer.Set), Reference = RelabelOrNull(answer.Reference) };
 
     private LimitResult Relabel(LimitResult limit)
     {
-        SetLimit? source = limit.Source is { } written ? written with { Than = OfAny(written.Than) } : null;
+        SetLimit? source = limit.Source is { } written ? written with { Than = RelabelOrNull(written.Than) } : null;
         return limit with { Set = Relabel(limit.Set), Source = source, Limit = source?.Text ?? limit.Limit };
     }
 
@@ -151,8 +152,8 @@ internal sealed class ArmLabels
         FailsMore = [.. decision.FailsMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
         Best = Relabel(decision.Best),
         NotRuledOut = Relabel(decision.NotRuledOut),
-        Leader = OfAny(decision.Leader),
-        Reference = OfAny(decision.Reference),
+        Leader = RelabelOrNull(decision.Leader),
+        Reference = RelabelOrNull(decision.Reference),
         Gains = Relabel(decision.Gains),
         Costs = Relabel(decision.Costs),
         FalseGains = Relabel(decision.FalseGains),

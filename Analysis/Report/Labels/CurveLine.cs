@@ -12,8 +12,8 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     public (string Set, FactorLevel Level)[] Ascending => [.. Points.OrderBy(point =>
         point.Level.Position ?? (point.Level.IsHigherMilder ? double.PositiveInfinity : double.NegativeInfinity))];
 
-    /// <summary>The lines by which an Answer tells its sets. Sets that can be chosen have lines only along one number,
-    /// as they are otherwise compared cell by cell.</summary>
+    /// <summary>The lines that the Answer reports. Sets that users choose among form lines only if one numeric factor
+    /// varies; otherwise they are compared one by one.</summary>
     public static CurveLine[] SelectReported(ScenarioResult result)
     {
         if (!LatencySubject.DescribesSets(result)) return [];
@@ -51,7 +51,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
 
     /// <summary>A set's name by some of its levels, such as <c>min timeout 2s</c>.</summary>
     public static string NameOf(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed) =>
-        Marked(result, set, NameWithoutMark(result, set, isNamed));
+        MarkIfNotInFlowGo(result, set, NameWithoutMark(result, set, isNamed));
 
     /// <summary>The same without saying whether flow-go has the set.</summary>
     public static string NameWithoutMark(ScenarioResult result, string set, Func<FactorLevel, bool> isNamed)
@@ -63,16 +63,16 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         return string.Join(" + ", series.Concat(levels));
     }
 
-    private static string Marked(ScenarioResult result, string set, string name) =>
+    private static string MarkIfNotInFlowGo(ScenarioResult result, string set, string name) =>
         name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
 
     private static CurveLine[] Along(ScenarioResult result, string axis)
     {
         // A set whose runs all violated an invariant has only a problem.
-        HashSet<string?> run = [.. result.Sets, .. result.Problems.Select(problem => problem.Set)];
+        HashSet<string?> simulated = [.. result.Sets, .. result.Problems.Select(problem => problem.Set)];
         return
         [
-            .. result.Levels.Where(entry => entry.Level.Factor == axis && run.Contains(entry.Set))
+            .. result.Levels.Where(entry => entry.Level.Factor == axis && simulated.Contains(entry.Set))
                 .GroupBy(entry => NameOf(result, entry.Set, level => level.Factor != axis))
                 .Select(line => new CurveLine(line.Key, [.. line.OrderBy(entry => Harshness(entry.Level))])),
         ];
@@ -84,7 +84,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
             [.. committees.GroupBy(committee => committee.Settings)
                 .Select(line => line.OrderBy(committee => committee.Size).ToArray())];
         return [.. lines.Select(line => new CurveLine(
-            Marked(result, line[0].Set, Name(line)),
+            MarkIfNotInFlowGo(result, line[0].Set, Name(line)),
             [.. line.Select(committee => (committee.Set, SizeOf(committee)))]))];
 
         string Name(CommitteeResult[] line) => line switch

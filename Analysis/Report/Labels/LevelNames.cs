@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says where along a sweep something happened, by the levels' values.</summary>
+/// <summary>Names the levels of a sweep at which something happened, as in <c>at 10% and above</c>.</summary>
 internal sealed class LevelNames(ScenarioResult result)
 {
     private readonly CurveLine[] lines = CurveLine.SelectReported(result);
@@ -32,7 +32,7 @@ internal sealed class LevelNames(ScenarioResult result)
         if (sets.Except(lines.SelectMany(line => line.Points, (_, point) => point.Set)).Any()) return null;
         IGrouping<string, CurveLine>[] alike = [.. lines
             .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
-            .GroupBy(line => SweepLabels.Ranges(Marked(line)))];
+            .GroupBy(line => SweepLabels.Ranges(FlagLevels(line)))];
         if (alike.Length > Strings.MaxNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
         const string All = " at every level";
         return string.Join(", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
@@ -40,14 +40,14 @@ internal sealed class LevelNames(ScenarioResult result)
         string Phrase(CurveLine[] same, bool hasKey)
         {
             string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
-            if (!IsWhole(same[0])) return $" {NameRange([.. Marked(same[0])], hasKey)}{with}";
+            if (!IsWhole(same[0])) return $" {NameRange([.. FlagLevels(same[0])], hasKey)}{with}";
             if (hasKey) return $"{All} of {NameFactor(same[0].Points[0].Level)}{with}";
             return with is "" ? All : with;
         }
 
         bool IsWhole(CurveLine line) => line.Points.All(point => sets.Contains(point.Set));
 
-        IEnumerable<(FactorLevel, bool)> Marked(CurveLine line) =>
+        IEnumerable<(FactorLevel, bool)> FlagLevels(CurveLine line) =>
             line.Ascending.Select(point => (point.Level, sets.Contains(point.Set)));
     }
 

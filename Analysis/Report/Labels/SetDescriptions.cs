@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The sets' descriptions, by each name that tables and charts give a set.</summary>
+/// <summary>Looks up the user's description of a set, and the values in which it differs, by any name that tables and
+/// charts give it.</summary>
 internal sealed class SetDescriptions(ScenarioResult result)
 {
     private const string Release = "needs a flow-go release";
@@ -29,7 +30,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>How the sets differ, in a line each: the baseline's values, and what each other set changes. A swept
     /// set's label has them already, and so has a set that is named after its only value.</summary>
     public IReadOnlyDictionary<string, string>? Values => field ??= result.SetValues?
-        .Where(set => Swept(set.Key) is null)
+        .Where(set => SweptLabel(set.Key) is null)
         .Where(set => !set.Value.Values.All(value => value.Trim('[', ']') == set.Key))
         .ToDictionary(set => set.Key, set => Changes(set.Value));
 
@@ -68,15 +69,15 @@ internal sealed class SetDescriptions(ScenarioResult result)
 
     /// <summary>A label with a short description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
     /// <remarks>A swept set is named by its factors instead.</remarks>
-    public string InLegend(string label) => Find(label) is { Length: <= MaxInLegend } text && Swept(label) is null
+    public string InLegend(string label) => Find(label) is { Length: <= MaxInLegend } text && SweptLabel(label) is null
         ? label.Insert(NameIn(label).Length, $": {text}")
         : ByFactors(label);
 
     /// <summary>A label with the factors of a swept set instead of its name.</summary>
     public string ByFactors(string label) =>
-        Swept(label) is { } sweepLabel ? sweepLabel.Whole + label[NameIn(label).Length..] : label;
+        SweptLabel(label) is { } sweepLabel ? sweepLabel.Whole + label[NameIn(label).Length..] : label;
 
-    private SweepLabel? Swept(string label) => SweepLabels.Find(result, NameIn(label));
+    private SweepLabel? SweptLabel(string label) => SweepLabels.Find(result, NameIn(label));
 
     /// <summary>The descriptions, or else the values, of the sets that a plot's labels name but do not describe. A
     /// series stands for all its arms.</summary>
@@ -97,28 +98,28 @@ internal sealed class SetDescriptions(ScenarioResult result)
         var lines = result.SetValues!.SelectMany(set => SeriesOf(result, set.Key), (set, name) => (name, set.Value))
             .DistinctBy(line => line.name).ToArray();
         return from line in lines
-               let ownPairs = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
-               where ownPairs.Any()
-               select KeyValuePair.Create(line.name, Changes(ownPairs.ToDictionary()));
+               let differing = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
+               where differing.Any()
+               select KeyValuePair.Create(line.name, Changes(differing.ToDictionary()));
     }
 
-    private string Changes(IReadOnlyDictionary<string, string> ownLookup)
+    private string Changes(IReadOnlyDictionary<string, string> values)
     {
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
-            result.Sets.FirstOrDefault(""), ownLookup);
-        string[] changed = [.. ownLookup.Keys.Where(key => ownLookup[key] != baseline.GetValueOrDefault(key))];
+            result.Sets.FirstOrDefault(""), values);
+        string[] changed = [.. values.Keys.Where(key => values[key] != baseline.GetValueOrDefault(key))];
         return string.Join(", ",
-            (changed is [] ? ownLookup.Keys : changed).Select(key => $"{NameOf(key)} {ownLookup[key]}"));
+            (changed is [] ? values.Keys : changed).Select(key => $"{NameOf(key)} {values[key]}"));
 
         // A key's last part names it, unless another key ends alike. An upgrade study has many such parts.
         string NameOf(string key)
         {
             const string Study = "upgrade-study.";
             if (key.StartsWith(Study, StringComparison.Ordinal)) return key[Study.Length..];
-            return ownLookup.Keys.Count(other => End(other) == End(key)) > 1 ? key : End(key);
+            return values.Keys.Count(other => LastPart(other) == LastPart(key)) > 1 ? key : LastPart(key);
         }
 
-        static string End(string key) => key[(key.LastIndexOf('.') + 1)..];
+        static string LastPart(string key) => key[(key.LastIndexOf('.') + 1)..];
     }
 
     /// <summary>The described sets that some tables name.</summary>

@@ -64,7 +64,7 @@ internal static class SweepLabels
         _ => $"{Axis(level)} {Brief(level)}",
     };
 
-    /// <summary>A level whose factor is known.</summary>
+    /// <summary>A level's value alone, for text that has already named the factor.</summary>
     public static string Brief(FactorLevel level) => level.ForDisplay.Nodes?.Text() ?? level.ForDisplay.Text;
 
     /// <summary>A level's factor inside a sentence.</summary>
@@ -106,8 +106,8 @@ internal static class SweepLabels
         string Name(FactorLevel level) => opening is not null && level == ranges[0][0] ? opening(level) : Brief(level);
     }
 
-    /// <summary>What one written level simulated in some sets. If that differs, the written share is its bound.
-    /// </summary>
+    /// <summary>The value that was simulated for one written level. If it differs between sets, returns <c>up to</c>
+    /// the written share.</summary>
     public static string Common(IEnumerable<FactorLevel> same) =>
         same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
             ? only : $"up to {same.First().Text}";
@@ -117,11 +117,11 @@ internal static class SweepLabels
     public static FactorLevel Across(ScenarioResult result, FactorLevel level)
     {
         if (level.Simulated is not { } shown) return level;
-        ILookup<bool, FactorLevel> isSame = result.Levels.Select(entry => entry.Level)
+        ILookup<bool, FactorLevel> byIsSameLevel = result.Levels.Select(entry => entry.Level)
             .Where(factorLevel => factorLevel.Factor == level.Factor)
             .ToLookup(factorLevel => factorLevel.Text == level.Text);
-        string text = Common(isSame[true]);
-        if (isSame[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
+        string text = Common(byIsSameLevel[true]);
+        if (byIsSameLevel[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
         return shown with { Text = text, Nodes = null };
     }
 

@@ -58,7 +58,8 @@ internal sealed record KeyRow(string Label)
     public bool IsPart { get; init; }
 }
 
-/// <summary>Results or "What happened", independent of any layout.</summary>
+/// <summary>The main table of a report's section (Results, or "What happened"), independent of any output
+/// format.</summary>
 /// <param name="Caption">What the cells are. It follows the part's heading and a comma, and may be empty.</param>
 /// <param name="Notes">The legend, and what the table leaves out.</param>
 internal sealed record KeyTable(
@@ -79,8 +80,8 @@ internal sealed record KeyTable(
     /// <summary>What the part is called instead of its usual name; null for that.</summary>
     public string? Title { get; init; }
 
-    /// <summary>The part's name with the caption. Scripts take <c>Results: </c> for the line on the results folder.
-    /// </summary>
+    /// <summary>The section's name with the caption. A table with rows takes a comma, because scripts read a line that
+    /// begins with <c>Results: </c> as the results folder.</summary>
     public string Heading(string name) =>
         (Title ?? name) + (Caption is "" ? "" : $"{(Rows.Count + Blocks.Count == 0 ? ':' : ',')} {Caption}");
 }

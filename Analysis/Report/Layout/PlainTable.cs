@@ -19,7 +19,7 @@ internal static class PlainTable
             AlignRates(lines.Select(line => line.Cells), column);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
-        int room = width - widths.Skip(1).Sum(number => number + Gap - 1);
+        int room = width - widths.Skip(1).Sum(columnWidth => columnWidth + Gap - 1);
         int gap = room - (widths.Length - 1) >= widths[0] || room < Math.Min(widths[0], MinLabel) ? Gap : Gap - 1;
         if (gap < Gap && room < widths[0])
         {
@@ -34,7 +34,8 @@ internal static class PlainTable
         {
             count = 1;
             while (first + count < widths.Length
-                && widths[0] + widths[first..(first + count + 1)].Sum(number => number + gap) <= width) count++;
+                && widths[0]
+                + widths[first..(first + count + 1)].Sum(columnWidth => columnWidth + gap) <= width) count++;
             int last = first + count - 1;
             int[] before = [0, .. Enumerable.Range(first, count - 1)];
             foreach ((string[] cells, Tone tone) in lines)
@@ -61,17 +62,19 @@ internal static class PlainTable
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
         string? group = null;
-        string[] whole = [];
+        string[] parentPrefix = [];
         foreach ((int i, IReadOnlyList<RichText> row) in table.Cells.Index())
         {
             string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Skip(1).Select(cell => cell.Text)];
 
             // A row whose label extends that of the grouped row above it is a part of that row.
-            bool isPart = whole.Length > 1 && path.Length > whole.Length && path.AsSpan().StartsWith(whole);
-            if (!isPart) whole = path;
-            if (path is [var own, _, ..] && own != group)
-                lines.Add(([group = own, .. cells.Select(_ => "")], Tone.Plain));
-            (string indent, int implied) = isPart ? ("    ", whole.Length) : path.Length > 1 ? ("  ", 1) : ("", 0);
+            bool isPart =
+                parentPrefix.Length > 1 && path.Length > parentPrefix.Length && path.AsSpan().StartsWith(parentPrefix);
+            if (!isPart) parentPrefix = path;
+            if (path is [var groupName, _, ..] && groupName != group)
+                lines.Add(([group = groupName, .. cells.Select(_ => "")], Tone.Plain));
+            (string indent, int implied) =
+                isPart ? ("    ", parentPrefix.Length) : path.Length > 1 ? ("  ", 1) : ("", 0);
             lines.Add(([indent + string.Join(GroupMark.Text, path[implied..]), .. cells], table.ToneOf(i)));
         }
 

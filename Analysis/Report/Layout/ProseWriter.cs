@@ -14,7 +14,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     private readonly Lock gate = new();
 
     /// <summary>Whether a part of the current line is already printed.</summary>
-    private bool isBegun;
+    private bool isLineBegun;
 
     public override Encoding Encoding => terminal.Encoding;
 
@@ -56,7 +56,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
         {
             Flush();
             TerminalLines.Write(terminal, text, tone);
-            isBegun = true;
+            isLineBegun = true;
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     {
         lock (gate)
         {
-            isBegun |= pending.Length > 0;
+            isLineBegun |= pending.Length > 0;
             terminal.Write(pending.ToString());
             pending.Clear();
             terminal.Flush();
@@ -74,10 +74,10 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     private void EndLine()
     {
         string line = pending.ToString();
-        bool isKept = isBegun || line.Length <= columns || TableRow().IsMatch(line);
+        bool staysWhole = isLineBegun || line.Length <= columns || TableRow().IsMatch(line);
         pending.Clear();
-        isBegun = false;
-        if (!isKept) line = string.Join('\n', TerminalLines.Wrapped(line, columns, Indent(line)));
+        isLineBegun = false;
+        if (!staysWhole) line = string.Join('\n', TerminalLines.Wrapped(line, columns, Indent(line)));
         terminal.Write(line + "\n");
     }
 

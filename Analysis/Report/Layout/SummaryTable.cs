@@ -19,12 +19,12 @@ internal sealed record SummaryTable(
 {
     private const string NotMeasured = "-";
 
-    /// <summary>A table whose cells keep their figures.</summary>
+    /// <summary>A table whose cells keep the values behind their text.</summary>
     [OverloadResolutionPriority(-1)]
     internal SummaryTable(string title, IReadOnlyList<string> header, IReadOnlyList<IReadOnlyList<RichText>> cells,
         IReadOnlyList<string> notes) : this(title, header, Rows: [], notes) => Cells = cells;
 
-    /// <summary>The cells with their figures. Rows that were given as text have none.</summary>
+    /// <summary>The cells with the values behind their text. Rows that were given as strings have no values.</summary>
     internal IReadOnlyList<IReadOnlyList<RichText>> Cells
     {
         get => [.. Rows.Select(row => row is TypedRow typed ? typed.Cells : [.. row])];
@@ -44,7 +44,7 @@ internal sealed record SummaryTable(
     /// <summary>The estimate that each cell shows, if any; empty unless it is a sweep's grid in Results.</summary>
     internal IReadOnlyList<EstimateKey?[]> Keys { get; init; } = [];
 
-    /// <summary>The same with each row's heading as its second label.</summary>
+    /// <summary>The table with the group headings moved into a second label column.</summary>
     internal SummaryTable Ungrouped() => Groups is [] ? this : this with
     {
         Header = [Header[0], "", .. Header.Skip(1)],
@@ -103,14 +103,14 @@ internal sealed record SummaryTable(
         WriteNotes(text);
     }
 
-    /// <summary>Writes the same for a Markdown file, where no name or description may become markup.</summary>
+    /// <summary>Writes the table for a Markdown file, where no name or description may become markup.</summary>
     public void WriteMarkdown(TextWriter text)
     {
-        IReadOnlyList<IReadOnlyList<string>> rows = [.. Rows.Select(Literal)];
-        new SummaryTable(Quote.Markdown(Title, MarkdownPlace.Table), Literal(Header), rows, Literal(Notes))
+        IReadOnlyList<IReadOnlyList<string>> rows = [.. Rows.Select(EscapeAll)];
+        new SummaryTable(Quote.Markdown(Title, MarkdownPlace.Table), EscapeAll(Header), rows, EscapeAll(Notes))
             .WriteText(text);
 
-        static string[] Literal(IReadOnlyList<string> cells) =>
+        static string[] EscapeAll(IReadOnlyList<string> cells) =>
             [.. cells.Select(cell => Quote.Markdown(cell, MarkdownPlace.Table))];
     }
 
@@ -164,9 +164,9 @@ internal sealed record SummaryTable(
     {
         if (figure.Estimate is not { HasInterval: true, IsRange: true, Unfinished: 0 } estimate
             || figure.Worst is not { } worst) return null;
-        double off = Math.Max(worst.Value - estimate.High, estimate.Low - worst.Value);
-        double near = Math.Max(estimate.High - estimate.Low, metric.Criterion.Margin.InUnit(estimate.Value) ?? 0);
-        return off > near ? worst : null;
+        double distance = Math.Max(worst.Value - estimate.High, estimate.Low - worst.Value);
+        double tolerance = Math.Max(estimate.High - estimate.Low, metric.Criterion.Margin.InUnit(estimate.Value) ?? 0);
+        return distance > tolerance ? worst : null;
     }
 
     private static List<string> NotesOf(Study study) =>
@@ -187,7 +187,7 @@ internal sealed record SummaryTable(
     /// <summary>The note for metrics that are identical in all runs.</summary>
     public static IEnumerable<string> AlikeNotes(Study study)
     {
-        if (!study.Metrics.Any(metric => metric.Sets.Any(IsAlike))) yield break;
+        if (!study.Metrics.Any(metric => metric.Sets.Any(IsSameInAllRuns))) yield break;
         yield return $"identical in all runs: there is no CI; {ZeroEventBound.Text(study.Seeds)}";
     }
 
@@ -202,7 +202,7 @@ internal sealed record SummaryTable(
             + $"{Notation.Tenths.Text(load)}, so latencies behind that stage grow "
             + "with the length of the run and are marked ≥";
 
-    private static bool IsAlike(SetEstimate estimate) =>
+    private static bool IsSameInAllRuns(SetEstimate estimate) =>
         estimate is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
 
     /// <summary>Notes with tail quantiles of a metric's magnitude, which the mean hides.</summary>

@@ -4,19 +4,20 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says what did not happen, as far as all runs would have shown it.</summary>
+/// <summary>Words what did not happen, such as <c>no run halted</c>, but only if every run's record would have shown
+/// it.</summary>
 internal sealed class AbsentHarms(Outcomes outcomes)
 {
     private readonly ScenarioResult result = outcomes.Result;
 
     /// <summary>The clauses on what no run had.</summary>
-    /// <param name="hasToldStall">Whether the Answer has a stall, of which a reader would ask whether it ended.</param>
-    public IEnumerable<string> List(bool hasToldStall)
+    /// <param name="reportsStall">Whether the Answer has a stall, of which a reader would ask whether it ended.</param>
+    public IEnumerable<string> List(bool reportsStall)
     {
         if (outcomes.All.Any(finding => finding.Severity is FindingSeverity.Error) || result.Samples is []) return [];
         string?[] clauses =
         [
-            .. DenyStalls(hasToldStall), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
+            .. DenyStalls(reportsStall), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
             result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdue))
                 ? "no transaction was lost"
                 : null,
@@ -58,14 +59,14 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }
 
-    private string[] DenyStalls(bool hasToldStall)
+    private string[] DenyStalls(bool reportsStall)
     {
         if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find)];
         if (all.Any(stage => stage.IsOpen)) return [];
         if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
-        string[] ended = !hasToldStall || all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
+        string[] ended = !reportsStall || all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
         bool stopsFinalization = all.Any(stage => stage.Stage is StalledStage.Finalization);
         return stopsFinalization ? ended : [.. ended, "finalization continued"];
     }

@@ -9,20 +9,22 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Reads how long clients waited in each set and condition.</summary>
 internal sealed class ClientWaits(ScenarioResult result)
 {
-    /// <summary>From the wait that is closest to a client. Without clients, it begins at a random moment.</summary>
-    private static readonly string[] Kinds = ["tx-seal", "wait-to-seal", "wait-to-finality"];
+    /// <summary>The latencies, the one closest to a client's experience first. The last two need no clients: they are
+    /// timed from a random moment.</summary>
+    private static readonly string[] Latencies = ["tx-seal", "wait-to-seal", "wait-to-finality"];
 
-    /// <summary>Null with compression, which makes pauses shorter and more frequent.</summary>
-    private readonly string? kind = result.TimeCompression is not null ? null : Array.Find(Kinds, name =>
+    /// <summary>The first of those that was measured; null under time compression, which distorts pauses.</summary>
+    private readonly string? latencyName = result.TimeCompression is not null ? null : Array.Find(Latencies, name =>
         result.Samples.Any(sample => sample.Runs.Any(run => run[$"{name}-p50"] is not null)));
 
     /// <summary>The median of the wait; null if it was not measured.</summary>
-    public MetricDefinition? Median => kind is null ? null : MetricCatalogue.Named($"{kind}-p50");
+    public MetricDefinition? Median => latencyName is null ? null : MetricCatalogue.Named($"{latencyName}-p50");
 
-    public MetricDefinition? Tail => kind is null ? null : MetricCatalogue.Named($"{kind}-p99");
+    public MetricDefinition? Tail => latencyName is null ? null : MetricCatalogue.Named($"{latencyName}-p99");
 
     /// <summary>The median of finality, which the wait for a seal hides; null if that is the wait.</summary>
-    public MetricDefinition? Finality => kind is null || kind == Kinds[^1] ? null : ArrivalObserver.FinalP50;
+    public MetricDefinition? Finality =>
+        latencyName is null || latencyName == Latencies[^1] ? null : ArrivalObserver.FinalP50;
 
     /// <summary>A median over whole runs. A halt leaves none, as it would cover only the healthy time before.</summary>
     public static TypicalTime? ReadTypical(ScopedRuns sample, MetricDefinition? latency) =>
@@ -39,7 +41,7 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// <summary>The longest wait of the worst run.</summary>
     public FormattedValue? ReadTail(ScopedRuns sample)
     {
-        if (!HasLongest || kind is null) return ReadQuantile(sample);
+        if (!HasLongest || latencyName is null) return ReadQuantile(sample);
         FormattedValue[] each = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<FormattedValue>()];
         return each is [] || sample.Runs.Any(HasStopped) ? null : FormattedValue.Largest(each);
     }

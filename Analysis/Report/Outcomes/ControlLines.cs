@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.MetricFormatter;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells what a lone set's faults and mishaps changed, and then in one line what its control has too.
-/// </summary>
+/// <summary>Compares a scenario's only set with its control: the same seeds without the faults and mishaps. It words
+/// what those changed, and then in one line the harms that both have.</summary>
 /// <param name="outcomes">Those of the set and its control.</param>
 internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 {
@@ -65,17 +65,17 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private Fact? FindCounterpart(Fact fact, Fact[] among) => Array.Find(among, other => other.Scope == control.Scope
         && (fact.IsFatal ? other.Topic == fact.Topic : other.Label == fact.Label));
 
-    /// <summary>Which runs have a lesser harm is much a matter of chance, but each halt or divergence counts. One that
-    /// is graver in the control is no effect of the mishaps either.</summary>
+    /// <summary>Whether the control has a harm too. A lesser harm may differ in half of the runs, as that is largely
+    /// chance. A fatal one must affect as many runs, and not be clearly larger than in the control.</summary>
     private bool IsShared(Fact harm)
     {
         if (FindCounterpart(harm, ControlHarms) is not { } other || other.Label != harm.Label) return false;
-        double moreRuns = harm.Count!.Share - other.Count!.Share;
-        if (!harm.IsFatal) return HaveOneSize(harm, other) && Math.Abs(moreRuns) <= 0.5;
-        return moreRuns == 0 && (HaveOneSize(harm, other) || harm.Size?.Value < other.Size?.Value);
+        double extraShare = harm.Count!.Share - other.Count!.Share;
+        if (!harm.IsFatal) return HaveSimilarSize(harm, other) && Math.Abs(extraShare) <= 0.5;
+        return extraShare == 0 && (HaveSimilarSize(harm, other) || harm.Size?.Value < other.Size?.Value);
     }
 
-    private static bool HaveOneSize(Fact harm, Fact other) =>
+    private static bool HaveSimilarSize(Fact harm, Fact other) =>
         Fact.Graded([harm, other], HarmFacts.FactorOf(harm.Rank)).All(fact => fact.Grade == 0);
 
     private bool HasChanged(Fact measure, Fact[] all) => measure.Scope == set.Scope && !measure.IsMinor
@@ -88,16 +88,16 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         {
             // A fatal harm of the control may have hidden another.
             null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
-            { Count: { } count } when HaveOneSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
+            { Count: { } count } when HaveSimilarSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
             { Size: { } size } => size.Alone().Words,
             _ => null,
         };
         if (value is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
 
         // The fact may have its own parenthesis.
-        string own = fact.Sequel is { Kind: SequelKind.Aside } aside ? $"{aside.Words}; " : "";
-        if (own is not "") fact = fact with { Sequel = null };
-        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({own}{value} {Without})"))) + ".";
+        string detail = fact.Sequel is { Kind: SequelKind.Aside } aside ? $"{aside.Words}; " : "";
+        if (detail is not "") fact = fact with { Sequel = null };
+        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({detail}{value} {Without})"))) + ".";
     }
 
     private RichText DescribeNoEffect()
@@ -105,8 +105,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         RichText verdict = $"No clear harm came from {NameMishaps()}";
         MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
         return (ClientWaits.ReadTypical(set, latency),
-            ClientWaits.ReadTypical(control, latency)) is ({ } ownTime, { } other)
-            ? verdict + RichText.Say($": {latency!.DisplayName} was {ownTime.Median} ({other.Median} without).")
+            ClientWaits.ReadTypical(control, latency)) is ({ } time, { } other)
+            ? verdict + RichText.Say($": {latency!.DisplayName} was {time.Median} ({other.Median} without).")
             : verdict + ".";
     }
 

@@ -3,7 +3,9 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One thing that happened in the runs of one set and condition.</summary>
+/// <summary>One thing that happened in the runs of one set and condition, such as a stall, with the pieces of text that
+/// report it. Facts of different sets are alike if their <see cref="Likeness"/> is equal, and then share a
+/// clause.</summary>
 /// <param name="Topic">What it is about, as a clause without values, such as <c>the chain stalled</c>.</param>
 /// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
 internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichText> Say)
@@ -18,16 +20,17 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>.</summary>
     public string Most { get; init; } = " most";
 
-    /// <summary>Null if it has none.</summary>
+    /// <summary>How large it was, such as a stall's length; null if it has no size.</summary>
     public FormattedValue? Size { get; init; }
 
-    /// <summary>Tells apart the facts of a topic whose sizes clearly differ. The largest have 0.</summary>
+    /// <summary>The size class among the facts of its topic: 0 for the largest, and higher for clearly smaller
+    /// ones.</summary>
     public int Grade { get; init; }
 
     /// <summary>The runs that have it; null for a typical value.</summary>
     public RunCount? Count { get; init; }
 
-    /// <summary>The words on those runs, after a space; empty if they go without saying.</summary>
+    /// <summary>The count as text, such as <c> in 3 of 10 runs</c>; empty if it is left out.</summary>
     public string Runs { get; init; } = "";
 
     /// <summary>Why it happened, after a comma; empty if that is not known.</summary>
@@ -51,7 +54,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it only says that nodes came back as the file has it, and caught up within a minute.</summary>
     public bool IsQuickReturn { get; init; }
 
-    /// <summary>Whether it is a healthy value, which follows anything that happened.</summary>
+    /// <summary>Whether it is a healthy value, which is reported after everything else.</summary>
     public bool IsTypical { get; init; }
 
     /// <summary>Whether it holds throughout the runs, so that no stall stands for it.</summary>

@@ -6,28 +6,29 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What became of the nodes that a file singles out, by group, in each set and condition.</summary>
+/// <summary>Lists the fates of nodes that were offline, restored, late or new as facts, such as that they caught
+/// up.</summary>
 internal static class FateFacts
 {
     /// <summary>A node's time to catch up varies much with when it happens to ask for blocks.</summary>
-    private const double Factor = 2;
+    private const double CatchUpFactor = 2;
 
-    /// <summary>With more endings of one kind of event, chance decides among them. Only the gravest is then told.
-    /// </summary>
+    /// <summary>With more distinct endings of one kind of event, chance decides among them, so only the worst is
+    /// reported.</summary>
     private const int MaxEndings = 2;
 
-    /// <summary>The gravest first.</summary>
+    /// <summary>The fates in each set and condition, the most severe first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
         from sample in result.Samples
         let all = FateText.Find(sample.Runs)
         from nodes in all
-        where IsNews(nodes, all) && !Flatters(nodes, all)
-        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsNews(other, all))
+        where IsReported(nodes, all) && !WouldMislead(nodes, all)
+        let ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsReported(other, all))
         where ofKind.Length <= MaxEndings || nodes == ofKind[0]
         group (sample, nodes: ofKind.Length <= MaxEndings ? nodes : nodes.WithoutTimes()) by nodes.Key into same
         orderby same.Key descending
         let groups = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
-        from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), Factor)
+        from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), CatchUpFactor)
         select fact with
         { Size = groups[fact.Scope].LongestCatchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
@@ -40,9 +41,10 @@ internal static class FateFacts
         return each is [] ? null : FormattedValue.Largest(each);
     }
 
-    /// <summary>The findings name stuck nodes, and count those that diverged after random events. That a fault outlasts
-    /// the run is the file's own input, but beside nodes that came back, it would seem that all did.</summary>
-    private static bool IsNews(FateText nodes, FateText[] all) => nodes.Key switch
+    /// <summary>Whether a group is reported. Findings already cover stuck nodes, and those that diverged after random
+    /// events. Nodes that a fault keeps offline are reported only beside some that returned, or it would seem that all
+    /// did.</summary>
+    private static bool IsReported(FateText nodes, FateText[] all) => nodes.Key switch
     {
         { Ending: FateEnding.Stuck } or { IsRandom: true, Ending: >= FateEnding.Repaired } => false,
         { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } =>
@@ -50,10 +52,11 @@ internal static class FateFacts
         _ => true,
     };
 
-    /// <summary>Nobody chose the nodes of random events, so those that caught up would pass for all of them.</summary>
-    private static bool Flatters(FateText nodes, FateText[] all) =>
+    /// <summary>Whether a group of random nodes that caught up would mislead, because others that fared worse are not
+    /// reported.</summary>
+    private static bool WouldMislead(FateText nodes, FateText[] all) =>
         nodes.Key is { IsRandom: true, Ending: FateEnding.CaughtUp }
-        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsNews(other, all));
+        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsReported(other, all));
 
     private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
     {
@@ -65,7 +68,7 @@ internal static class FateFacts
 
             // Shorter times do not differ in any way that matters.
             Size = text.LongestCatchUp is { } seconds
-                ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / Factor))
+                ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / CatchUpFactor))
                 : null,
             Runs = text.Runs == sample.Runs.Count ? "" : Invariant($" in {text.Runs} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && text.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,

@@ -7,7 +7,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The harms of each set and condition: its findings about the network, and its stalls.</summary>
+/// <summary>Lists the harms of each set and condition as facts: the findings about the network, and the
+/// stalls.</summary>
 internal sealed class HarmFacts(Outcomes outcomes)
 {
     private const string Stalled = "the chain was interrupted";
@@ -17,14 +18,14 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     private readonly ScenarioResult result = outcomes.Result;
 
-    /// <summary>The stalls among which the longest are chosen.</summary>
+    /// <summary>Selects the stalls that may be reported.</summary>
     public Predicate<StageStalls> Includes { get; init; } = _ => true;
 
     /// <summary>The factor within which the sizes of a kind of harm are alike.</summary>
     public static double FactorOf(OutcomeRank? rank) =>
         rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor;
 
-    /// <summary>The gravest first.</summary>
+    /// <summary>All harms, the most severe first.</summary>
     public IEnumerable<Fact> List() => outcomes.Reported.SelectMany(ListFacts).Concat(ListUnsealed())
         .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
         .OrderBy(fact => fact.Rank);
@@ -54,25 +55,25 @@ internal sealed class HarmFacts(Outcomes outcomes)
             .Select(group => Describe(finding, group.Key, [.. group])),
         FactorOf(finding.Rule.Rank));
 
-    private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] ownOccurrences)
+    private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
-        RunCount count = ProblemRows.Counts(result, ownOccurrences)[scope];
-        bool hasDetail = ownOccurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
-            && rule.Clause?.Invoke(ownOccurrences) is null && rule.Severity is not FindingSeverity.Error;
+        RunCount count = ProblemRows.Counts(result, occurrences)[scope];
+        bool hasDetail = occurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
+            && rule.Clause?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
         Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
         {
             Rank = rule.Rank,
             Finding = finding,
-            Label = MarkIfLate(ProblemLabels.Name(finding, ownOccurrences)),
-            Size = ownOccurrences.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
+            Label = MarkIfLate(ProblemLabels.Name(finding, occurrences)),
+            Size = occurrences.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
             Count = count,
-            AccompaniesHalt = ownOccurrences.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
+            AccompaniesHalt = occurrences.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
             // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
             Runs = NameRuns(count, countsAll: rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict
                 && finding.Code is not LossFindings.Code)),
-            Cause = rule.Reason?.Invoke(ownOccurrences) ?? AffectedRuns.Because(rule, ownOccurrences) ?? "",
-            Sequel = hasDetail ? Sequel.Aside(ownOccurrences[0].Detail!.Text) : rule.Sequel?.Invoke(ownOccurrences),
+            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.Because(rule, occurrences) ?? "",
+            Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
         return rule.Rate == CountedRate.DivergedRuns ? WithDivergedNodes(fact) : fact;
@@ -112,8 +113,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
         return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
-    /// <summary>A stall that is told of one set seems to be that set's own. So the stage of a set's longest stall is
-    /// told wherever it stalled as long, and a lesser stall that all sets have is left to the table.</summary>
+    /// <summary>Chooses the stalls to report. A stall that is reported for only one set would seem specific to it. So a
+    /// set's longest stall is also reported for every set that stalled as long in that stage, and a lesser stall that
+    /// all sets have is left to the table.</summary>
     private IEnumerable<StageStalls> ListStalls()
     {
         StageStalls[][] chosen = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
@@ -136,15 +138,15 @@ internal sealed class HarmFacts(Outcomes outcomes)
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
         && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
 
-    /// <summary>The longest stall and the longest pause. Another stage's stall follows if it has another cause, and
-    /// lasts half a minute. None is told that is less than half as long as the first.</summary>
+    /// <summary>A sample's longest stall and longest planned pause, and other stages' stalls that have another cause
+    /// and last half a minute. Those under half as long as the longest are left out.</summary>
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
-        StageStalls[] told = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
+        StageStalls[] candidates = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
             .Distinct().Where(stage => Includes(stage)).OrderByDescending(stage => stage.Size.Value)];
-        StageStalls[] longest = [.. told.DistinctBy(stage => stage.IsPlanned)];
-        return told.Where(stage => 2 * stage.Size.Value >= told[0].Size.Value)
+        StageStalls[] longest = [.. candidates.DistinctBy(stage => stage.IsPlanned)];
+        return candidates.Where(stage => 2 * stage.Size.Value >= candidates[0].Size.Value)
             .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.Minute / 2)
             .DistinctBy(stage => stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default));
     }

@@ -5,11 +5,13 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The facts that are no harm of their own: how long clients waited, and what the plan achieved.</summary>
+/// <summary>Lists the outcomes that are not harms: client latencies, lost views, and the steps that the plan
+/// achieved.</summary>
 /// <param name="harms">The facts on harms, which make some measures a repetition.</param>
 internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 {
-    /// <summary>Lost views and slow transactions are few, so their numbers vary much by chance.</summary>
+    /// <summary>Counts within this factor are treated as alike, because such small numbers vary much by
+    /// chance.</summary>
     private const double CountFactor = 1.5;
 
     /// <summary>Small healthy networks time out in about such a share of their views.</summary>
@@ -28,7 +30,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private readonly ClientWaits waits = new(result);
     private readonly PlanProgress progress = new(result);
 
-    /// <summary>In the order in which an Answer would open with them.</summary>
+    /// <summary>The latencies and other measures, in the order of their priority for the Answer's opening.</summary>
     public IEnumerable<Fact> ListMeasures() =>
     [
         .. ListScheduleRecoveries(), .. ListWaits(), .. ListLostViews(), .. ListTimeouts(),
@@ -44,11 +46,12 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             time => Say($"the rollout took {time}"));
 
         // The rollouts of different plans always differ a little.
-        bool isMinor = Differ(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
+        bool isMinor = DifferInSize(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
         return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
     }
 
-    /// <summary>With clients, their wait matters more than the schedule.</summary>
+    /// <summary>The times to return to the epoch's schedule. They are minor if client latencies were
+    /// measured.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(progress.ScheduleRecoveries,
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
         .Select(MarkIfUnfinished).Select(fact => fact with { IsMinor = waits.Finality is not null });
@@ -59,30 +62,31 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
             : recovery with { Grade = recovery.Grade + 1 };
 
-    /// <summary>The median and the tail share a clause if all sets have the same. Otherwise each is told where it says
-    /// something that the other, or a stall, does not.</summary>
+    /// <summary>The facts on client latency. The median and the tail share a clause if all sets are alike. Otherwise
+    /// each is reported only where it adds something to the other, or to a stall.</summary>
     private IEnumerable<Fact> ListWaits()
     {
-        if (waits.Median is not { DisplayName: var called } median) return [];
-        Fact[] usual = ListMedians(median), tails = ListTails(), changes = [.. ListLastingChanges(called)];
+        if (waits.Median is not { DisplayName: var latencyName } median) return [];
+        Fact[] medians = ListMedians(median), tails = ListTails(), changes = [.. ListLastingChanges(latencyName)];
         Fact[] finality = HasStalls ? [] : ListMedians(waits.Finality);
-        if (!Differ(finality)) finality = [];
-        bool isTailShared = !Differ(tails) && tails.Length == result.Samples.Count;
+        if (!DifferInSize(finality)) finality = [];
+        bool isTailShared = !DifferInSize(tails) && tails.Length == result.Samples.Count;
 
         // A set's own stall already says how long its clients waited, but not how long they would have without it.
         if (!isTailShared && result.Control is null) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
         changes = Array.FindAll(changes, change => result.Samples.Count == 1 || !HasStall(change.Scope));
         if (changes is not []) return [.. changes, .. tails];
-        if (Differ(usual) && !result.IsDisturbed)
-            return [.. usual.Select(fact => fact with { IsSteady = true }), .. finality];
+        if (DifferInSize(medians) && !result.IsDisturbed)
+            return [.. medians.Select(fact => fact with { IsSteady = true }), .. finality];
 
-        // A temporary mishap moves the median only as much as the run is short.
-        if (result.Control is not null && Differ(tails)) return tails;
-        if (Differ(usual) && !HasStalls) return [.. usual, .. finality, .. tails.Where(tail => !tail.IsTypical)];
-        if (!isTailShared) return [.. tails is [] && !HasStalls ? usual : tails, .. finality];
-        if (Differ(usual) || usual is []) return tails;
+        // How far a temporary fault moves the median depends on the run's length, so only the tails are reported.
+        if (result.Control is not null && DifferInSize(tails)) return tails;
+        if (DifferInSize(medians) && !HasStalls)
+            return [.. medians, .. finality, .. tails.Where(tail => !tail.IsTypical)];
+        if (!isTailShared) return [.. tails is [] && !HasStalls ? medians : tails, .. finality];
+        if (DifferInSize(medians) || medians is []) return tails;
         return [.. finality, .. ListSlow(), .. tails.Select(tail =>
-            tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.Typical(usual)})") })];
+            tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.Typical(medians)})") })];
     }
 
     private bool HasStalls => harms.Any(harm => harm.Rank is OutcomeRank.Stall or OutcomeRank.Halt);
@@ -90,7 +94,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private bool HasStall(FindingScope scope) =>
         harms.Any(harm => harm.Scope == scope && harm.Rank is OutcomeRank.Stall);
 
-    private static bool Differ(Fact[] facts) => facts.Any(fact => fact.Grade > 0);
+    private static bool DifferInSize(Fact[] facts) => facts.Any(fact => fact.Grade > 0);
 
     private Fact[] ListMedians(MetricDefinition? latency) => TypicalTime.ToFacts(
         result.Samples.Select(sample => ClientWaits.ReadTypical(sample, latency)).OfType<TypicalTime>(),
@@ -101,16 +105,16 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         let size = waits.ReadTail(sample)
         where size is not null
         let topic = waits.TailName
-        let isUsual = IsTypical(sample, size)
-        select new Fact(sample.Scope, topic, alike => isUsual
+        let isTypical = IsTypical(sample, size)
+        select new Fact(sample.Scope, topic, alike => isTypical
             ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.Alone()}")
             : Say($"{topic} reached {Fact.Peak(alike)}"))
         {
             Most = " was longest",
             Size = size,
             Metric = NameMetric(size),
-            IsTypical = isUsual,
-            Cause = isUsual || HasStall(sample.Scope) || !waits.HasLongest ? ""
+            IsTypical = isTypical,
+            Cause = isTypical || HasStall(sample.Scope) || !waits.HasLongest ? ""
                 : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "",
         },
         HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
@@ -136,15 +140,15 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
                 alike => Say($"{Fact.Largest(alike)} transactions took over 30 s to seal"))
             { Size = count, Metric = TransactionHarm.Slow.Name },
             CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
-        return Differ(slow) ? slow : [];
+        return DifferInSize(slow) ? slow : [];
     }
 
-    private IEnumerable<Fact> ListLastingChanges(string called)
+    private IEnumerable<Fact> ListLastingChanges(string latencyName)
     {
         var changes = result.Samples.Select(waits.ReadLastingChange).OfType<(TypicalTime Before, TypicalTime After)>()
             .ToDictionary(change => change.After.Sample.Scope);
-        return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{called} changed for good",
-                " most", time => Say($"{called} became {time}"))
+        return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{latencyName} changed for good",
+                " most", time => Say($"{latencyName} became {time}"))
             .Select(fact => fact with { Sequel = Sequel.Aside($"before: {changes[fact.Scope].Before.Median}") });
     }
 
@@ -167,11 +171,11 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
                 alike => Say($"nodes timed out in {Fact.Typical(alike)} of views"))
             { Size = share, Metric = Timeouts, IsMinor = true },
             factor: 2, slack: TypicalTimeouts)];
-        return Differ(timeouts) ? timeouts : [];
+        return DifferInSize(timeouts) ? timeouts : [];
     }
 
-    /// <summary>The median of a metric per 1000 views, as a share. Compression makes restarts more frequent, and a
-    /// halt leaves only the time before.</summary>
+    /// <summary>Converts the median of a metric per 1000 views to a share. Null under time compression, which makes
+    /// restarts more frequent, and after a halt, which leaves only the time before it.</summary>
     public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
         !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasStopped(run))
         && TypicalTime.Read(sample, metric) is { Median: var perThousand }

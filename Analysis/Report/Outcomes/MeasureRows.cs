@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The fixed rows of "What happened": stalls, clients' transactions, views and the plan's steps.</summary>
+/// <summary>The rows of the table "What happened" that come from measurements instead of findings: stalls, clients'
+/// transactions, views and the plan's steps.</summary>
 internal sealed class MeasureRows(ScenarioResult result)
 {
     /// <summary>The <see cref="KeyCell.Event"/> of each row on transactions.</summary>
@@ -31,7 +32,7 @@ internal sealed class MeasureRows(ScenarioResult result)
             .Concat(ListTimes().Where(row => row.Cells.Count > 0));
     }
 
-    /// <summary>Says what the rows give; null if there are none.</summary>
+    /// <summary>The note on how to read the rows; null if there are none.</summary>
     public string? Explain()
     {
         OutcomeRow[] rows = [.. List()];
@@ -60,22 +61,23 @@ internal sealed class MeasureRows(ScenarioResult result)
             each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "")),
         scope => DescribeAbsence(scope, stage, isPlanned));
 
-    /// <summary>Runs record a short stall under one stage, although it may have stopped others.</summary>
+    /// <summary>The cell of a stage without a recorded stall. A short stall is recorded under only one stage, although
+    /// it may have stopped others.</summary>
     private string DescribeAbsence(FindingScope scope, StalledStage stage, bool isPlanned)
     {
         if (!HoldsInAll(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
         return stage switch
         {
             // Only a finalized block seals another.
-            StalledStage.Sealing when Has(StalledStage.Finalization) => "as finalization",
+            StalledStage.Sealing when HasStall(StalledStage.Finalization) => "as finalization",
 
             // One diverged node may execute through a pause. Runs without fates store no short stall of execution.
-            StalledStage.Execution when (Has(StalledStage.Sealing) || Has(StalledStage.Finalization))
+            StalledStage.Execution when (HasStall(StalledStage.Sealing) || HasStall(StalledStage.Finalization))
                 && (isPlanned || !HoldsInAll(scope, run => run.Health?.Nodes is not null)) => OutcomeRows.Unknown,
             _ => SymptomText.None,
         };
 
-        bool Has(StalledStage other) => stalls[(other, isPlanned)].Any(each => each.Sample.Scope == scope);
+        bool HasStall(StalledStage other) => stalls[(other, isPlanned)].Any(each => each.Sample.Scope == scope);
     }
 
     private IEnumerable<OutcomeRow> ListTransactions()
@@ -95,13 +97,13 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     /// <summary>Compression shortens the outages in which clients send transactions, so a count is then a bound.
     /// </summary>
-    private OutcomeRow CountRow(string label, string opens, Func<Measurement, double?> count) => new(label,
+    private OutcomeRow CountRow(string label, string eventName, Func<Measurement, double?> count) => new(label,
         (from sample in result.Samples
          let worst = sample.Runs.Where(HasFates).MaxBy(count)
          where worst is not null && count(worst) > 0
          let size = new FormattedValue(count(worst)!.Value, Notation.Count,
              worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast)
-         select (sample.Scope, OutcomeCell.Of(size, worst.Key, opens))).ToDictionary(),
+         select (sample.Scope, OutcomeCell.Of(size, worst.Key, eventName))).ToDictionary(),
         scope => HoldsInAll(scope, run => HasFates(run) && run.Clock is null && count(run) is not null) ? "0"
             : OutcomeRows.Unknown);
 

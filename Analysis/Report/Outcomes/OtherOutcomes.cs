@@ -55,7 +55,8 @@ internal static class OtherOutcomes
     private static FindingRule Rule(string label, Func<ScenarioResult, IEnumerable<Occurrence>> detect) =>
         new("", label, FindingSeverity.Warning, detect, text => text.InRuns(label), "");
 
-    /// <summary>Fallback mode and halts say so themselves.</summary>
+    /// <summary>Whether the next epoch did not start. Epoch fallback mode and halts are excluded, as findings report
+    /// them.</summary>
     private static bool MissesEpoch(Measurement run) =>
         run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.Fallback is null && !RunStalls.HasHalt(run);
 

@@ -17,9 +17,9 @@ internal sealed class OutcomeComparison
     public OutcomeComparison(Outcomes outcomes, Fact[] facts)
     {
         Scopes = [.. outcomes.Scopes.Union(facts.Select(fact => fact.Scope))];
-        ILookup<bool, Fact[]> isCommon = facts.GroupBy(fact => fact.Likeness, (_, alike) => alike.ToArray())
+        ILookup<bool, Fact[]> byIsCommon = facts.GroupBy(fact => fact.Likeness, (_, alike) => alike.ToArray())
             .ToLookup(alike => alike.Length == Scopes.Length);
-        Fact[] differing = [.. facts.Intersect(isCommon[false].SelectMany(alike => alike))];
+        Fact[] differing = [.. facts.Intersect(byIsCommon[false].SelectMany(alike => alike))];
 
         // If every set halts or diverges, its short stalls and its waits would only distract.
         bool areAllSevere = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
@@ -33,7 +33,7 @@ internal sealed class OutcomeComparison
                 : [];
         Common =
         [
-            .. from alike in isCommon[true]
+            .. from alike in byIsCommon[true]
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
                where !((areAllSevere || harm is { IsFatal: true }) && IsSlight(alike))
                where harm is null || alike[0] is not { Rank: null, IsRequested: false, Size: not null }
@@ -50,7 +50,8 @@ internal sealed class OutcomeComparison
     /// <summary>Groups of alike facts, each with one of every scope.</summary>
     public Fact[][] Common { get; }
 
-    /// <summary>The fates that one sentence tells, as all nodes soon caught up and something graver differs.</summary>
+    /// <summary>The nodes' returns, if all caught up quickly and something more severe differs. They get one short
+    /// sentence.</summary>
     public Fact[] QuickReturns { get; }
 
     /// <summary>The other facts, the gravest first.</summary>
@@ -73,10 +74,10 @@ internal sealed class OutcomeComparison
         Fact[] harms = [.. new HarmFacts(outcomes).List()];
         MeasureFacts measures = new(outcomes.Result, harms);
 
-        // That only some plans have a rollout or an activation is the file's own input, unless another plan failed.
-        bool tellsAll = harms is [] || harms.Any(harm => harm.Rank is OutcomeRank.FailedPlan);
+        // A step that only some sets have just repeats the scenario. Beside harms, it matters only if a plan failed.
+        bool reportsAllSteps = harms is [] || harms.Any(harm => harm.Rank is OutcomeRank.FailedPlan);
         IEnumerable<Fact> steps = measures.ListSteps().GroupBy(fact => fact.Topic)
-            .Where(same => tellsAll || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
+            .Where(same => reportsAllSteps || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
         Fact[] all =
         [
             .. harms, .. measures.ListMeasures(), .. FateFacts.List(outcomes.Result),

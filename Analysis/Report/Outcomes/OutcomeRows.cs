@@ -46,8 +46,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     public OutcomeRow[] All() =>
         [.. outcomes.All.Where(HasRow).SelectMany(OfOutcome), .. new MeasureRows(result).List()];
 
-    /// <summary>A count of the runs with a stall of a minute would set apart sets that stall for 59 and 61 s. The
-    /// rows of the stages have each set's length instead.</summary>
+    /// <summary>Whether a finding gets a row that counts its runs. Stalls do not: their one-minute threshold would set
+    /// apart sets that stall for 59 and 61 s. The rows of the stages give their lengths instead.</summary>
     public static bool HasRow(FindingGroup outcome) =>
         outcome is { CountsRuns: true, Rule.Rank: not OutcomeRank.Stall };
 
@@ -55,7 +55,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     {
         IEnumerable<OutcomeRow> counts = ProblemRows.List(result, outcome).Select(row =>
             new OutcomeRow(row.Label, row.Counts.ToDictionary(count => count.Key, count => CellOf(row, count.Value)),
-                scope => CanShow(outcome, scope) ? Invariant($"0 of {Judged(outcome, scope)}") : Unknown)
+                scope => CanShow(outcome, scope) ? Invariant($"0 of {JudgedRuns(outcome, scope)}") : Unknown)
             { IsPart = row.IsPart });
 
         if (outcome.Rule.Rate == CountedRate.DivergedRuns && !outcome.IsLate) counts = counts.Concat(ListRejoins());
@@ -68,7 +68,8 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         return sizes.Count == 0 ? counts : counts.Append(new(size.Row, sizes, _ => "-") { IsPart = true });
     }
 
-    /// <summary>Results has these counts if the file asks for a verdict.</summary>
+    /// <summary>The row of diverged rejoins. There is none if the scenario asks for a verdict, as Results then has
+    /// it.</summary>
     private IEnumerable<OutcomeRow> ListRejoins()
     {
         Dictionary<FindingScope, DivergenceArm?> arms =
@@ -100,9 +101,9 @@ internal sealed class OutcomeRows(Outcomes outcomes)
 
     /// <summary>A run that violated an invariant has no other result.</summary>
     private bool CanShow(FindingGroup outcome, FindingScope scope) =>
-        Judged(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanShow);
+        JudgedRuns(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanShow);
 
-    private int Judged(FindingGroup outcome, FindingScope scope) =>
+    private int JudgedRuns(FindingGroup outcome, FindingScope scope) =>
         outcome is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
             ? Totals[scope].Append(RunsOf(scope).Count).Max()
             : RunsOf(scope).Count;

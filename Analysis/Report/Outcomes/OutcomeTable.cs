@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table "What happened": a row for each outcome and warning, and a column for each set and condition.
-/// </summary>
+/// <summary>Builds the table "What happened": a row for each outcome and warning, and a column for each scope, which is
+/// one set under one condition.</summary>
 internal sealed class OutcomeTable(Outcomes outcomes)
 {
     public const string Name = "What happened";
@@ -73,10 +73,10 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
             : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
         KeyTable table = new(caption, labels, columns, []);
-        return columns.Length > MaxColumns ? Swapped(table, scopes) : table;
+        return columns.Length > MaxColumns ? Transpose(table, scopes) : table;
     }
 
-    private KeyTable Swapped(KeyTable table, FindingScope[] scopes) => table with
+    private KeyTable Transpose(KeyTable table, FindingScope[] scopes) => table with
     {
         Rows = [.. table.Columns.Zip(scopes, RowOf)],
         Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
@@ -90,7 +90,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             ? new KeyRow($"+{string.Join('+', parts[1..])}") { Group = parts[0] }
             : new KeyRow(column.Heading) { Group = column.Group };
 
-    /// <summary>Of several scopes, an outcome and its parts show the one in which the outcome is gravest.</summary>
+    /// <summary>A column for one or more scopes. Each outcome and its sub-rows show the scope where it is most
+    /// severe.</summary>
     private KeyColumn Column(string heading, params FindingScope[] scopes)
     {
         List<KeyCell> cells = [];
@@ -130,10 +131,10 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private IEnumerable<string> Notes()
     {
-        if (result.Control is { Without: [_, _, ..] lacking })
-            yield return $"The control has the same seeds, {ControlText.Without(lacking)}.";
+        if (result.Control is { Without: [_, _, ..] removed })
+            yield return $"The control has the same seeds, {ControlText.Without(removed)}.";
         if (new MeasureRows(result).Explain() is { } values) yield return values;
-        if (Unaffected() is { } others) yield return others;
+        if (UnaffectedNote() is { } others) yield return others;
         if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))
             yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
@@ -150,15 +151,15 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         finding.IsLate ? ["No rate counts what happened after the counted period."] : finding.Rule.Remarks(finding);
 
     /// <summary>Says that the sets and conditions without a column had no outcome; null if there are none.</summary>
-    private string? Unaffected()
+    private string? UnaffectedNote()
     {
-        FindingScope[] left =
+        FindingScope[] omitted =
             [.. result.Samples.Select(sample => sample.Scope).Except(Scopes).Where(scope => !IsUntested(scope))];
-        if (ShowsWorstConditions) left = [.. left.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
-        if (rows is [] || left is []) return null;
+        if (ShowsWorstConditions) omitted = [.. omitted.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
+        if (rows is [] || omitted is []) return null;
         HashSet<string?> affected =
             [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(cancelled => cancelled.Set)];
-        ILookup<bool, string> isClean = left.GroupBy(scope => scope.Set!)
+        ILookup<bool, string> isClean = omitted.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
         List<string> names = [.. isClean[true]];
         if (names.Count > Strings.MaxNamedSets) names = [$"The other {Count(names.Count, "set")}"];

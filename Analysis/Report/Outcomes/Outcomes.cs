@@ -4,8 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What happened in a result's runs: its findings and the other outcomes, by the sets that answers name.
-/// </summary>
+/// <summary>Collects what happened in a result's runs, by set and condition: its findings, and the outcomes that are no
+/// findings. The Answer and the table "What happened" read this.</summary>
 internal sealed class Outcomes
 {
     /// <param name="result">The result, with the labels of its arms.</param>
@@ -16,9 +16,9 @@ internal sealed class Outcomes
         All = Sort(scoped);
     }
 
-    private Outcomes(Outcomes ownOutcomes, Outcomes control)
+    private Outcomes(Outcomes withFaults, Outcomes control)
     {
-        (ScenarioResult set, ScenarioResult other) = (ownOutcomes.Result, control.Result);
+        (ScenarioResult set, ScenarioResult other) = (withFaults.Result, control.Result);
         Result = set with
         {
             Sets = [.. set.Sets, .. other.Sets],
@@ -27,11 +27,11 @@ internal sealed class Outcomes
             Divergence = set.Divergence is not { } rates ? null
                 : rates with { Arms = [.. rates.Arms, .. other.Divergence?.Arms ?? []] },
         };
-        ILookup<bool, FindingGroup> isCounted = ownOutcomes.All.ToLookup(finding => finding.CountsRuns);
-        IEnumerable<FindingGroup> counted = isCounted[true].Concat(control.All.Where(finding => finding.CountsRuns))
+        ILookup<bool, FindingGroup> byCountsRuns = withFaults.All.ToLookup(finding => finding.CountsRuns);
+        IEnumerable<FindingGroup> counted = byCountsRuns[true].Concat(control.All.Where(finding => finding.CountsRuns))
             .GroupBy(finding => (finding.Rule.Label, finding.IsLate))
             .Select(same => same.First() with { Occurrences = [.. same.SelectMany(finding => finding.Occurrences)] });
-        All = Sort([.. isCounted[false], .. counted]);
+        All = Sort([.. byCountsRuns[false], .. counted]);
     }
 
     /// <summary>The result with the sets that the outcomes count, such as the mechanisms of orderings.</summary>
@@ -58,7 +58,8 @@ internal sealed class Outcomes
            select outcome with { Occurrences = occurrences },
     ];
 
-    /// <summary>The same with the control as a second set; these themselves if there is none.</summary>
+    /// <summary>The outcomes with the control (the same seeds without faults) as a second set; unchanged without
+    /// one.</summary>
     public Outcomes WithControl()
     {
         if (Result.Control is null) return this;
@@ -86,7 +87,7 @@ internal sealed class Outcomes
         // A halt or an error ends the observation, and so hides whatever might have followed.
         bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
             .SelectMany(outcome => outcome.Occurrences).Any(found => Result.AsSampled(found.Scope) == sample.Scope);
-        return !isAffected && rules.All(rule => sample.Runs.All(run => Denies(run, rule)));
+        return !isAffected && rules.All(rule => sample.Runs.All(run => IsKnownAbsent(run, rule)));
     }
 
     /// <summary>The rates of a set and condition. A grid's sets are called by the names of their arms.</summary>
@@ -101,7 +102,8 @@ internal sealed class Outcomes
         where All.All(finding => finding.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
         select rule;
 
-    /// <summary>Byzantine nodes put a fork at stake, even if no run shows a sign of it.</summary>
+    /// <summary>Whether some run came close to an outcome. With Byzantine nodes, that always holds for a
+    /// fork.</summary>
     private bool IsAtStake(FindingRule rule) =>
         (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
         || (rule.Code is "fork" && Result.HasByzantineNodes);
@@ -110,9 +112,9 @@ internal sealed class Outcomes
         (finding.Severity is not FindingSeverity.Error, finding.Rule.Rank is null,
             finding.Rule.Rank, finding.Rule.Rate is null))];
 
-    /// <summary>A run's story may tell a symptom that its set does not count, because other runs make up for it.
-    /// </summary>
-    private static bool Denies(Measurement run, FindingRule rule) =>
+    /// <summary>Whether a run is known not to have an outcome. Its story may show a symptom that its set does not
+    /// count, because other runs make up for it.</summary>
+    private static bool IsKnownAbsent(Measurement run, FindingRule rule) =>
         rule.CanShow(run) && (rule.Symptom is null || Symptoms.Alone(run).All(symptom => symptom.Kind != rule.Symptom));
 
     private static bool IsExplained(FindingRule rule, Occurrence occurrence) =>

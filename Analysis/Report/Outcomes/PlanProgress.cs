@@ -24,15 +24,15 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>How late the epochs ended, where all runs saw one end.</summary>
     public TypicalTime[] EpochEnds =>
-        Read((_, run) => KeepsItsClock(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
+        Read((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
     /// <summary>How long it took to return to the schedule, if some set is seen to.</summary>
-    public TypicalTime[] ScheduleRecoveries => Read((_, run) => KeepsItsClock(run), Recovery.Time.Name) is var times
+    public TypicalTime[] ScheduleRecoveries => Read((_, run) => HasRealTimes(run), Recovery.Time.Name) is var times
         && times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery)
             ? times : [];
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
-    public TypicalTime[] BurstRecoveries => Read((_, run) => KeepsItsClock(run), LoadObserver.RecoveryTime.Name);
+    public TypicalTime[] BurstRecoveries => Read((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
 
     /// <summary>The switchovers of a run. One that precedes a rollout says nothing about the new software.</summary>
     public static int CountSwitchovers(Measurement run) =>
@@ -57,7 +57,7 @@ internal sealed class PlanProgress(ScenarioResult result)
         run[EpochMetrics.Switchovers.Name] > 0
             || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
 
-    private static bool KeepsItsClock(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
+    private static bool HasRealTimes(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
 
     private static IEnumerable<Disturbance> ListRollouts(Measurement run) =>
         (run.Periods?.Disturbances ?? []).Where(disturbance => disturbance.Kind is DisturbanceKind.Rollout);

@@ -3,34 +3,34 @@ using static FlowSim.Analysis.Report.MetricFormatter;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells what differs: an opening on the gravest difference, and then a line for each set and condition.
-/// </summary>
+/// <summary>Words the outcomes that differ between sets: an opening sentence on the most severe difference, and then a
+/// line for each set and condition. It remembers what it has written, so that later lines do not repeat it.</summary>
 /// <param name="absences">Null to give a line only to the sets that have something to tell.</param>
 internal sealed class SetLines(OutcomeComparison comparison, Places places, AbsentHarms? absences)
 {
-    /// <summary>The lesser harms and the measures that a line has room for.</summary>
+    /// <summary>The maximum number of lesser harms and measures in one line.</summary>
     private const int MaxDetails = 2;
 
-    /// <summary>The cause that each label had last. It is not said again.</summary>
+    /// <summary>The cause last written for each label, which is not repeated.</summary>
     private readonly Dictionary<string, string> causes = [];
 
-    /// <summary>The latest cause, which a new label does not repeat either. After a verdict, each has its own.
-    /// </summary>
+    /// <summary>The cause last written for any label. It stays empty after a verdict, where each label gets its
+    /// cause.</summary>
     private string lastCause = "";
 
     /// <summary>The label that the opening gave to facts of different sizes; null for none.</summary>
-    private string? opened;
+    private string? openingLabel;
 
     /// <summary>The runs that the opening counted, because they are the same in all sets; null for none.</summary>
-    private string? openedRuns;
+    private string? openingRuns;
 
-    /// <summary>Whether every set has what the opening tells, so that each line goes on from there.</summary>
-    private bool isOpenedForAll;
+    /// <summary>Whether the opening applies to every set, so that a line need not repeat its subject.</summary>
+    private bool openingCoversAll;
 
-    /// <summary>Of more lines, it keeps the gravest.</summary>
+    /// <summary>If there are clearly more lines than this, only the most severe are written.</summary>
     public int MaxLines { get; init; } = 8;
 
-    /// <summary>The sets that keep their lines even then.</summary>
+    /// <summary>The sets whose lines are written even beyond <see cref="MaxLines"/>.</summary>
     public IReadOnlyList<string> Recommended { get; init; } = [];
 
     public bool HasReportedStall { get; private set; }
@@ -42,19 +42,19 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         Fact fact = alike[0];
         RichText what = fact.Say(alike);
         HasReportedStall |= fact.Rank is OutcomeRank.Stall;
-        if (isOpenedForAll && fact.Rank is OutcomeRank.Stall && fact.Label == opened)
+        if (openingCoversAll && fact.Rank is OutcomeRank.Stall && fact.Label == openingLabel)
             what = RichText.Say($"for {Fact.Largest(alike)}");
-        bool isSaid = what.Text == opened && fact.Runs is not "";
+        bool isSaid = what.Text == openingLabel && fact.Runs is not "";
 
         // Without the label, an ending needs a subject of its own.
         string? ending = isSaid && fact.Sequel is { Kind: SequelKind.Ending } ? $"it {fact.Sequel.Words}" : null;
-        if (ending is not null && fact.Runs == openedRuns) return ending;
+        if (ending is not null && fact.Runs == openingRuns) return ending;
         RichText counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
         if (fact.Sequel is { IsInline: true }) return counted + fact.Sequel.Text + where + NameCause(fact);
         return counted + where + NameCause(fact) + (ending is null ? fact.Sequel?.Text : $"; {ending}");
     }
 
-    /// <summary>Null if nothing differs.</summary>
+    /// <summary>The opening and the lines; null if nothing differs.</summary>
     public RichText? Write()
     {
         if (comparison.Leading is not [_, ..] leading) return null;
@@ -62,24 +62,24 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         // If all sets that have it are alike, the opening says all about it.
         bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
             || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
-        RichText opening = isComplete ? DescribeFacts(leading, Locate(leading)) : Open(leading);
+        RichText opening = isComplete ? DescribeFacts(leading, Locate(leading)) : WriteOpening(leading);
         Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
-            .GroupBy(fact => fact.Scope).SelectMany(KeepMain)];
+            .GroupBy(fact => fact.Scope).SelectMany(SelectFacts)];
         ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
             .Where(fact => !isComplete || fact.Topic != leading[0].Topic)
             .ToLookup(fact => fact.Scope);
         List<FindingScope>[] all =
             [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
-        List<FindingScope>[] told = [.. all.Intersect(Choose(all, facts))];
-        List<RichText> lines = [Capitalized(opening) + ".", .. told.Select(line => WriteLine(line, facts))];
-        if (all.Except(told).Sum(line => line.Count) is > 0 and var others)
+        List<FindingScope>[] chosen = [.. all.Intersect(Choose(all, facts))];
+        List<RichText> lines = [Capitalized(opening) + ".", .. chosen.Select(line => WriteLine(line, facts))];
+        if (all.Except(chosen).Sum(line => line.Count) is > 0 and var others)
             lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
         return RichText.Join($"\n{AnswerLines.Indent}", lines);
     }
 
-    /// <summary>A line is short, and the table has the rest. But it drops no harm, unless a fatal one outweighs it.
-    /// </summary>
-    private IEnumerable<Fact> KeepMain(IEnumerable<Fact> facts)
+    /// <summary>Selects the facts for one line; the table has the rest. A harm is dropped only beside a fatal
+    /// one.</summary>
+    private IEnumerable<Fact> SelectFacts(IEnumerable<Fact> facts)
     {
         if (facts.Any(fact => fact.IsFatal))
         {
@@ -115,8 +115,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     private string Locate(IEnumerable<Fact> facts) => places.Locate([.. facts.Select(fact => fact.Scope)]);
 
-    /// <summary>Says where it happened. If that is everywhere, it says where it was clearly largest.</summary>
-    private string Open(Fact[] leading)
+    /// <summary>Says in which sets the leading outcome happened. If all have it, says where it was clearly
+    /// largest.</summary>
+    private string WriteOpening(Fact[] leading)
     {
         // Timeouts that lose no view are no harm, and an opening on them would sound like one.
         if (leading[0].Metric is MeasureFacts.Timeouts) return "only the local timeouts differ clearly";
@@ -124,7 +125,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         // The longest stall of each set stands for it.
         Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];
         string label = NameAll(each);
-        if (each.All(fact => fact.Label == label)) opened = label;
+        if (each.All(fact => fact.Label == label)) openingLabel = label;
         string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
         double? top = each.Max(fact => fact.Size?.Value);
 
@@ -132,10 +133,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         Fact[] largest = Array.FindAll(each, fact =>
             fact.Grade == each.Min(other => other.Grade) || fact.Size?.Censoring is Statistics.CensoringKind.AtLeast);
         bool isEverywhere = each.Length == comparison.Scopes.Length;
-        isOpenedForAll = isEverywhere && leading.Length == each.Length;
+        openingCoversAll = isEverywhere && leading.Length == each.Length;
         bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
             && each.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
-        if (differOnlyInEnding && each[0].Say([each[0]]).Text == opened) label += openedRuns = each[0].Runs;
+        if (differOnlyInEnding && each[0].Say([each[0]]).Text == openingLabel) label += openingRuns = each[0].Runs;
         bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not " most");
 
         // The worst runs of alike sets may be that far apart by chance.
@@ -196,8 +197,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         return $"{name}: {RichText.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<RichText>())}";
     }
 
-    /// <summary>Null unless other sets had a harm, and it is fatal or there is nothing to tell of this one.
-    /// </summary>
+    /// <summary>Says that a set lacks a harm of other sets, as in <c>no halt</c>. Null unless that harm is fatal, or
+    /// the set has no facts of its own.</summary>
     private string? Denial(FindingScope scope)
     {
         if (absences is null || comparison.Leading[0].Rank is null) return null;

@@ -26,7 +26,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     public bool IsOpen => Each.SelectMany(longest => List(longest.Run))
         .Any(stall => stall.IsOpen && (stall.Stage, stall.IsPlanned) == (Stage, IsPlanned));
 
-    /// <summary>Those of each stage that has any.</summary>
+    /// <summary>A sample's stalls and pauses, for each stage that has any.</summary>
     public static IEnumerable<StageStalls> Find(ScopedRuns sample) =>
         from run in sample.Runs
         where run.ForkedSince is null
@@ -43,7 +43,7 @@ internal sealed record StageStalls(ScopedRuns Sample, StalledStage Stage, bool I
     /// <summary>The <see cref="KeyCell.Event"/> of a stage's longest stall or pause.</summary>
     public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
 
-    /// <summary>An obstacle to collection stalled nothing unless transactions waited.</summary>
+    /// <summary>A run's reportable stalls. One of collection counts only if transactions waited.</summary>
     public static IEnumerable<RunStall> List(Measurement run) => RunStalls.FindAll(run).Where(stall =>
         Stages.Contains(stall.Stage) && stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
         && (stall.Stage is not StalledStage.Collection

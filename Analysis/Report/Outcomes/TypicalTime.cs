@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report;
 internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     FormattedValue Median, Dictionary<ulong, double> BySeed)
 {
-    /// <summary>With few seeds, chance sets the ranges of closer times apart.</summary>
+    /// <summary>The minimum relative gap for comparing ranges. With few seeds, closer ranges can be disjoint by
+    /// chance.</summary>
     private const double MinChange = 0.1;
 
     /// <summary>About the equivalence margin of a latency, as a share.</summary>

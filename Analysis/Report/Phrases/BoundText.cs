@@ -31,7 +31,8 @@ internal static class BoundText
         return PeriodMetrics.HasPeriods(bound.Metric) && bound.Value is not null ? " over the whole run" : "";
     }
 
-    /// <summary>The last two minutes stand in for the time after the recovery in a run that does not settle.</summary>
+    /// <summary>Names a period. A run that never settles has no time after the recovery, so its last two minutes are
+    /// used.</summary>
     public static string When(Period period, Measurement[] runs)
     {
         int unsettled = runs.Count(run => run.Periods?.Settling is not Settling.Settled);
@@ -55,7 +56,7 @@ internal static class BoundText
         if (bound is { Than: not null, Cause: UnknownCause.LostTransactions }) return null;
         return (bound.AppliesToEachRun
             ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring)) : OfStatistic(bound))
-            + Unseen(bound);
+            + HiddenSymptoms(bound);
     }
 
     /// <summary>Why a verdict is unknown; null for another verdict.</summary>
@@ -70,7 +71,7 @@ internal static class BoundText
         }
 
         int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Found.Cause == cause);
-        return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {Sample(bound)}"));
+        return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {RunsText(bound)}"));
     }
 
     public static string Reason(UnknownCause cause) => cause switch
@@ -146,15 +147,15 @@ internal static class BoundText
     /// <param name="scale">The factor from the metric's unit to the printed one.</param>
     public static int Decimals(Limit limit, double value, int min, double scale = 1)
     {
-        const int Most = 15;
+        const int MaxDecimals = 15;
         int decimals = min;
-        while (decimals < Most && limit.IsMet(Math.Round(scale * value, decimals) / scale) != limit.IsMet(value))
+        while (decimals < MaxDecimals && limit.IsMet(Math.Round(scale * value, decimals) / scale) != limit.IsMet(value))
             decimals++;
         return decimals;
     }
 
     /// <summary>Names the symptom that a bound on <c>symptoms</c> cannot count; empty for none.</summary>
-    private static string Unseen(BoundResult bound) => bound.Check.Bound.Limit.IsOnSymptoms()
+    private static string HiddenSymptoms(BoundResult bound) => bound.Check.Bound.Limit.IsOnSymptoms()
         && bound.Check.Runs.Any(check => check.Run is { } run && CompressionBias.HidesTransactions(run))
             ? "; time compression hides late, refused and lost transactions"
             : "";
@@ -166,16 +167,16 @@ internal static class BoundText
         EndlessWaits?[] endless = [.. runs
             .Where(check => check.Run is not null && (bound.Max is not null || check.Found.Value == worst))
             .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
-        EndlessWaits? never = endless.MaxBy(waits => waits?.Share);
+        EndlessWaits? worstEndless = endless.MaxBy(waits => waits?.Share);
         string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring)
-        { Never = never }.Words.Text;
-        int judged = runs.Count(run => run.Found.Value is not null);
+        { Never = worstEndless }.Words.Text;
+        int valueCount = runs.Count(run => run.Found.Value is not null);
         if (runs.Count > 1)
         {
-            string among = judged == runs.Count ? Sample(bound) : Strings.Count(judged, "measured run");
+            string among = valueCount == runs.Count ? RunsText(bound) : Strings.Count(valueCount, "measured run");
             bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst)
-                && endless.All(waits => waits?.Share == never?.Share);
-            text += judged == 1 ? " in the one measured run" : areAlike ? $" in each of {among}"
+                && endless.All(waits => waits?.Share == worstEndless?.Share);
+            text += valueCount == 1 ? " in the one measured run" : areAlike ? $" in each of {among}"
                 : $" in the worst of {among}";
         }
 
@@ -183,7 +184,7 @@ internal static class BoundText
             return $"{text} ({SymptomText.Clauses(symptoms).Text})";
         int unjudged = runs.Count(run => run.Found.IsAsObserved);
         if (unjudged == 0) return text;
-        if (worst.Value == 0) text = $"none observed in {Sample(bound)}";
+        if (worst.Value == 0) text = $"none observed in {RunsText(bound)}";
         if (measured.All(run => run.HasNoSchedule)) return $"{text}; {NoSchedule}";
         return $"{text}; the schedule could not be judged in {Strings.Count(unjudged, "run")}";
     }
@@ -197,12 +198,12 @@ internal static class BoundText
             IsDifference = bound.Than is not null,
         };
         string text = $"{(estimate.Statistic is Statistic.Median ? "median" : "mean")} {value.Words.Text}";
-        if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {Sample(bound)}");
-        else if (!isLimit) text += $" over {Sample(bound)}";
+        if (estimate.Runs < bound.Runs) text += Invariant($" over {estimate.Runs} of {RunsText(bound)}");
+        else if (!isLimit) text += $" over {RunsText(bound)}";
         if (!isLimit) return text;
         // A limit of 0 is met by its runs, whatever the interval.
         if (bound.Verdict is BoundVerdict.Met && estimate.High > bound.Max)
-            return $"{text}, and none of {Sample(bound)} is above 0";
+            return $"{text}, and none of {RunsText(bound)} is above 0";
         return value.Interval() is { } interval ? $"{text} ({interval.Text})" : text;
     }
 
@@ -226,5 +227,5 @@ internal static class BoundText
         return Notation.WithDecimals(Decimals(bound.Check.Bound.Limit, value, decimals, scale), unit, scale);
     }
 
-    private static string Sample(BoundResult bound) => Strings.Count(bound.Runs, bound.Than is null ? "run" : "pair");
+    private static string RunsText(BoundResult bound) => Strings.Count(bound.Runs, bound.Than is null ? "run" : "pair");
 }

@@ -22,12 +22,12 @@ internal static class ContrastText
     /// <summary>The one word for a comparison's verdict, in Results, charts, cards and sentences.</summary>
     public static string Word(Contrast contrast)
     {
-        Contrast change = AsWorded(contrast);
+        Contrast change = AsReported(contrast);
         return change.Verdict switch
         {
-            VerdictKind.Differs when change.Difference?.Value * change.MeanDifference < 0 => "mixed",
+            VerdictKind.Differs when MedianOpposesMean(change) => "mixed",
             VerdictKind.Differs => change.MeanDifference > 0 ? "higher" : "lower",
-            VerdictKind.Undecided => OpenWord(change),
+            VerdictKind.Undecided => UndecidedWord(change),
             VerdictKind.Incomplete => "censored",
             VerdictKind.Better => "better",
             VerdictKind.Worse => "worse",
@@ -38,10 +38,11 @@ internal static class ContrastText
         };
     }
 
-    /// <summary>The word with the pairs that agree with a significant verdict, as in <c>worse in 10/10</c>.</summary>
+    /// <summary>The verdict's word, with the agreeing pairs of runs if it is significant, as in <c>worse in
+    /// 10/10</c>.</summary>
     public static string Verdict(Contrast contrast)
     {
-        if (!contrast.IsSignificant || contrast.Difference?.Value * contrast.MeanDifference < 0) return Word(contrast);
+        if (!contrast.IsSignificant || MedianOpposesMean(contrast)) return Word(contrast);
         int agreeing = contrast.MeanDifference > 0 ? contrast.Higher : contrast.Lower;
         return Invariant($"{Word(contrast)} in {agreeing}/{contrast.Pairs}");
     }
@@ -53,7 +54,7 @@ internal static class ContrastText
         : Verdict(Contrast.WithBaseline(metric, verdict));
 
     /// <summary>A worse value stands out as much as a better one, but red is for problems.</summary>
-    public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsWorded(contrast))?.Verdict switch
+    public static Tone ToneOf(Contrast? contrast) => (contrast is null ? null : AsReported(contrast))?.Verdict switch
     {
         VerdictKind.Better => Tone.Good,
         VerdictKind.Worse => Tone.Strong,
@@ -119,13 +120,15 @@ internal static class ContrastText
             + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
     }
 
-    private static RichText UpperBound(int some, int pairs) =>
-        $"(95% upper bound: {MetricFormatter.Percent(Beta.InvCDF(some + 1, pairs - some, Estimate.Confidence))} "
+    private static RichText UpperBound(int events, int pairs) =>
+        $"(95% upper bound: {MetricFormatter.Percent(Beta.InvCDF(events + 1, pairs - events, Estimate.Confidence))} "
         + "of runs)";
 
     /// <summary>The typical paired difference. If that is 0, returns the mean difference.</summary>
     private static double ValueOf(Contrast contrast) =>
         contrast.Difference?.Value is { } typical and not 0 ? typical : contrast.MeanDifference ?? 0;
+
+    private static bool MedianOpposesMean(Contrast change) => change.Difference?.Value * change.MeanDifference < 0;
 
     private static bool IsHigher(Contrast contrast) => ValueOf(contrast) > 0;
 
@@ -150,11 +153,11 @@ internal static class ContrastText
     }
 
     /// <summary>A higher block rate is no gain unless the scenario asks for one.</summary>
-    private static Contrast AsWorded(Contrast change) =>
+    private static Contrast AsReported(Contrast change) =>
         !change.IsPrimary && change.Metric == BlockRate.Rate.Name ? change.Undirected : change;
 
     /// <summary>What the runs show of a comparison that has no verdict yet.</summary>
-    private static string OpenWord(Contrast change)
+    private static string UndecidedWord(Contrast change)
     {
         // Sets with the same runs are identical, however few seeds the test has.
         if (change is { AreTwins: true } or { CannotDiffer: true, Higher: 0, Lower: 0 }) return "identical";

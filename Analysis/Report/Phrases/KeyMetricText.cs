@@ -47,7 +47,8 @@ internal static class KeyMetricText
         if (pooled is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
             return error ?? TooShort;
         if (median is null) return "-";
-        if (pooled is not null || median is not { Value: 0, Low: null or 0, High: null or 0 })
+        bool hasNoDrift = pooled is null && median is { Value: 0, Low: null or 0, High: null or 0 };
+        if (!hasNoDrift)
             return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
 
         if (error is not null) return error;

@@ -94,7 +94,7 @@ internal static class LimitText
         MetricFormatter format =
             new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
         return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
-            + $"{Scope(result, limit)}: "
+            + $"{PeriodAndCondition(result, limit)}: "
             + (limit.Symptoms.Count > 0 ? SymptomText.Clauses(limit.Symptoms)
                 : limit is { State: LimitState.Broken, Estimate: null } ? BoundText.Reason(UnknownCause.ZeroReference)
                 : limit.Source?.Warnings is [var flaw, ..] ? flaw.Reason
@@ -104,7 +104,7 @@ internal static class LimitText
     }
 
     /// <summary>The period and the condition of a limit's value.</summary>
-    private static string Scope(ScenarioResult result, LimitResult limit)
+    private static string PeriodAndCondition(ScenarioResult result, LimitResult limit)
     {
         BoundResult? byPeriod = result.Bounds.FirstOrDefault(bound =>
             bound is { Key: BoundKey.Limits, Period: not null } && bound.Check.Bound.Limit == limit.Source?.Limit
@@ -141,17 +141,17 @@ internal static class LimitText
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
-    /// <summary>Why the last set of a decision has not met the limits: one that rules out a rival does not apply to it.
-    /// Null if all of those do, or compare with it.</summary>
+    /// <summary>Words the case that the last remaining set is only exempt from a limit that rules out a rival. Null if
+    /// every such limit applies to it, or uses it as the reference.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];
-        int[] own = [.. limits.Where(limit => limit.Set == set).Select(limit => limit.Entry)];
-        BoundResult? escaped = Array.Find(limits, limit => limit.Verdict is not BoundVerdict.Met
-            && !own.Contains(limit.Entry) && limit.Check.Bound.ReferenceOf(limit.Set) != set
+        int[] ownEntries = [.. limits.Where(limit => limit.Set == set).Select(limit => limit.Entry)];
+        BoundResult? inapplicable = Array.Find(limits, limit => limit.Verdict is not BoundVerdict.Met
+            && !ownEntries.Contains(limit.Entry) && limit.Check.Bound.ReferenceOf(limit.Set) != set
             && decision.Ranking.Any(rival => rival.Set == limit.Set));
-        if (escaped is null) return null;
-        return own is [] ? "remains, but no limit applies to it"
-            : $"remains, but the limit on {result.Labelled(escaped.Metric).DisplayName} does not apply to it";
+        if (inapplicable is null) return null;
+        return ownEntries is [] ? "remains, but no limit applies to it"
+            : $"remains, but the limit on {result.Labelled(inapplicable.Metric).DisplayName} does not apply to it";
     }
 }

@@ -54,7 +54,7 @@ internal static class LossText
     public static RichText SayScripts(FormattedValue count) =>
         count.Plainly + (count.Value == 1 ? " script" : " scripts");
 
-    /// <summary>The commonest first.</summary>
+    /// <summary>The reasons for losses, the commonest first.</summary>
     public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>
     [
         .. runs.SelectMany(fates => fates.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)

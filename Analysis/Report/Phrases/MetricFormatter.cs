@@ -48,10 +48,10 @@ internal sealed class MetricFormatter
     public string Subject => SubjectOf(metric);
 
     /// <summary>The row label, with the unit unless the cells show it.</summary>
-    public string Label => CellUnit.Length > 0 || IsInName ? DisplayName : $"{DisplayName} [{metric.Unit}]";
+    public string Label => CellUnit.Length > 0 || IsUnitInName ? DisplayName : $"{DisplayName} [{metric.Unit}]";
 
-    /// <summary>The same for a line of text.</summary>
-    public string LabelInText => CellUnit.Length > 0 || IsInName ? DisplayName : $"{DisplayName}, {metric.Unit}";
+    /// <summary>The label for running text, with the unit after a comma.</summary>
+    public string LabelInText => CellUnit.Length > 0 || IsUnitInName ? DisplayName : $"{DisplayName}, {metric.Unit}";
 
     /// <summary>The row label where sets are compared.</summary>
     public string ComparedLabel => Absolute + Label;
@@ -60,7 +60,8 @@ internal sealed class MetricFormatter
     public string Absolute => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>
-    public string Axis => IsShare ? $"{DisplayName} (%)" : IsInName ? DisplayName : $"{DisplayName} ({DisplayUnit})";
+    public string Axis =>
+        IsShare ? $"{DisplayName} (%)" : IsUnitInName ? DisplayName : $"{DisplayName} ({DisplayUnit})";
 
     public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
 
@@ -72,7 +73,7 @@ internal sealed class MetricFormatter
 
     private bool IsShare => metric.Unit is "share";
 
-    private bool IsInName => DisplayName.Split(' ').Contains(metric.Unit);
+    private bool IsUnitInName => DisplayName.Split(' ').Contains(metric.Unit);
 
     /// <summary>The displayed unit. Downtime is in minutes, as operators count it.</summary>
     private string DisplayUnit => metric == WindowMetrics.Downtime ? "min" : metric.Unit;
@@ -81,7 +82,7 @@ internal sealed class MetricFormatter
 
     private string CellUnit => IsShare ? "%" : metric.Unit is "s" ? $" {DisplayUnit}" : "";
 
-    private string Unit => CellUnit.Length > 0 || IsInName ? CellUnit
+    private string Unit => CellUnit.Length > 0 || IsUnitInName ? CellUnit
         : metric.Unit is "1/s" ? " per second"
         : $" {metric.Unit}";
 
@@ -90,7 +91,7 @@ internal sealed class MetricFormatter
     /// <summary>The notation of differences. Those of shares are in percentage points.</summary>
     public Notation OfSteps => IsShare ? Notation.WithDecimals(decimals, " pp", Scale) : Notation;
 
-    /// <summary>An estimate among medians. A censored one has no interval.</summary>
+    /// <summary>Formats an estimate. A mean is marked as such, and a censored estimate gets no interval.</summary>
     /// <param name="isSigned">Whether it is a difference.</param>
     public FormattedValue Format(IntervalEstimate estimate, bool isSigned = false) =>
         FormattedValue.Of(estimate, isSigned ? OfSteps : Notation)
@@ -123,7 +124,7 @@ internal sealed class MetricFormatter
     public RichText Cell(IntervalEstimate? estimate, bool isSigned = false) =>
         estimate is null ? "-" : Format(estimate, isSigned).Cell;
 
-    /// <summary>An estimate with digits of its own, for the label of a chart.</summary>
+    /// <summary>Formats one estimate with the decimals that suit it alone, for the label of a chart.</summary>
     public static string Alone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
     {
         if (IntervalEstimate.Of(estimate, metric) is not { } known) return "-";

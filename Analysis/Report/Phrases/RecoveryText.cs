@@ -23,11 +23,11 @@ internal static class RecoveryText
             + (arm.Condition is { } variant ? $" under '{variant}'." : ".") + Repairs(arm)
         : null;
 
-    /// <summary>That downtime for Results, unless it has a column there.</summary>
+    /// <summary>The mean downtime as a line of Results, unless it has a column there.</summary>
     public static RichText[] Values(ScenarioResult result)
     {
         if (result.Divergence?.Arms is not [{ Recovery: { } only }]) return [];
-        bool hasColumn = Decides(result) && result is { Subject: AnswerSubject.Risk, HaltRisk: null };
+        bool hasColumn = IsDowntimePrimary(result) && result is { Subject: AnswerSubject.Risk, HaltRisk: null };
         return hasColumn ? [] : [Say($"Mean downtime: {MeanDowntime(only)}.")];
     }
 
@@ -40,7 +40,8 @@ internal static class RecoveryText
         return arm.Recovery!.Outages.Count == 0 ? " No outage needed a recovery." : "";
     }
 
-    private static bool Decides(ScenarioResult result) => result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name);
+    private static bool IsDowntimePrimary(ScenarioResult result) =>
+        result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name);
 
     /// <summary>The table note that defines outage and downtime; empty without a recovery runbook.</summary>
     public static string[] Legend(IEnumerable<DivergenceArm> arms) => arms.Any(arm => arm.Recovery is not null)

@@ -4,12 +4,12 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words on the runs that end before they have a period after the recovery.</summary>
+/// <summary>Finds and words the runs that end too early to measure the period after a recovery.</summary>
 internal static class ShortRuns
 {
     /// <summary>Whether the answer rests on periods.</summary>
     public static bool Matter(ScenarioResult result) =>
-        result.Subject is AnswerSubject.Impact || Judged(result).Any();
+        result.Subject is AnswerSubject.Impact || PeriodRankings(result).Any();
 
     /// <summary>Why no set wins on latency; null unless the leading sets' runs are too short for that.</summary>
     public static string? Obstacle(ScenarioResult result)
@@ -24,7 +24,7 @@ internal static class ShortRuns
 
     /// <summary>Null if no run is too short, or the conclusion says so.</summary>
     public static string? Sentence(ScenarioResult result) => FindAll(result) is [_, ..] samples
-        && Obstacle(result) is null && samples.Any(sample => !IsCutLeader(result.Decision, sample.Set))
+        && Obstacle(result) is null && samples.Any(sample => !IsUnfinishedLeader(result.Decision, sample.Set))
         ? $"{MetricFormatter.Capitalized(Clause(result, samples))}."
         : null;
 
@@ -32,27 +32,30 @@ internal static class ShortRuns
     public static SamplePeriods[] FindAll(ScenarioResult result)
     {
         bool needsAfter = NeedsAfter(result);
-        bool needsDuring = Judged(result).Any(text => PeriodMetrics.Find(text) is { Period: Period.During });
+        bool needsDuring =
+            PeriodRankings(result).Any(metric => PeriodMetrics.Find(metric) is { Period: Period.During });
         return [.. SamplePeriods.All(result)
             .Where(sample => sample.NeededSeconds is not null
                 && (needsAfter || (needsDuring && sample.HasUnfinishedRollout)))];
     }
 
-    private static bool IsCutLeader(Decision? decision, string set) =>
+    private static bool IsUnfinishedLeader(Decision? decision, string set) =>
         decision is not null && decision.Unfinished.Contains(set) && decision.PlaceOf(set).Place is SetPlace.Unbeaten;
 
-    private static IEnumerable<string> Judged(ScenarioResult result) =>
+    private static IEnumerable<string> PeriodRankings(ScenarioResult result) =>
         result.RankingMetrics.Append(result.Map?.Metric ?? "").Where(RunPeriods.Has);
 
     private static bool NeedsAfter(ScenarioResult result) => result.Subject is AnswerSubject.Impact
-        || Judged(result).Any(text => PeriodMetrics.Find(text)?.Period is not (Period.Before or Period.During));
+        || PeriodRankings(result)
+        .Any(metric => PeriodMetrics.Find(metric)?.Period is not (Period.Before or Period.During));
 
     private static string Clause(ScenarioResult result, SamplePeriods[] samples)
     {
-        (int few, int all) = (samples.Sum(sample => sample.TooShortRuns), samples.Sum(sample => sample.Runs));
+        (int tooShort, int all) = (samples.Sum(sample => sample.TooShortRuns), samples.Sum(sample => sample.Runs));
         string[] sets = [.. samples.Select(sample => sample.Set).Distinct()];
         string[] conditions = [.. samples.Select(sample => sample.Condition).Distinct()];
-        string runs = few < all ? $"{(2 * few > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
+        string runs =
+            tooShort < all ? $"{(2 * tooShort > all ? "most" : "some")} runs" : $"the run{(all == 1 ? "" : "s")}";
         if (sets.Length < result.Sets.Count) runs += $" of {OverrideText.Named(sets)}";
         if (conditions.Length < result.Conditions.Count)
             runs += " "

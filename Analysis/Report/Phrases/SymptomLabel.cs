@@ -39,11 +39,12 @@ internal static class SymptomLabel
     /// <summary>A set's <see cref="Remark"/> without what all sets share, which tells none of them apart.</summary>
     public static string InLegend(ScenarioResult result, string set, string condition)
     {
-        IEnumerable<string> own = PartsOf(set);
-        if (result.Sets.Count > 1) own = own.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
-        return string.Join(", ", own);
+        IEnumerable<string> parts = PartsOf(set);
+        if (result.Sets.Count > 1) parts =
+            parts.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
+        return string.Join(", ", parts);
 
-        string[] PartsOf(string text) => Remark(result, text, condition).Split(", ");
+        string[] PartsOf(string name) => Remark(result, name, condition).Split(", ");
     }
 
     public static bool IsNamed(ScopedSymptom scopedSymptom) =>

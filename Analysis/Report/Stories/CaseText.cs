@@ -6,11 +6,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says in a story on which occasion a node diverged or got stuck.</summary>
+/// <summary>Words the circumstances in which a node diverged or got stuck, such as after a restore, for a run's
+/// story.</summary>
 internal sealed class CaseText(RunSpec spec, Measurement run)
 {
-    /// <summary>How long after their starts a cold bug struck some nodes, before their occasion; otherwise empty.
-    /// </summary>
+    /// <summary>How many blocks after their start a cold-start bug struck some nodes, as in <c>3 to 5 blocks </c>;
+    /// otherwise empty.</summary>
     public static string Age(IEnumerable<DivergenceCase> cases) =>
         cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
             .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray() switch
@@ -20,7 +21,7 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
             [var min, .., var max] => Invariant($"{min} to {max} blocks "),
         };
 
-    /// <summary>The occasion, which is the same for all nodes that share a chapter.</summary>
+    /// <summary>The occasion, which is the same for all nodes that share an event.</summary>
     public string Describe(DivergenceCase nodeCase)
     {
         BugTrigger? bug = nodeCase.Divergence?.Trigger;

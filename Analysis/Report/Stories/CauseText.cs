@@ -11,14 +11,15 @@ internal static class CauseText
 
     /// <summary>The end of a sentence about the effect: <c>, because verifiers refused chunk 0 of block 9</c>.
     /// </summary>
-    public static string Because(Blocker obstacle) =>
-        obstacle.Row() is { Reason: { } reason } ? $", because {reason}" : $": {Name(obstacle.Cause)}";
+    public static string Because(Blocker blocker) =>
+        blocker.Row() is { Reason: { } reason } ? $", because {reason}" : $": {Name(blocker.Cause)}";
 
-    /// <summary>The same without a run's block, chunk or timeout; null if no cause is known.</summary>
-    public static string? InGeneral(Blocker? obstacle) =>
-        obstacle?.Row(isGeneral: true).Reason is { } reason ? $", because {reason}" : null;
+    /// <summary>Like <see cref="Because"/>, without a run's block, chunk or timeout; null if no cause is
+    /// known.</summary>
+    public static string? InGeneral(Blocker? blocker) =>
+        blocker?.Row(isGeneral: true).Reason is { } reason ? $", because {reason}" : null;
 
-    /// <summary>The same for a stall, which several clusters may have had at once.</summary>
+    /// <summary>The general cause of a stall. If several clusters lost their quorum at once, it counts them.</summary>
     public static string? InGeneral(RunStall stall)
     {
         if (stall.Cause?.Cause is not StallCause.LostClusterQuorum) return InGeneral(stall.Cause);
@@ -29,9 +30,9 @@ internal static class CauseText
     }
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
-    public static string Nodes(Blocker obstacle, StoryWords words) => obstacle.Nodes.Count == 0 ? "" : " "
-        + StoryWords.Sentence(When(obstacle) + string.Join("; ",
-            from node in obstacle.Nodes
+    public static string Nodes(Blocker blocker, StoryWords words) => blocker.Nodes.Count == 0 ? "" : " "
+        + StoryWords.Sentence(TimePrefix(blocker) + string.Join("; ",
+            from node in blocker.Nodes
             group node.Name by (node.How, Image: DependsOnImage(node.How) ? node.Image : null) into same
             select words.Clause([.. same],
                 Predicate(same.Key.How) + (same.Key.Image is { } image ? $" (image {image})" : ""))));
@@ -44,8 +45,8 @@ internal static class CauseText
     };
 
     /// <summary>Leaders fail one after the other, so their states are not those at the stall's start.</summary>
-    private static string When(Blocker obstacle) =>
-        obstacle.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
+    private static string TimePrefix(Blocker blocker) =>
+        blocker.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
 
     private static bool DependsOnImage(NodeStallState how) =>
         how is NodeStallState.Outdated or NodeStallState.CrashedOnChunk

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One run, with its faults and halt mapped to views.</summary>
+/// <summary>One run for the charts of cruise control, with its faults and its halt converted from times to
+/// views.</summary>
 internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 {
     public Measurement Run => run;
@@ -39,7 +40,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     }
 
     /// <summary>The scenario's faults, and the times in which outages or an upgrade kept nodes offline.</summary>
-    public IReadOnlyList<FaultSpan> Faults => field ??= [.. Injected().Distinct().Concat(Outages())];
+    public IReadOnlyList<FaultSpan> Faults => field ??= [.. InjectedFaults().Distinct().Concat(Outages())];
 
     /// <summary>The controller's gains as text, such as <c>KP 2, KI 0.6, KD 3</c>.</summary>
     public string Gains => run.Views.Settings
@@ -68,7 +69,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
         });
     }
 
-    private IEnumerable<FaultSpan> Injected()
+    private IEnumerable<FaultSpan> InjectedFaults()
     {
         if (spec is null) return [];
         // Unless the chain halted, omit faults that begin after the run's last view entry.
@@ -95,20 +96,21 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     private IEnumerable<FaultSpan> Outages()
     {
         if (spec is { Outages: null, Upgrade: null }) yield break;
-        FaultSpan? open = null;
+        FaultSpan? span = null;
         int count = 0;
         foreach (ViewRow row in Rows)
         {
-            if (row.Offline is { } now && now != count)
+            if (row.Offline is { } offline && offline != count)
             {
-                if (open is not null) yield return open;
-                (count, open) = (now, now == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{now} offline")));
+                if (span is not null) yield return span;
+                (count, span) = (offline,
+                    offline == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{offline} offline")));
             }
 
-            if (open is not null) open = open with { Until = row.View };
+            if (span is not null) span = span with { Until = row.View };
         }
 
-        if (open is not null) yield return open;
+        if (span is not null) yield return span;
     }
 
     private ulong ViewAt(double seconds) => Rows.LastOrDefault(row => row.EnteredSeconds <= seconds, Rows[0]).View;

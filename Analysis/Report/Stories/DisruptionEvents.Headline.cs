@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed partial class DisruptionEvents
 {
     public string Headline => string.Join(' ', Outcomes()
-        .DefaultIfEmpty(Harmless)
+        .DefaultIfEmpty(HealthyHeadline)
         .Concat(SizedOutcome.Shortfalls(run).Select(outcome => $"{MetricFormatter.Capitalized(outcome.Clause)}."))
         .Concat(LoadEvents.Outcome(run))
         .Concat(PlannedPause())
@@ -19,7 +19,7 @@ internal sealed partial class DisruptionEvents
 
     /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
     /// only the nodes that went offline in the last minute.</summary>
-    private string Harmless
+    private string HealthyHeadline
     {
         get
         {
@@ -34,14 +34,17 @@ internal sealed partial class DisruptionEvents
     /// <summary>What happened: every symptom, the gravest first, and then what else a reader must know.</summary>
     private IEnumerable<string> Outcomes()
     {
-        HashSet<StallCause> told = [];
+        HashSet<StallCause> namedCauses = [];
         foreach (RunSymptom symptom in
-            symptoms.Where(runSymptom => !runSymptom.IsConsequence && !Onset.Contains(Behind(runSymptom))))
+            symptoms.Where(runSymptom => !runSymptom.IsConsequence && !ForkStalls.Contains(SourceOf(runSymptom))))
         {
-            if (symptom.Kind is SymptomKind.Halt && Array.Find(Disruptions, Precedes) is var (stage, during, _, why, _))
-                yield return $"{stage} halted at {words.Time(during.From)}{CauseText.Because(why)}.";
+            if (symptom.Kind is SymptomKind.Halt && Array.Find(Disruptions, PrecedesMain) is { } earlier)
+            {
+                yield return $"{earlier.Stage} halted at {words.Time(earlier.During.From)}"
+                    + $"{CauseText.Because(earlier.Obstacle)}.";
+            }
             yield return MetricFormatter.Capitalized(Clause(symptom))
-                + (symptom.Cause is { } cause && told.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
+                + (symptom.Cause is { } cause && namedCauses.Add(cause.Cause) ? $"{CauseText.Because(cause)}." : ".");
         }
 
         string[] consequences = [.. symptoms
@@ -49,16 +52,16 @@ internal sealed partial class DisruptionEvents
             .GroupBy(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
             .SelectMany(same => same.Key && same.Count() > 1
                 ? [Joined(same.Select(Stage), "and") + " stalled"]
-                : same.Select(Plain))];
+                : same.Select(PlainClause))];
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
         if (Divergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
         if (HealthIndicators.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
         if (Main is { } longest && IsReportedAsStall(longest) && !IsSevere(longest) && !IsPlanned(longest))
-            yield return Stalled(longest);
+            yield return DescribeStall(longest);
     }
 
-    private string Stalled(Disruption stall)
+    private string DescribeStall(Disruption stall)
     {
         string where = stall.Stage is StalledStage.Collection && AffectsOneCluster(stall) ? " in a cluster" : "";
         return $"{stall.Stage} stalled for {Length(stall)}{where}{CauseText.Because(stall.Obstacle)}.";
@@ -70,19 +73,19 @@ internal sealed partial class DisruptionEvents
     {
         if (IsHalted || Array.FindAll(Disruptions, IsPlanned) is not [var first, ..] pauses) yield break;
         bool isMainPlanned = pauses.Contains(Main);
-        Disruption? sequel = Sequel(first);
-        string more = sequel is not null && (sequel != Main || isMainPlanned)
-            ? $", and then for another {Length(sequel)}"
+        Disruption? followUp = FollowUpOf(first);
+        string more = followUp is not null && (followUp != Main || isMainPlanned)
+            ? $", and then for another {Length(followUp)}"
             : "";
         string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
         yield return $"{first.Stage} paused for {Length(first)}{why}{more}.";
 
         if (isMainPlanned
             && Disruptions.Where(IsOtherStall).MaxBy(disruption => Seconds(disruption).Value) is { } other)
-            yield return Stalled(other);
+            yield return DescribeStall(other);
 
         bool IsOtherStall(Disruption disruption) => IsReportedAsStall(disruption) && !IsSevere(disruption)
-            && disruption != sequel && !pauses.Any(pause => pause.During.Overlaps(disruption.During));
+            && disruption != followUp && !pauses.Any(pause => pause.During.Overlaps(disruption.During));
     }
 
     private IEnumerable<string> DescribeFailedScripts()
@@ -99,8 +102,8 @@ internal sealed partial class DisruptionEvents
         if (symptoms.FirstOrDefault(symptom => symptom.FollowsDivergence) is { Nodes: var crashed })
         {
             string[] all = [.. nodes.Union(crashed)];
-            string some = crashed.Count < all.Length ? Invariant($"{crashed.Count} of them ") : "";
-            return Sentence($"{words.Nodes(all)} diverged, and {some}then crashed repeatedly");
+            string howMany = crashed.Count < all.Length ? Invariant($"{crashed.Count} of them ") : "";
+            return Sentence($"{words.Nodes(all)} diverged, and {howMany}then crashed repeatedly");
         }
 
         if (IsHalted) return null;
@@ -111,16 +114,16 @@ internal sealed partial class DisruptionEvents
 
     private static string Stage(RunSymptom stall) => Strings.NameOf(stall.Kind).Split('-')[0];
 
-    private static string Plain(RunSymptom symptom) =>
+    private static string PlainClause(RunSymptom symptom) =>
         SymptomText.Clause(new SharedSymptom(symptom.Kind, [symptom], 1)).Text;
 
     /// <summary>A symptom, with the details that only a single run has.</summary>
     private string Clause(RunSymptom symptom)
     {
-        string clause = Plain(symptom);
-        return (symptom.Kind, Behind(symptom)) switch
+        string clause = PlainClause(symptom);
+        return (symptom.Kind, SourceOf(symptom)) switch
         {
-            (SymptomKind.Halt, { } halt) when Onset is [var first, ..] =>
+            (SymptomKind.Halt, { } halt) when ForkStalls is [var first, ..] =>
                 $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",

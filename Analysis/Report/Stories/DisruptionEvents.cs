@@ -9,7 +9,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The headline of a run's story, and its chapters on what went wrong.</summary>
+/// <summary>The headline of a run's story, and its events on what went wrong. A disruption is a period in which
+/// something blocked a stage of the pipeline. It is a stall only if that stage made no progress.</summary>
 internal sealed partial class DisruptionEvents(
     RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
@@ -29,25 +30,26 @@ internal sealed partial class DisruptionEvents(
 
     private bool IsHalted => symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt);
 
-    /// <summary>The stalls whose lengths an Answer has.</summary>
-    private RunStall[] Answered => field ??= [.. RunStalls.LongestByStage(run)];
+    /// <summary>The stalls whose lengths the report's Answer section quotes: the longest of each stage.</summary>
+    private RunStall[] QuotedStalls => field ??= [.. RunStalls.LongestByStage(run)];
 
-    /// <summary>The disruptions. One that stalls its stage has the period of that stall.</summary>
-    private Disruption[] Listed => field ??=
+    /// <summary>All disruptions. One that stalls its stage is given the period of that stall.</summary>
+    private Disruption[] AllDisruptions => field ??=
         [.. (run.Disruptions ?? []).Select(
             disruption => disruption with { During = StallOf(disruption)?.Simulated.During ?? disruption.During })];
 
     /// <summary>The disruptions, without the short downtimes of access nodes.</summary>
-    private Disruption[] Disruptions => field ??= [.. Listed
+    private Disruption[] Disruptions => field ??= [.. AllDisruptions
         .Where(disruption => disruption.Obstacle.Cause is not StallCause.UnavailableAccessNodes
             || !IsShort(disruption) || IsSevere(disruption))];
 
     /// <summary>The disruption behind the gravest symptom that has one, or else the longest.</summary>
-    private Disruption? Main => field ??= symptoms.Select(Behind).FirstOrDefault(disruption => disruption is not null)
+    private Disruption? Main => field ??= symptoms.Select(SourceOf).FirstOrDefault(disruption => disruption is not null)
         ?? Disruptions.MaxBy(disruption => (IsReportedAsStall(disruption), Seconds(disruption).Value));
 
-    /// <summary>The stalls from the execution fork that halts finalization, each followed by a few blocks.</summary>
-    private Disruption[] Onset =>
+    /// <summary>If an execution fork halts finalization, the temporary stalls that it caused first. A few blocks are
+    /// finalized after each.</summary>
+    private Disruption[] ForkStalls =>
         Main is { Stage: StalledStage.Finalization, During.Until: null, Obstacle: var fork }
         && fork.Cause is StallCause.ExecutionFork
             ? Array.FindAll(Disruptions, disruption => disruption is { During.Until: not null, WasDiagnosed: false }
@@ -65,11 +67,11 @@ internal sealed partial class DisruptionEvents(
 
     public IEnumerable<StoryEvent> All() =>
     [
-        .. Divergences(), .. Exposures(), .. Stuck(), .. LoadEvents.Describe(spec, run), .. UnreportedStalls(),
-        .. Disruptions.Except(Onset.Skip(1)).Where(disruption => !IsReportedAsOverload(disruption))
+        .. Divergences(), .. Exposures(), .. StuckNodes(), .. LoadEvents.Describe(spec, run), .. UnreportedStalls(),
+        .. Disruptions.Except(ForkStalls.Skip(1)).Where(disruption => !IsReportedAsOverload(disruption))
             .SelectMany(Describe,
                 (disruption, storyEvent) => storyEvent with { Series = SeriesOf(disruption), Episode = disruption }),
-        .. Others().Append(End()).Select(storyEvent => storyEvent with { Series = EventSeries.Unique }),
+        .. OtherEvents().Append(End()).Select(storyEvent => storyEvent with { Series = EventSeries.Unique }),
     ];
 
     private EventSeries? SeriesOf(Disruption disruption)
@@ -82,8 +84,7 @@ internal sealed partial class DisruptionEvents(
         return new EventSeries($"{what} ({CauseText.Name(disruption.Obstacle.Cause)})", Max: 2, IsPartial: true);
     }
 
-    /// <summary>A long obstacle to collection is a stall only if transactions waited for it, as in the symptoms.
-    /// </summary>
+    /// <summary>A long disruption of collection is a stall only if transactions waited, as in the symptoms.</summary>
     private bool IsReportedAsStall(Disruption disruption)
     {
         if (disruption.Stage is not StalledStage.Collection || IsShort(disruption)) return disruption.HasLength;
@@ -92,10 +93,10 @@ internal sealed partial class DisruptionEvents(
                 && stall.Simulated.Overlaps(disruption.During));
     }
 
-    /// <summary>The stalls that an Answer tells, and that no disruption of their stage does.</summary>
+    /// <summary>Events for the stalls that the Answer reports, but that no disruption of their stage covers.</summary>
     private IEnumerable<StoryEvent> UnreportedStalls() =>
-        from stall in RunStalls.Outages(run).Except(Listed.Select(StallOf).OfType<RunStall>())
-            .Union(Answered.Except(Disruptions.Select(StallOf).OfType<RunStall>()))
+        from stall in RunStalls.Outages(run).Except(AllDisruptions.Select(StallOf).OfType<RunStall>())
+            .Union(QuotedStalls.Except(Disruptions.Select(StallOf).OfType<RunStall>()))
         where stall is { Follows: null, Simulated.From: not null }
         let why = stall.IsPlanned ? ", as planned"
             : CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
@@ -110,16 +111,16 @@ internal sealed partial class DisruptionEvents(
     private bool IsInHeadline(Disruption disruption) =>
         !IsHalted && (disruption == Main || disruption == Array.Find(Disruptions, IsPlanned));
 
-    /// <summary>Null unless an Answer has the stall's length, and the headline lacks it.</summary>
+    /// <summary>The clause on a stall's length; null unless the Answer quotes it and the headline does not.</summary>
     private string? OutcomeOf(RunStall? stall) =>
-        Answered.Contains(stall) && !stall!.IsSymptom ? SizedOutcome.Of(stall).Clause : null;
+        QuotedStalls.Contains(stall) && !stall!.IsSymptom ? SizedOutcome.Of(stall).Clause : null;
 
     private bool IsReportedAsOverload(Disruption disruption) => disruption.Stage is StalledStage.Execution
         && (run.Health?.Overloads ?? [])
         .Any(overload => overload.Stage is LoadedStage.Execution && overload.During.Overlaps(disruption.During));
 
-    private Disruption? Behind(RunSymptom symptom) =>
-        Array.Find(Listed, disruption => ReferenceEquals(disruption.Obstacle, symptom.Cause));
+    private Disruption? SourceOf(RunSymptom symptom) =>
+        Array.Find(AllDisruptions, disruption => ReferenceEquals(disruption.Obstacle, symptom.Cause));
 
     private IEnumerable<RunStall> StallsFrom(Disruption disruption) =>
         RunStalls.FindAll(run).Where(stall => ReferenceEquals(stall.Cause, disruption.Obstacle));
@@ -129,15 +130,15 @@ internal sealed partial class DisruptionEvents(
         StallsFrom(disruption).Where(stall => disruption.HasLength && stall.Stage == disruption.Stage)
             .MaxBy(stall => stall.Simulated.Length);
 
-    /// <summary>Whether a disruption falls into a stall that is told with another cause, and so is no second stall.
-    /// </summary>
+    /// <summary>Whether a disruption only adds a cause to a stall that another disruption already reports.</summary>
     private bool IsFurtherCause(Disruption disruption) => disruption.HasLength && disruption != Main
         && !IsSevere(disruption) && StallOf(disruption) is null
         && RunStalls.FindAll(run).Any(stall => stall.OwnDisruption?.Stage == disruption.Stage
             && stall.Simulated.Overlaps(disruption.During));
 
     private bool IsSevere(Disruption disruption) =>
-        symptoms.Any(symptom => Behind(symptom) == disruption) || StallsFrom(disruption).Any(stall => stall.IsSymptom);
+        symptoms.Any(symptom => SourceOf(symptom) == disruption)
+            || StallsFrom(disruption).Any(stall => stall.IsSymptom);
 
     private CensoredValue Seconds(Disruption disruption) =>
         (StallOf(disruption)?.Length ?? RealLengths.Compute(run, disruption)).Seconds;
@@ -149,7 +150,7 @@ internal sealed partial class DisruptionEvents(
     private string Occasion(DivergenceCase nodeCase) => new CaseText(spec, run).Describe(nodeCase);
 
     /// <summary>Whether a stall with another cause began before the main one, and never ended.</summary>
-    private bool Precedes(Disruption disruption) => disruption is { IsStall: true, During.Until: null }
+    private bool PrecedesMain(Disruption disruption) => disruption is { IsStall: true, During.Until: null }
         && Main is { } main
         && disruption.Obstacle.Cause != main.Obstacle.Cause
         && disruption.During.From + EndedOutages.Shortest <= main.During.From;
@@ -161,8 +162,8 @@ internal sealed partial class DisruptionEvents(
 
     private IEnumerable<StoryEvent> Describe(Disruption disruption)
     {
-        bool isMain = disruption == Onset.FirstOrDefault(Main);
-        if (disruption == Main && Onset is not [])
+        bool isMain = disruption == ForkStalls.FirstOrDefault(Main);
+        if (disruption == Main && ForkStalls is not [])
         {
             yield return new StoryEvent(disruption.During.From,
                 StoryEventKind.Trouble, "Leaders that still run finalize "
@@ -185,40 +186,41 @@ internal sealed partial class DisruptionEvents(
             yield break;
         }
 
-        bool isNotable = IsSevere(disruption) || IsPlanned(disruption) || Answered.Contains(StallOf(disruption))
-            || (!IsShort(disruption) && disruption == Disruptions.Where(other => other.Stage == disruption.Stage)
-                .MaxBy(other => other.Held));
+        bool isLongestOfStage = !IsShort(disruption)
+            && disruption == Disruptions.Where(other => other.Stage == disruption.Stage).MaxBy(other => other.Held);
+        bool isQuoted = QuotedStalls.Contains(StallOf(disruption));
+        bool isNotable = IsSevere(disruption) || IsPlanned(disruption) || isQuoted || isLongestOfStage;
         StoryEventKind kind = isNotable ? StoryEventKind.Trouble : StoryEventKind.Detail;
-        // The pause that an Answer tells must outlast the steps of the plan in a story that is cut.
-        if (IsPlanned(disruption) && Answered.Contains(StallOf(disruption))) kind = StoryEventKind.Outcome;
-        if (isMain || Precedes(disruption)) kind = StoryEventKind.Cause;
+        // A shortened story must keep the pause that the Answer quotes, so that ranks above the plan's steps.
+        if (IsPlanned(disruption) && isQuoted) kind = StoryEventKind.Outcome;
+        if (isMain || PrecedesMain(disruption)) kind = StoryEventKind.Cause;
         bool hasEnd = disruption == Main || IsSevere(disruption) || !disruption.HasLength;
         (string begins, string ends) =
             Effect(disruption, hasLength: !isMain && !hasEnd && disruption.During.Until is not null);
-        // An obstacle that arose later did not begin the stall.
-        bool isLater = disruption.SeenAt > disruption.During.From + Causes.StallTracker.Onset.Times(3, 2);
+        // A cause that was first seen well into the stall did not begin it, so it gets an event of its own.
+        bool isSeenLater = disruption.SeenAt > disruption.During.From + Causes.StallTracker.Onset.Times(3, 2);
         string planned = disruption.Obstacle.Cause is StallCause.LateVerifiers
             ? ", as planned, for the drain's window" : "";
         bool beginsAsPlanned = planned is not "" || IsPlanned(disruption);
         string? outcome = IsInHeadline(disruption) ? null : OutcomeOf(StallOf(disruption));
-        if (isLater)
+        if (isSeenLater)
         {
             yield return new(disruption.During.From, kind, $"{begins}{planned}.")
             { IsPlanned = beginsAsPlanned, Outcome = outcome };
         }
 
-        string text = (isLater ? $"{disruption.Stage} stays stopped" : begins) + Reason(disruption);
+        string text = (isSeenLater ? $"{disruption.Stage} stays stopped" : begins) + Reason(disruption);
         string nodes = IsPlanned(disruption) ? "" : CauseText.Nodes(disruption.Obstacle, words);
-        yield return new StoryEvent(isLater ? disruption.SeenAt : disruption.During.From, kind, text + nodes)
+        yield return new StoryEvent(isSeenLater ? disruption.SeenAt : disruption.During.From, kind, text + nodes)
         {
             Gist = text,
             Nodes = [.. disruption.Obstacle.Nodes.Select(node => node.Name)],
             Block = disruption.Obstacle.Height,
-            Marked = Involved(disruption),
+            Marked = InvolvedNodes(disruption),
             IsPlanned = IsPlanned(disruption),
             ReportedAt = disruption.SeenAt,
             IsKey = isMain && !LeadsWithDivergence,
-            Outcome = isLater ? null : outcome,
+            Outcome = isSeenLater ? null : outcome,
         };
         if (disruption.During.Until is not { } until || !hasEnd) yield break;
         string ending = $"{ends}{FinalResumption(disruption)}.";
@@ -234,7 +236,7 @@ internal sealed partial class DisruptionEvents(
         return ", as planned" + (IsAtBoundary(disruption) ? new BoundaryPause(spec, timeline, disruption).Reason : ".");
     }
 
-    private string[] Involved(Disruption disruption)
+    private string[] InvolvedNodes(Disruption disruption)
     {
         if (IsPlanned(disruption) && new BoundaryPause(spec, timeline, disruption).Awaited is [_, ..] nodes)
             return words.Names(nodes);
@@ -248,15 +250,16 @@ internal sealed partial class DisruptionEvents(
         or StallCause.TimedOutViews or StallCause.LongViews;
 
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
-    private Disruption? Sequel(Disruption disruption) =>
+    private Disruption? FollowUpOf(Disruption disruption) =>
         Array.Find(Disruptions, other => other.Stage == disruption.Stage
             && (other.During.From - disruption.During.Until)?.TotalSeconds is >= 0 and < 5);
 
-    /// <summary>When the last of a stall's sequels ends, as a story may omit them; empty if none does.</summary>
+    /// <summary>A clause on when the last follow-up of a stall ends, as a story may omit them; empty if it does not
+    /// end.</summary>
     private string FinalResumption(Disruption disruption)
     {
-        if (!disruption.IsStall || Sequel(disruption) is not { } last) return "";
-        while (Sequel(last) is { } next) last = next;
+        if (!disruption.IsStall || FollowUpOf(disruption) is not { } last) return "";
+        while (FollowUpOf(last) is { } next) last = next;
         return last.During.Until is { } until ? $", and steadily from {words.Time(until)}" : "";
     }
 
@@ -267,7 +270,7 @@ internal sealed partial class DisruptionEvents(
         long next = timeline.Finalized.At(disruption.During.From) + 1;
         string block = Invariant(
             $"block {(disruption.Stage is StalledStage.Finalization ? next : (long)disruption.Obstacle.Height)}");
-        string resumes = $"{disruption.Stage} resumes" + (Sequel(disruption) is null ? "" : " for a few blocks");
+        string resumes = $"{disruption.Stage} resumes" + (FollowUpOf(disruption) is null ? "" : " for a few blocks");
         return disruption.Stage switch
         {
             StalledStage.Epochs => ($"Epoch fallback mode begins with {block}", "Epoch fallback mode ends"),
@@ -284,7 +287,7 @@ internal sealed partial class DisruptionEvents(
         };
     }
 
-    /// <summary>A chapter for each role and cause. It gives the first block, and each node's own time.</summary>
+    /// <summary>An event for each role and cause. It gives the first block, and each node's own time.</summary>
     private IEnumerable<StoryEvent> Divergences() => diverged.GroupBy(nodeCase => (nodeCase.Role, Occasion(nodeCase)))
         .Select((same, i) =>
     {
@@ -292,9 +295,10 @@ internal sealed partial class DisruptionEvents(
         string[] all = [.. same.Select(nodeCase => nodeCase.Node).Distinct()];
         (DivergenceCase[] together, string later) = words.Split(
             same, found => (found.Node, found.Divergence!.At), found => found.Divergence!.Height == first.Height);
-        string[] there = [.. together.Select(nodeCase => nodeCase.Node)];
+        string[] firstNodes = [.. together.Select(nodeCase => nodeCase.Node)];
         string occasion = CaseText.Age(together) + same.Key.Item2;
-        string text = Sentence(words.Clause(there, Invariant($"diverge at block {first.Height}, {occasion}")) + later);
+        string text =
+            Sentence(words.Clause(firstNodes, Invariant($"diverge at block {first.Height}, {occasion}")) + later);
         string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
             : $" Detected after {FormattedValue.Duration(after)} by {Detectors([same.First()])}.";
         if (same.Key.Role is Role.Verification) detection = "";
@@ -302,7 +306,7 @@ internal sealed partial class DisruptionEvents(
         {
             Series = new EventSeries($"occasions on which {NodesOf(same.Key.Role)} diverge"),
             Nodes = all,
-            Marked = there,
+            Marked = firstNodes,
             ReportedAt = together[^1].Divergence!.At,
             IsKey = i == 0 && LeadsWithDivergence,
             Block = first.Height,
@@ -318,7 +322,7 @@ internal sealed partial class DisruptionEvents(
         { Nodes = nodes, Series = EventSeries.Unique, Outcome = $"{Count(nodes.Length, "node")} ran the wrong rules" };
     }
 
-    private IEnumerable<StoryEvent> Stuck() =>
+    private IEnumerable<StoryEvent> StuckNodes() =>
         from same in (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck)
             .GroupBy(nodeCase => new CaseText(spec, run).RefusedStart(nodeCase.Node, timeline) ?? Occasion(nodeCase))
         let nodes = same.Select(nodeCase => nodeCase.Node).Distinct().ToArray()
@@ -328,7 +332,7 @@ internal sealed partial class DisruptionEvents(
         select new StoryEvent(same.Min(nodeCase => nodeCase.Idle!.Value.From), StoryEventKind.Trouble, text)
         { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };
 
-    private IEnumerable<StoryEvent> Others()
+    private IEnumerable<StoryEvent> OtherEvents()
     {
         if (run.ForkedSince is { } forked)
             yield return new StoryEvent(forked, StoryEventKind.Cause, "A second block is finalized at one height.");

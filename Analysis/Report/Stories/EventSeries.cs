@@ -11,7 +11,7 @@ internal sealed record EventSeries(string Plural, int Max = 3, bool IsPartial = 
     /// <summary>The events of which a run has few, however long it is.</summary>
     public static readonly EventSeries Unique = new("events", int.MaxValue);
 
-    /// <summary>The chapters that belong to a series, with the repeats of each merged.</summary>
+    /// <summary>The events that belong to a series, with the repeats of each merged.</summary>
     public static IEnumerable<StoryEvent> Merged(IEnumerable<StoryEvent> storyEvents, StoryWords words) => storyEvents
         .Where(storyEvent => storyEvent.Series is not null).OrderBy(storyEvent => storyEvent.At)
         .GroupBy(storyEvent => storyEvent.Series!).SelectMany(same => same.Key.Rows(same, words));

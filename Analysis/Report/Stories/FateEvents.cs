@@ -3,12 +3,12 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on the nodes that its scenario singles out, and on missing beacon keys.
+/// <summary>The events of a run's story on the nodes that its scenario singles out, and on missing beacon keys.
 /// </summary>
-/// <remarks>Switchovers, divergences and stuck nodes have chapters of their own.</remarks>
+/// <remarks>Switchovers, divergences and stuck nodes have events of their own.</remarks>
 internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>A group with more times, or with random ones, has only one chapter.</summary>
+    /// <summary>A group with more times, or with random ones, has only one event.</summary>
     private const int MaxTimes = 4;
 
     public IEnumerable<StoryEvent> All() =>
@@ -25,12 +25,12 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         return alike.Length <= MaxTimes && !alike[0][0].IsRandom ? alike.Select(Describe) : [Describe([.. fates])];
     }
 
-    /// <summary>Null for a fate that other chapters tell in full.</summary>
+    /// <summary>When the story reports a node's fate; null if other events already cover it.</summary>
     private SimTime? TimeOf(NodeFate fate) => fate switch
     {
         { Kind: FateKind.Ejected } => fate.SwitchedAt,
 
-        // The chapter of a fault says if it has no end.
+        // Nodes that a fault keeps offline are excluded, as the fault's own event says that it has no end.
         { BackAt: null, Ending: FateEnding.Offline or FateEnding.Pending, Kind: not FateKind.Offline } =>
             timeline.EndedAt,
         _ => fate.BackAt,
@@ -43,15 +43,15 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         string until = words.Time(first) == words.Time(last) ? "" : $" (the last at {words.Time(last)})";
 
         // Each node has its own time, unless some had the event more than once.
-        (NodeFate[] told, string later) = nodes.Length < same.Length ? (same, until)
+        (NodeFate[] firstFates, string later) = nodes.Length < same.Length ? (same, until)
             : words.Split(same, fate => (fate.Node, TimeOf(fate)!.Value), _ => true);
-        string? sequel = Sequel(same), others = told.Length < same.Length ? "they " : "";
-        string text = words.Clause([.. told.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later
-            + (sequel is null ? "" : $", and {others}{(nodes is [_] ? Strings.Singular(sequel) : sequel)}");
+        string? ending = EndingOf(same), others = firstFates.Length < same.Length ? "they " : "";
+        string text = words.Clause([.. firstFates.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later
+            + (ending is null ? "" : $", and {others}{(nodes is [_] ? Strings.Singular(ending) : ending)}");
 
-        // A return alone only precedes the chapter on a divergence or a stuck node.
-        bool isAside = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;
-        return new StoryEvent(first, isAside ? StoryEventKind.Progress : StoryEventKind.Outcome,
+        // The return of a node that then diverges or gets stuck is minor, as that has an event of its own.
+        bool isMinor = same[0].IsRandom || same[0].Ending >= FateEnding.Repaired;
+        return new StoryEvent(first, isMinor ? StoryEventKind.Progress : StoryEventKind.Outcome,
             StoryWords.Sentence(text))
         {
             Nodes = nodes,
@@ -73,7 +73,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         _ => "are back",
     };
 
-    private string? Sequel(NodeFate[] same) => same[0] switch
+    private string? EndingOf(NodeFate[] same) => same[0] switch
     {
         { BackAt: null } => null,
         { Ending: FateEnding.CaughtUp } => $"catch up{CatchUp(same)}",
@@ -86,12 +86,12 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     private string CatchUp(NodeFate[] same) => run.Clock is not null ? ""
         : FateText.CatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
 
-    /// <summary>A node that lacks the keys of several epochs for one reason has one chapter.</summary>
+    /// <summary>A node that lacks the keys of several epochs for one reason has one event.</summary>
     private IEnumerable<StoryEvent> Keyless() =>
-        from ownGroup in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
+        from ofNode in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))
-        group ownGroup.First() by (ownGroup.Key.Why, Epochs: NameEpochs([.. ownGroup.Select(entry => entry.Value)]),
-            Time: words.Time(ownGroup.First().At)) into same
+        group ofNode.First() by (ofNode.Key.Why, Epochs: NameEpochs([.. ofNode.Select(entry => entry.Value)]),
+            Time: words.Time(ofNode.First().At)) into same
         let nodes = words.Names(same.Select(entry => entry.Node))
         let predicate = $"have no beacon key for {same.Key.Epochs}, {CauseText.WhyKeyless(same.Key.Why)}"
         select new StoryEvent(same.First().At, StoryEventKind.Outcome,

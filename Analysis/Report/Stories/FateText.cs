@@ -4,17 +4,18 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says what became of a group of nodes that had the same event and ending, in one run or several.</summary>
+/// <summary>Words what became of a group of nodes with the same event and ending, in one run or several: <c>node
+/// execution-002 was back at 90 s and caught up in 12 s</c>.</summary>
 internal sealed class FateText
 {
-    /// <summary>More nodes are counted.</summary>
+    /// <summary>More nodes than this are counted instead of named.</summary>
     private const int MaxNamed = 2;
 
     private readonly (Measurement Run, NodeFate Fate)[] all;
 
     private FateText((Measurement Run, NodeFate Fate)[] all) => this.all = all;
 
-    /// <summary>What its nodes share. The gravest is the greatest.</summary>
+    /// <summary>What the group's nodes have in common. More severe fates sort higher.</summary>
     public (FateEnding Ending, FateKind Kind, bool IsRandom, bool IsBack, bool HasSwitched) Key => KeyOf(First);
 
     /// <summary>The number of runs that have such a node.</summary>
@@ -33,9 +34,10 @@ internal sealed class FateText
     private bool IsGeneral { get; init; }
 
     private RichText Predicate =>
-        Joined(((RichText?[])[IsGeneral ? null : Return(), End(), Switch()]).OfType<RichText>(), "and");
+        Joined(((RichText?[])[IsGeneral ? null : ReturnClause(), EndingClause(), MembershipClause()])
+            .OfType<RichText>(), "and");
 
-    private string Were => Max == 1 && !IsGeneral ? "was" : "were";
+    private string Were => MaxNodes == 1 && !IsGeneral ? "was" : "were";
 
     private NodeFate First => all[0].Fate;
 
@@ -43,7 +45,7 @@ internal sealed class FateText
         [.. all.GroupBy(entry => entry.Run.Key,
             (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
 
-    private int Max => NodesByRun.Max(nodes => nodes.Length);
+    private int MaxNodes => NodesByRun.Max(nodes => nodes.Length);
 
     /// <summary>The groups in one set's runs, the gravest first; none if a run did not store its fates.</summary>
     public static FateText[] Find(IReadOnlyList<Measurement> runs)
@@ -90,26 +92,28 @@ internal sealed class FateText
         _ => "",
     };
 
-    /// <summary>It never begins with a name, which must keep its case in a sentence.</summary>
+    /// <summary>Names or counts the nodes. It never begins with a node's name, which could not be
+    /// capitalized.</summary>
     private string Subject()
     {
         string[] names = [.. all.Select(entry => entry.Fate.Node).Distinct()];
-        bool isFixed = NodesByRun.All(nodes => nodes.Length == Max);
+        bool hasSameCount = NodesByRun.All(nodes => nodes.Length == MaxNodes);
         string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
-        if (isFixed && names.Length == Max && Max <= MaxNamed && !First.IsRandom && !IsGeneral)
-            return $"{kind}{(Max == 1 ? "node" : "nodes")} {Joined(names, "and")}";
+        if (hasSameCount && names.Length == MaxNodes && MaxNodes <= MaxNamed && !First.IsRandom && !IsGeneral)
+            return $"{kind}{(MaxNodes == 1 ? "node" : "nodes")} {Joined(names, "and")}";
         Role[] roles = [.. all.Select(node => node.Fate.Role).Distinct().Order()];
         if (roles.Length <= MaxNamed)
-            kind += $"{Joined(roles.Select(role => NameOf(role)), Max == 1 ? "or" : "and")} ";
+            kind += $"{Joined(roles.Select(role => NameOf(role)), MaxNodes == 1 ? "or" : "and")} ";
         if (IsGeneral) return $"{kind}nodes";
-        return Max == 1 ? $"one {kind}node" : (isFixed ? "" : "up to ") + Count(Max, $"{kind}node");
+        return MaxNodes == 1 ? $"one {kind}node" : (hasSameCount ? "" : "up to ") + Count(MaxNodes, $"{kind}node");
     }
 
-    /// <summary>Random events have no time to tell, and a node that follows the chain from the start has no return. One
-    /// that diverged while it awaited its operator did not do so by returning.</summary>
-    private RichText? Return()
+    /// <summary>The clause on the nodes' return. Null for random events, for nodes that ran from the start, and if a
+    /// node diverged before it returned.</summary>
+    private RichText? ReturnClause()
     {
-        if (First.IsRandom || !(First.BackAt > SimTime.Zero)) return null;
+        bool hasReturned = First.BackAt > SimTime.Zero;
+        if (First.IsRandom || !hasReturned) return null;
         if (all.Any(entry => entry.Fate.EndedAt < entry.Fate.BackAt)) return null;
         string verb = First.Kind switch
         {
@@ -121,7 +125,7 @@ internal sealed class FateText
         return verb + When(fate => fate.BackAt);
     }
 
-    private RichText? End() => First switch
+    private RichText? EndingClause() => First switch
     {
         { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when First.BackAt == SimTime.Zero => null,
         { Ending: FateEnding.CaughtUp } => "caught up" + CatchUp(IsGeneral ? [] : CatchUpTimes),
@@ -138,7 +142,7 @@ internal sealed class FateText
         _ => null,
     };
 
-    private RichText? Switch() => First switch
+    private RichText? MembershipClause() => First switch
     {
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",
         { SwitchedAt: null } => null,

@@ -4,7 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
+/// <summary>The events of a run's story on live changes: who got each, and who missed, refused or lost it.</summary>
 internal static class LiveChangeEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline, StoryWords words) =>

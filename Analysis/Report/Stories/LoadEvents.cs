@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on load steps and overloads.</summary>
+/// <summary>The events of a run's story on load steps and overloads.</summary>
 internal static class LoadEvents
 {
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, Measurement run) => run.Health is not { } health ? []

@@ -5,11 +5,11 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on what nodes and their operators did.</summary>
-/// <remarks>Nodes that do the same thing during the same incident share a chapter.</remarks>
+/// <summary>The events of a run's story on what nodes and their operators did.</summary>
+/// <remarks>Nodes that do the same thing during the same incident share an event.</remarks>
 internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>The full story tells a rollout with more waves by role.</summary>
+    /// <summary>If a rollout has more waves than this, the full story groups its restarts by role instead.</summary>
     private const int MaxWaves = 3;
 
     private const string Repair = "Repair: ";
@@ -18,19 +18,19 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
-    private SimTime[] Responses => field ??= [.. timeline.Events.Where(OpensIncident)
+    private SimTime[] ResponseTimes => field ??= [.. timeline.Events.Where(OpensIncident)
         .Select(entry => entry.At).Where(at => at <= Comparison.RunStalls.HaltOf(run)?.Simulated.During?.Until)];
 
     /// <summary>Whether a user's procedure restarts nodes, so that their order is what the user studies.</summary>
     private bool HasProcedure => spec.Upgrade?.Procedures.Any() is true;
 
-    /// <param name="byWave">Whether every wave has a chapter, however many there are.</param>
+    /// <param name="byWave">Whether every wave has an event, however many there are.</param>
     public IEnumerable<StoryEvent> All(bool byWave) =>
     [
         .. from same in timeline.Events.GroupBy(Decision)
            where same.Key is not null
            from entry in same.Index()
-           let kind = entry.Item.At == Responses.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
+           let kind = entry.Item.At == ResponseTimes.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
            select new StoryEvent(entry.Item.At, entry.Index > 0 ? StoryEventKind.Detail : kind, same.Key)
            { Series = SeriesOf(entry.Item) },
         .. Steps(byWave).GroupBy(entry => entry.Step with { Block = null }).Select(same => Describe([.. same])),
@@ -122,11 +122,11 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
         string until = last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
-        bool isAside = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
+        bool isMinor = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
             && !same.Any(pair => spec.Nodes[pair.Entry.Node].Role is Role.Execution or Role.Verification);
         StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair }
             ? StoryEventKind.Outcome : step.Kind;
-        return new StoryEvent(first.At, isAside ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
+        return new StoryEvent(first.At, isMinor ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
         {
             Gist = Text(Naming.Short, until),
             Series = SeriesOf(step, first.Kind),
@@ -145,24 +145,24 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         ILookup<int, SimTime> starts =
             timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs)
                 .ToLookup(entry => entry.Node, entry => entry.At);
-        int decisive = Math.Max(1, Responses.Length);
+        int lastIncident = Math.Max(1, ResponseTimes.Length);
         foreach (TimelineEvent entry in timeline.Events)
         {
             (int node, int value) = (entry.Node, unchecked((int)entry.Value));
             if (OpensIncident(entry)) incident++;
             isSporked |= entry.Kind is TimelineEventKind.Sporked;
-            StoryEventKind repair = Math.Max(1, incident) == decisive
+            StoryEventKind repair = Math.Max(1, incident) == lastIncident
                 ? StoryEventKind.Response : StoryEventKind.Progress;
             Step? step = entry.Kind switch
             {
-                TimelineEventKind.Runs when (images[node] ?? value) != value => incident > 0
+                TimelineEventKind.Runs when images[node] is { } previous && previous != value => incident > 0
                     ? new Step(repair, Restart(value))
                     {
                         Lead = value < images[node] ? Repair : "",
                         Incident = incident,
                         Role = spec.Nodes[node].Role,
                     }
-                    : Planned(node, value, entry.At, byWave),
+                    : PlannedRestart(node, value, entry.At, byWave),
                 TimelineEventKind.Mended => new Step(
                     (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Describe((Remedy)value))
                 {
@@ -228,15 +228,15 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     };
 
     /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
-    private Step Planned(int node, int image, SimTime at, bool byWave)
+    private Step PlannedRestart(int node, int image, SimTime at, bool byWave)
     {
         Step step = new(StoryEventKind.Plan, Restart(image));
         var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
         if (wave is (0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
         if (byWave && wave is (_, 1, false)) return step with { Lead = "Rollout: ", IsWave = true };
-        if (wave is (var number, > 1 and var count, var isApart) && (count <= MaxWaves || (byWave && !isApart)))
+        if (wave is (var number, > 1 and var count, var isPerRole) && (count <= MaxWaves || (byWave && !isPerRole)))
         {
-            string name = isApart ? $"{spec.Nodes[node].Role} wave" : "Wave";
+            string name = isPerRole ? $"{spec.Nodes[node].Role} wave" : "Wave";
             return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
         }
 
@@ -249,7 +249,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
 
-    /// <summary>What a node does. Steps that differ only in their block share a chapter.</summary>
+    /// <summary>What a node does. Steps that differ only in their block are merged into one story event.</summary>
     private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
     {
         public string Lead { get; init; } = "";
@@ -263,8 +263,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
 
         public int Incident { get; init; }
 
-        /// <summary>The activations, or a procedure's notes, before the step. They tell early nodes from the others.
-        /// </summary>
+        /// <summary>How many activations, or notes of a procedure, precede the step. This keeps early nodes
+        /// apart.</summary>
         public int Part { get; init; }
 
         public Role? Role { get; init; }

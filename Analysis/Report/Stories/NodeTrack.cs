@@ -17,9 +17,10 @@ internal readonly record struct NodeMoment(long At, NodeFlags Flags, int Image);
 /// <summary>A node's states during a run, from time 0 on.</summary>
 internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMoment> States)
 {
-    private const NodeFlags Outside = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
+    private const NodeFlags NotMember = NodeFlags.NotYetMember | NodeFlags.NoLongerMember;
 
-    /// <summary>The tracks of all nodes. Without a course, only processes and divergences are known.</summary>
+    /// <summary>The tracks of all nodes. Without a recorded timeline, only processes and divergences are
+    /// known.</summary>
     public static NodeTrack[] List(Measurement run, RunSpec? spec, RecordedTimeline? timeline, string[] images)
     {
         IEnumerable<(string Name, Role Role)> nodes = timeline is null
@@ -27,21 +28,21 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             : spec!.Nodes.Select(node => (node.Name, node.Role));
         IEnumerable<Change> events = timeline is null ? Processes(run, images) : Events(run, spec!, timeline, images);
         ILookup<string, Change> changes = events.Concat(Divergences(run)).ToLookup(change => change.Node);
-        return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, Applied(changes[node.Name])))];
+        return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, ApplyChanges(changes[node.Name])))];
     }
 
     public NodeMoment At(SimTime at) => States.Last(moment => moment.At <= StepSeries.Milliseconds(at));
 
-    private static List<NodeMoment> Applied(IEnumerable<Change> changes)
+    private static List<NodeMoment> ApplyChanges(IEnumerable<Change> changes)
     {
         (NodeFlags flags, int image) = (NodeFlags.Offline, 0);
         List<NodeMoment> states = [new(0, flags, image)];
-        foreach (Change change in changes.OrderBy(candidate => candidate.At))
+        foreach (Change change in changes.OrderBy(entry => entry.At))
         {
             (flags, image) = ((flags & ~change.Clears) | change.Sets, change.Image ?? image);
             // Only a running member is expected to keep up.
             NodeFlags hidden = flags.HasFlag(NodeFlags.Offline) ? NodeFlags.CatchingUp | NodeFlags.Paused
-                : (flags & (Outside | NodeFlags.Paused)) is NodeFlags.None ? NodeFlags.None : NodeFlags.CatchingUp;
+                : (flags & (NotMember | NodeFlags.Paused)) is NodeFlags.None ? NodeFlags.None : NodeFlags.CatchingUp;
             NodeMoment next = new(StepSeries.Milliseconds(change.At), flags & ~hidden, image);
             if (states[^1].At == next.At) states.RemoveAt(states.Count - 1);
             if (states is not [.., var last] || last with { At = next.At } != next) states.Add(next);
@@ -64,11 +65,11 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             (TimelineEventKind.CaughtUp, var change) => change with { Clears = NodeFlags.CatchingUp },
             (TimelineEventKind.NotYetMember, var change) => change with { Sets = NodeFlags.NotYetMember },
             (TimelineEventKind.NoLongerMember, var change) => change with { Sets = NodeFlags.NoLongerMember },
-            (TimelineEventKind.Member, var change) => change with { Clears = Outside },
+            (TimelineEventKind.Member, var change) => change with { Clears = NotMember },
             (TimelineEventKind.Diverged, var change) when run.Upgrade is null =>
                 change with { Sets = NodeFlags.Diverged },
             _ => null,
-        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, Drained(spec, timeline).Concat(
+        }).OfType<Change>().Concat(Periods(NodeFlags.Paused, DrainPauses(spec, timeline).Concat(
             from fault in spec.NodeFaults
             where fault.Effect.IsFrozen && fault.During.From <= timeline.EndedAt
             from node in fault.Nodes.Members.ToArray()
@@ -76,7 +77,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
                 new Outage(fault.During.From, fault.During.Until <= timeline.EndedAt ? fault.During.Until : null)))));
 
     /// <summary>The times for which execution nodes wait at a manual stop, or with execution paused.</summary>
-    private static IEnumerable<(string, Outage)> Drained(RunSpec spec, RecordedTimeline timeline) =>
+    private static IEnumerable<(string, Outage)> DrainPauses(RunSpec spec, RecordedTimeline timeline) =>
         from stop in timeline.Events
         where stop.Kind is TimelineEventKind.Draining && (DrainStep)stop.Value is DrainStep.Stopped or DrainStep.Paused
         select (spec.Nodes[stop.Node].Name, new Outage(stop.At, timeline.Events

@@ -6,10 +6,10 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on its plan: injected faults, activations and epochs.</summary>
+/// <summary>The events of a run's story on its plan: injected faults, activations and epochs.</summary>
 internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
-    /// <summary>Later faults give way to other chapters.</summary>
+    /// <summary>Faults after the first <c>MainFaults</c> are details, which a shortened story drops first.</summary>
     private const int MainFaults = 3, MaxLinks = 2;
 
     private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
@@ -18,7 +18,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     public IEnumerable<StoryEvent> All() =>
     [
-        Start(), .. Late(),
+        Start(), .. LateOperators(),
         .. Faults().OfType<StoryEvent>().Where(storyEvent => storyEvent.At < timeline.EndedAt)
             .OrderBy(storyEvent => storyEvent.At)
             .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
@@ -62,7 +62,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             + (plans.Length == 0 ? "" : $" Plan: {string.Join("; ", plans)}."));
     }
 
-    private IEnumerable<StoryEvent> Late()
+    private IEnumerable<StoryEvent> LateOperators()
     {
         if (words.Names(spec.Upgrade?.Late?.Nodes.Members.ToArray() ?? []) is not [_, ..] nodes) yield break;
         yield return new StoryEvent(SimTime.Zero, StoryEventKind.Plan,
@@ -95,7 +95,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             .Select(same => OfLinks([.. same], same.Key.Effect)),
     ];
 
-    /// <summary>Tells outages without a fixed time where the first begins; null if none did.</summary>
+    /// <summary>One event for outages without a fixed time, dated when the first begins; null if none did.</summary>
     private StoryEvent? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
     {
         if (InjectedOutages.FindAll(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
@@ -106,12 +106,12 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
     private StoryEvent OfLinks(LinkFault[] same, string effect)
     {
-        var ends = same.Select(fault => (From: fault.Senders, To: fault.Receivers)).Distinct().ToList();
+        var routes = same.Select(fault => (From: fault.Senders, To: fault.Receivers)).Distinct().ToList();
         string[] links =
         [
-            .. from link in ends
-               let reverse = ends.IndexOf((link.To, link.From))
-               where reverse < 0 || reverse >= ends.IndexOf(link)
+            .. from link in routes
+               let reverse = routes.IndexOf((link.To, link.From))
+               where reverse < 0 || reverse >= routes.IndexOf(link)
                select link.From.Equals(link.To) ? $"among {Side(link.From)}"
                    : $"from {Side(link.From)} to {Side(link.To, link.From)}{(reverse < 0 ? "" : " and back")}",
         ];
@@ -134,7 +134,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private StoryEvent Switchover(TimelineEvent entry)
     {
-        (string[] joined, string[] left) = (Become(TimelineEventKind.Member), Become(TimelineEventKind.NoLongerMember));
+        (string[] joined, string[] left) =
+            (NodesWith(TimelineEventKind.Member), NodesWith(TimelineEventKind.NoLongerMember));
         return new StoryEvent(entry.At, StoryEventKind.Progress,
             Invariant($"Switchover: epoch {entry.Value} starts with block {entry.Block}")
             + (joined is [] ? "" : $"; {words.Clause(joined, "join")}")
@@ -145,8 +146,9 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             Series = new EventSeries("switchovers", Max: 2),
         };
 
-        string[] Become(TimelineEventKind kind) =>
-            words.Names(timeline.Events.Where(any => any.At == entry.At && any.Kind == kind).Select(any => any.Node));
+        string[] NodesWith(TimelineEventKind kind) =>
+            words.Names(timeline.Events.Where(other => other.At == entry.At && other.Kind == kind)
+                .Select(other => other.Node));
     }
 
     private static string? OfChain(TimelineEvent entry) => entry.Kind switch

@@ -7,7 +7,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A run as the Replay tab and its picture show it.</summary>
+/// <summary>What the Replay tab and its picture show of one run: node states, stalls, epochs, partitions and the
+/// story.</summary>
 internal sealed class PlayedRun
 {
     /// <param name="spec">The run's inputs; null to leave out its course.</param>
@@ -38,10 +39,10 @@ internal sealed class PlayedRun
     /// <summary>Null without time compression.</summary>
     public RunClock? Clock { get; }
 
-    /// <summary>Null if the record has none, or the report has no room for it.</summary>
+    /// <summary>The run's recorded timeline; null if the record has none, or the report has no room for it.</summary>
     public RecordedTimeline? Course { get; }
 
-    /// <summary>Null without a course.</summary>
+    /// <summary>Null without a recorded timeline.</summary>
     public RunStory? Story { get; }
 
     /// <summary>The images that ran, in order of appearance; empty without an upgrade.</summary>
@@ -106,7 +107,7 @@ internal sealed record EpochPeriod(SimTime From, ulong Epoch, EpochPhase? Phase)
 /// <param name="Names">Each side's label.</param>
 internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Names)
 {
-    /// <summary>The last side takes the nodes of all further ones.</summary>
+    /// <summary>If there are more sides, the last one takes all remaining nodes.</summary>
     private const int MaxSides = 5;
 
     public static IEnumerable<PartitionPeriod> FindAll(RunSpec spec, SimTime end)
@@ -118,6 +119,8 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
         {
             LinkFault[] active = [.. cuts.Where(cut => cut.During.Contains(from))];
             if (active.Length == 0) continue;
+
+            // Nodes are on one side if they send ("s") and receive ("r") on the same cut links.
             int[][] groups = [.. Enumerable.Range(0, spec.Nodes.Count).GroupBy(
                     node => string.Concat(active.Select(cut =>
                         (cut.Senders.Contains(node) ? "s" : "-") + (cut.Receivers.Contains(node) ? "r" : "-"))))
@@ -129,14 +132,14 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             }
 
             // Unless every side is cut from every other, a label lists the sides that are out of reach.
-            int[][] lost = [.. groups.Take(MaxSides).Select(group => groups.Where(other => active.Any(cut =>
+            int[][] cutOff = [.. groups.Take(MaxSides).Select(group => groups.Where(other => active.Any(cut =>
                     cut.Senders.Contains(group[0]) && cut.Receivers.Contains(other[0])))
                 .Select(other => sides[other[0]]).Distinct().ToArray())];
-            bool isPlain = groups.Length <= 2 || lost.All(numbers => numbers.Length >= lost.Length - 1);
+            bool isPlain = groups.Length <= 2 || cutOff.All(numbers => numbers.Length >= cutOff.Length - 1);
             yield return new PartitionPeriod(new Window(from, until), sides, [.. groups.Take(MaxSides).Select(
                 (same, i) => i == MaxSides - 1 && groups.Length > MaxSides ? $"{Letter(i)}: others"
                     : isPlain ? Name(active, same[0], i)
-                    : $"{Letter(i)}{(lost[i].Length == 0 ? "" : $" × {string.Concat(lost[i].Select(Letter))}")}")]);
+                    : $"{Letter(i)}{(cutOff[i].Length == 0 ? "" : $" × {string.Concat(cutOff[i].Select(Letter))}")}")]);
         }
     }
 

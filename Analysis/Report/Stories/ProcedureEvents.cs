@@ -4,7 +4,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The chapters of a run's story on the course of users' procedures, and on their own notes.</summary>
+/// <summary>The events of a run's story on the course of users' procedures, and on their own notes.</summary>
 internal static class ProcedureEvents
 {
     /// <summary>Later notes are the first to be left out of a short story.</summary>
@@ -37,7 +37,7 @@ internal static class ProcedureEvents
         }
     }
 
-    /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into chapters.</summary>
+    /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into events.</summary>
     public static int PartAt(RecordedTimeline timeline, SimTime at) =>
         timeline.Events.Where(entry => entry.Kind is TimelineEventKind.ProcedureNote).Take(MostProminent)
             .Count(entry => entry.At < at);

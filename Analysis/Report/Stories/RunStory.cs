@@ -5,8 +5,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A chapter's part in a story. The order matters: a story that is too long loses the last kinds
-/// first, and the first kind that it has gives its key moment.</summary>
+/// <summary>An event's role in a story, the most important first. A shortened story drops the last kinds
+/// first.</summary>
 internal enum StoryEventKind : byte { Cause, Outcome, Plan, Response, Trouble, Progress, Detail }
 
 /// <summary>What was planned in a run, what went wrong and why, and how it was detected and repaired.</summary>
@@ -23,7 +23,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     /// <summary>The rows of the timeline.</summary>
     public IReadOnlyList<StoryEvent> MainEvents { get; private init; } = [];
 
-    /// <summary>The periods that it tells as stalls of collection, in any cluster.</summary>
+    /// <summary>The periods that the story reports as stalls of collection, in any cluster.</summary>
     public IReadOnlyList<Outage> CollectionStalls { get; private init; } = [];
 
     /// <summary>Whether it tells more than that the run starts and ends.</summary>
@@ -33,7 +33,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     public string? TimeNote => Clock is null ? null
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
-    /// <summary>The chapter to show first: the main cause, or else the last of the most important events.</summary>
+    /// <summary>The event to show first: the main cause, or else the last of the most important events.</summary>
     public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsKey)
         ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(storyEvent => storyEvent.Kind) ?? Events[0];
 
@@ -42,19 +42,19 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     {
         var clock = RunClock.Of(run);
         StoryWords words = new(spec, clock);
-        DisruptionEvents troubles = new(spec, run, timeline, words);
+        DisruptionEvents disruptions = new(spec, run, timeline, words);
         NodeEvents nodes = new(spec, run, timeline, words);
         StoryEvent[] plan =
         [
             .. new PlanEvents(spec, run, timeline, words).All(), .. ProcedureEvents.Describe(spec, timeline),
             .. LiveChangeEvents.Describe(spec, timeline, words),
         ];
-        StoryEvent[] problems = [.. new FateEvents(run, timeline, words).All(), .. troubles.All()];
+        StoryEvent[] problems = [.. new FateEvents(run, timeline, words).All(), .. disruptions.All()];
         StoryEvent[] All(bool byWave) => [.. plan, .. nodes.All(byWave), .. problems];
-        return new RunStory(troubles.Headline, InOrder(All(byWave: false), words), troubles.View)
+        return new RunStory(disruptions.Headline, InOrder(All(byWave: false), words), disruptions.View)
         {
             Clock = clock,
-            CollectionStalls = troubles.CollectionStalls,
+            CollectionStalls = disruptions.CollectionStalls,
             MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
         };
     }
@@ -63,24 +63,26 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     public IEnumerable<(string Time, string Text)> Timeline() =>
         MainEvents.Select(storyEvent => (StoryWords.Time(storyEvent.At, Clock), storyEvent.Gist));
 
-    /// <summary>The story as at most so many lines. It omits the least important chapters, and says so.</summary>
-    /// <param name="columns">The terminal's width; null for none. A narrow one gets the same chapters in more lines.
+    /// <summary>The story as at most so many lines. It omits the least important events, and says so.</summary>
+    /// <param name="columns">The terminal's width; null for none. A narrow one gets the same events in more lines.
     /// </param>
     public IReadOnlyList<string> Lines(int max, int? columns = null)
     {
         int margin = Events.Max(storyEvent => StoryWords.Time(storyEvent.At, Clock).Length) + 2;
         int[] lengths = [.. Events.Select(storyEvent => Wrapped(storyEvent, margin, Width).Length)];
         int room = max - Opening(Width).Count(), reserved = 0;
-        SortedSet<int> shown = Select(lengths, room);
-        while (Omission(shown, margin, Width).Count() > reserved) shown = Select(lengths, room - ++reserved);
+
+        // The note on omitted events needs lines too, and freeing those can lengthen it.
+        SortedSet<int> shown = SelectEvents(lengths, room);
+        while (OmissionNote(shown, margin, Width).Count() > reserved) shown = SelectEvents(lengths, room - ++reserved);
 
         int width = Math.Min(Width, columns ?? Width);
         return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Events[i], margin, width)),
-            .. Omission(shown, margin, width)];
+            .. OmissionNote(shown, margin, width)];
     }
 
-    /// <summary>The indexes of the most important chapters that fit into so many lines.</summary>
-    private SortedSet<int> Select(int[] lengths, int room)
+    /// <summary>The indexes of the most important events that fit into so many lines.</summary>
+    private SortedSet<int> SelectEvents(int[] lengths, int room)
     {
         SortedSet<int> shown = [];
         foreach (int i in Enumerable.Range(0, lengths.Length).OrderBy(i => Events[i].Kind))
@@ -91,7 +93,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         return shown;
     }
 
-    private IEnumerable<string> Omission(SortedSet<int> shown, int margin, int width)
+    private IEnumerable<string> OmissionNote(SortedSet<int> shown, int margin, int width)
     {
         StoryEvent[] omitted = [.. Events.Where((_, i) => !shown.Contains(i))];
         if (omitted is []) return [];
@@ -101,8 +103,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
             $"{indent}({Strings.Count(omitted.Length, "more event")} omitted{among})", width, indent);
     }
 
-    /// <summary>A stall dates from the last progress. Among chapters with the same printed time, it follows its cause.
-    /// </summary>
+    /// <summary>Sorts events by time. A stall is dated from the last progress, so among events with the same printed
+    /// time it is moved behind its cause.</summary>
     private static StoryEvent[] InOrder(IEnumerable<StoryEvent> storyEvents, StoryWords words) =>
         [.. storyEvents.OrderBy(storyEvent => storyEvent.At).GroupBy(storyEvent => words.Time(storyEvent.At))
             .SelectMany(same => same.OrderBy(storyEvent => storyEvent.ReportedAt))];
@@ -115,7 +117,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         width, new string(' ', margin + 2))];
 }
 
-/// <summary>What a story adds to a count of nodes. Regions suit faults; elsewhere they match by chance.</summary>
+/// <summary>What follows a count of nodes: nothing, example names, or regions. Regions are named only for faults, as
+/// other groups of nodes match a region only by chance.</summary>
 internal enum Naming : byte { Short, Examples, Regions }
 
 /// <summary>Formats the nodes and times of a story.</summary>

@@ -6,7 +6,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Something that an Answer tells, as one run had it.</summary>
+/// <summary>One outcome of one run, such as <c>sealing stalled for 5 min</c>. Its size shows which run had it
+/// worst.</summary>
 /// <param name="Kind">What it shares with the same outcome of other runs.</param>
 /// <param name="Size">Greatest in the run that is worst by it.</param>
 internal sealed record SizedOutcome(object Kind, double Size, string Clause)
@@ -21,14 +22,13 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
         $"{NameOf(stall.Stage)} {(stall.IsPlanned ? "paused" : "stalled")} "
         + $"for {FormattedValue.Duration(stall.Length.Seconds)}");
 
-    /// <summary>The outcomes by which other runs are worse than the one that is told, each with its worst run.
-    /// </summary>
+    /// <summary>The outcomes that other runs had worse than the explained run, each with its worst run.</summary>
     public static IEnumerable<(TRun Run, SizedOutcome Outcome)> FindWorse<TRun>(
-        IEnumerable<(TRun Run, SizedOutcome[] Outcomes)> runs, SizedOutcome[] told) =>
+        IEnumerable<(TRun Run, SizedOutcome[] Outcomes)> runs, SizedOutcome[] explained) =>
         from same in runs.SelectMany(run => run.Outcomes, (run, outcome) => (run.Run, Outcome: outcome))
             .GroupBy(found => found.Outcome.Kind)
         let worst = same.MaxBy(found => found.Outcome.Size)
-        where !told.Any(outcome =>
+        where !explained.Any(outcome =>
             outcome.Kind.Equals(same.Key)
                 && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
@@ -36,7 +36,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
     /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
     public static IEnumerable<SizedOutcome> Shortfalls(Measurement run)
     {
-        // A halt says all.
+        // A halt already explains every shortfall.
         if (RunStalls.HasHalt(run)) yield break;
         if (WindowValues.IsNotActivated(run))
             yield return new(nameof(WindowValues.IsNotActivated), 0, "the upgrade did not complete");

@@ -20,13 +20,13 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The text without its asides.</summary>
     public string Gist { get; init; } = Text;
 
-    /// <summary>The outcome that a story still names if it omits the chapter; null for none.</summary>
+    /// <summary>The outcome that a story still names if it omits the event; null for none.</summary>
     public string? Outcome { get; init; }
 
     /// <summary>Its kind in the timeline; null if only the full story tells it.</summary>
     public EventSeries? Series { get; init; }
 
-    /// <summary>What it shares with the other chapters of one event, such as a stall and its end.</summary>
+    /// <summary>The incident that it belongs to. A stall and its end have the same.</summary>
     public object? Episode { get; init; }
 
     /// <summary>Whether it tells a pause that went as planned.</summary>
@@ -34,7 +34,7 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
 
     public bool IsTrouble => !IsPlanned && Kind is StoryEventKind.Cause or StoryEventKind.Trouble;
 
-    /// <summary>The nodes that a picture of this chapter highlights.</summary>
+    /// <summary>The nodes that a picture of this event highlights.</summary>
     public IReadOnlyList<string> Marked
     {
         get => field ?? (IsTrouble ? Nodes : []);

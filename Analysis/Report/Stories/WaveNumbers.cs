@@ -3,22 +3,23 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Numbers waves as their author does.</summary>
+/// <summary>Gives a rollout's waves the numbers that they have in the scenario file.</summary>
 /// <remarks>A study becomes one rollout per role, which lacks the waves that have no node of that role. These rollouts
 /// share one timetable, so a wave's number is the rank of its planned start. Nodes that go one by one, and a role that
 /// comes before or after them, count their own waves.</remarks>
 internal static class WaveNumbers
 {
-    /// <summary>The wave in which a node switches to an image, from 1 or 0 for canaries, how many are numbered, and
-    /// whether its rollout counts them apart from the others.</summary>
+    /// <summary>The wave in which a node switches to an image: its number (from 1, or 0 for canaries), the count of
+    /// numbered waves, and whether its rollout counts them separately from the other rollouts.</summary>
     /// <returns>Null outside a rollout.</returns>
     public static (int Number, int Of, bool IsApart)? NumberOf(
         IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
-        if (periods.LastOrDefault(wavePeriod => wavePeriod.From < at && !(wavePeriod.Until < at)
-            && all[wavePeriod.Rollout].Restarts
-            && all[wavePeriod.Rollout].Image == image && all[wavePeriod.Rollout].Nodes.Contains(node))
-                is not { } period) return null;
+        bool IsRunning(WavePeriod wave) => wave.From < at && (wave.Until is null || wave.Until >= at);
+        bool RestartsNode(Rollout rollout) =>
+            rollout.Restarts && rollout.Image == image && rollout.Nodes.Contains(node);
+        if (periods.LastOrDefault(wave => IsRunning(wave) && RestartsNode(all[wave.Rollout])) is not { } period)
+            return null;
         (Rollout rollout, int wave) = (all[period.Rollout], period.Wave);
         if (rollout.Procedure is not null) return null;
         int canaries = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();

@@ -4,7 +4,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses and orders the leads that an answer tells.</summary>
+/// <summary>Finds the leading sets of a decision, and the leads that the Answer reports. A lead says which set is ahead
+/// in one metric under one condition.</summary>
 internal static class RankingLeaders
 {
     /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
@@ -35,7 +36,8 @@ internal static class RankingLeaders
     public static bool IsDivergenceLead(string metric) =>
         CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
 
-    /// <summary>Those in diverged runs, and then the decision's in the order of <c>decides</c>.</summary>
+    /// <summary>The leads in the number of diverged runs, and then the decision's in the order of
+    /// <c>decides</c>.</summary>
     public static IEnumerable<MetricLead> Select(ScenarioResult result, Decision? decision)
     {
         if (decision is null) return [];
@@ -43,7 +45,7 @@ internal static class RankingLeaders
         IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsReported(result, lead)).OrderBy(lead =>
             (Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)),
                 PeriodMetrics.Find(lead.Metric)?.Period is not (null or Period.After)));
-        return deciding.Concat(OfRuns(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
+        return deciding.Concat(DivergedRunLeads(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
             .OrderBy(lead => lead.Metric != CountedRate.DivergedRuns.Metric);
     }
 
@@ -68,19 +70,19 @@ internal static class RankingLeaders
             || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
     }
 
-    private static IEnumerable<MetricLead> OfRuns(ScenarioResult result, Decision decision)
+    private static IEnumerable<MetricLead> DivergedRunLeads(ScenarioResult result, Decision decision)
     {
         bool hasEligible = decision.Ranking.Any(set => set.IsEligible);
-        ILookup<bool, string> isEligible =
+        ILookup<bool, string> byEligibility =
             decision.Ranking.ToLookup(set => set.IsEligible || !hasEligible, placedSet => placedSet.Set);
         return from condition in CountsRuns(result) ? result.Conditions : []
-               let ordered = isEligible[true].OrderBy(set => AtWorst(set, condition))
-               select MetricLead.Of([.. ordered], [.. isEligible[false]], result.Sets[0],
+               let ordered = byEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))
+               select MetricLead.Of([.. ordered], [.. byEligibility[false]], result.Sets[0],
                    (set, other) => result.DivergedRuns.Between(set, other, condition)) into lead
                where lead is not null
                select lead;
 
-        int AtWorst(string set, string condition) =>
+        int MaxDivergedRuns(string set, string condition) =>
             PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored
                 : int.MaxValue;
     }

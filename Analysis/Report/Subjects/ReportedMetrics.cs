@@ -3,20 +3,20 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The metrics that an answer shows, without their periods.</summary>
+/// <summary>Chooses the metrics that a report shows. Their names have no period suffix.</summary>
 internal static class ReportedMetrics
 {
     /// <summary>Without <c>decides</c>, latencies fill Results up to so many metrics.</summary>
-    private const int MinUndecided = 2;
+    private const int MinMetrics = 2;
 
     private static readonly string[] DefaultInUpgrades =
         [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
 
-    /// <summary>Those under <c>decides</c>, in the written order.</summary>
+    /// <summary>The metrics under <c>decides</c>, in the written order.</summary>
     public static string[] Deciding(ScenarioResult result) =>
         [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain).Distinct()];
 
-    /// <summary>Those that answer the scenario's question.</summary>
+    /// <summary>The metrics that answer the scenario's question.</summary>
     public static string[] ForQuestion(ScenarioResult result) => result.Subject switch
     {
         // Clients' waits show the cost of a restart, which a block's finality may miss.
@@ -26,15 +26,15 @@ internal static class ReportedMetrics
         _ => OfSets(result),
     };
 
-    /// <summary>Those that the details add under every condition.</summary>
+    /// <summary>The metrics that the details add under every condition.</summary>
     public static string[] Related(ScenarioResult result, string[] requested)
     {
         IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
         if (result.Arms.Count > 0) return [.. key.Union(DefaultInUpgrades)];
-        return [.. key.Union(LatenciesBeside(requested).Intersect(Estimated(result)))];
+        return [.. key.Union(LatenciesBeside(requested).Intersect(EstimatedMetrics(result)))];
     }
 
-    /// <summary>Those that explain a finality latency among the shown ones, if the network's speed varies.</summary>
+    /// <summary>The metrics that explain a shown finality latency, if the network's speed varies.</summary>
     public static string[] Causes(ScenarioResult result, string[] shown)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
@@ -57,7 +57,8 @@ internal static class ReportedMetrics
         return [.. metrics.DistinctBy(metric => ExposureValues.ForDisplay(result, metric))];
     }
 
-    /// <summary>What some set has measured of the price of an upgrade in which no node can diverge.</summary>
+    /// <summary>The measured costs, such as the pause of execution, of an upgrade in which no node can
+    /// diverge.</summary>
     public static string[] OfPrice(ScenarioResult result) =>
     [
         .. LatencySubject.BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
@@ -92,11 +93,12 @@ internal static class ReportedMetrics
         IEnumerable<string> expected =
             result.Expectations.Select(expectation => PeriodMetrics.Plain(expectation.Metric));
         List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
-        int count = Math.Max(MinUndecided, named.Count);
+        int count = Math.Max(MinMetrics, named.Count);
         // The conclusion then names the metric that differs most.
         string[] differing = key is [] ? [.. result.DifferingMetrics().Take(1)] : [];
         named.AddRange(differing);
-        return [.. named.Union(LatenciesBeside(named)).Intersect(Estimated(result)).Take(count + differing.Length)];
+        return [.. named.Union(LatenciesBeside(named)).Intersect(EstimatedMetrics(result))
+            .Take(count + differing.Length)];
     }
 
     /// <summary>The p99 of each median, and the finality on the same clock.</summary>
@@ -104,7 +106,7 @@ internal static class ReportedMetrics
         .Select(name => name.Replace("-p50", "-p99"))
         .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : LatencySubject.BlockFinality);
 
-    private static IEnumerable<string> Estimated(ScenarioResult result) =>
+    private static IEnumerable<string> EstimatedMetrics(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(estimate => estimate.Metric);
 
     /// <summary>Whether the result counts execution nodes first, and has any.</summary>

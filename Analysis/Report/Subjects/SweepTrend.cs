@@ -14,8 +14,8 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>()
         .Where(contrast => contrast.Difference is not null).MaxBy(contrast => (SizeOf(contrast), !contrast.IsEqual));
 
-    /// <summary>Whether a study is told as a sweep. Words have no trend, and neither have unpaired levels, or those of
-    /// which only some need a change to flow-go. Such sets are compared as usual.</summary>
+    /// <summary>Whether a study is reported as a trend. It is compared set by set instead if its levels are not
+    /// numbers, are unpaired, or only partly need a change to flow-go.</summary>
     public static bool HasLines(ScenarioResult result)
     {
         if (result.Curve is not null) return true;

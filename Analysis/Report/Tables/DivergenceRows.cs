@@ -83,7 +83,7 @@ internal static class DivergenceRows
         let kinds = Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
             .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 })).ToArray()
         select (role, isWhole ? kinds.SelectMany(row => Split(row, arms, isWhole)).ToArray()
-            : role == result.MainRole ? [.. Shared(kinds, arms).SelectMany(row => Split(row, arms, isWhole))]
+            : role == result.MainRole ? [.. Merge(kinds, arms).SelectMany(row => Split(row, arms, isWhole))]
             : [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))]);
 
     /// <summary>
@@ -120,22 +120,22 @@ internal static class DivergenceRows
     /// <summary>
     /// Merges rows without diverged or stuck nodes, but never a measured zero with a zero by construction.
     /// </summary>
-    private static IEnumerable<CaseRow> Shared(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
+    private static IEnumerable<CaseRow> Merge(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms) => rows
         .GroupBy(row => IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion] ? row.KindLabel
             : string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1')))
         .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
 
     private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)
     {
-        bool isWanted = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));
-        CaseRow[] groups = !isWanted ? [] : [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
+        bool isSplit = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));
+        CaseRow[] groups = !isSplit ? [] : [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
             .Where(rate => rate.Diverged.Total + rate.Stuck > 0).Select(rate => rate.Group!.Value).Distinct()
             .OrderBy(KindRate.Rank).Select(group => row with { Groups = [group] })];
-        CaseRow[] ownRows = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
-        CaseGroup[] others = [.. groups.Except(ownRows).SelectMany(group => group.Groups)];
+        CaseRow[] listed = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
+        CaseGroup[] others = [.. groups.Except(listed).SelectMany(group => group.Groups)];
         return
         [
-            row with { IsSplit = groups.Length > 0 }, .. ownRows,
+            row with { IsSplit = groups.Length > 0 }, .. listed,
             .. others.Length > 0 ? [row with { Groups = others }] : (CaseRow[])[],
         ];
     }

@@ -25,7 +25,7 @@ internal static class DowntimeTable
         {
             columns.Add(($"halts {Where(conditionChance)} ({Notation.Written.Text(conditionChance.Chance)})",
                 set => result.OverriddenConditions.Any(
-                    escape => (escape.Set, escape.Variant) == (set, conditionChance.Condition))
+                    overridden => (overridden.Set, overridden.Variant) == (set, conditionChance.Condition))
                     ? ContrastText.NotTested
                     : Outages(PrintedRates.ArmOf(result, set, conditionChance.Condition))));
         }

@@ -16,8 +16,8 @@ internal sealed record ExposureRow(string Label, KeyCell Diverged)
     public KeyCell Risk { get; init; } = new("");
 }
 
-/// <summary>The execution nodes that diverge per upgrade, with exposure and risk: for the key table and in full.
-/// </summary>
+/// <summary>The table of execution nodes that diverge per upgrade. It splits that number into exposed starts (process
+/// starts that could diverge) and the risk that such a start diverges.</summary>
 internal sealed class ExposureTable(ScenarioResult result)
 {
     /// <summary>Stands for the number of exposed starts under a cold bug, which grows with the window.</summary>
@@ -71,14 +71,14 @@ internal sealed class ExposureTable(ScenarioResult result)
     /// </summary>
     public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
     {
-        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } ownExposure) yield break;
-        FormattedValue total = Format(ownExposure.Diverged).WithInterval(false);
-        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in ownExposure.Kinds)
+        if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } exposure) yield break;
+        FormattedValue total = Format(exposure.Diverged).WithInterval(false);
+        foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in exposure.Kinds)
         {
             FormattedValue share = FormattedValue.Of(risk)!.WithInterval(false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
-                Starts = ownExposure.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
+                Starts = exposure.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
                 Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Value = share },
             };
         }

@@ -18,10 +18,8 @@ internal sealed record MechanismRow(string Label, string Meaning, IReadOnlyList<
     internal RichText GroupedLabel { get; init; } = Label;
 }
 
-/// <summary>
-/// The table rows on upgrade mechanisms, for all formats: their limitations, and the outcome of each order of upgrade
-/// events.
-/// </summary>
+/// <summary>Builds the table rows that compare upgrade mechanisms: their limitations, and the outcome of each ordering.
+/// An ordering is one way in which a node's restart, restore or join falls relative to the upgrade.</summary>
 internal static class LimitationsTables
 {
     /// <summary>Each limitation of an upgrade mechanism, worded once as removed and once as present.</summary>
@@ -38,7 +36,9 @@ internal static class LimitationsTables
         ("i", "upgrade all roles"), ("ii", "no coordinated restarts"), ("iii", "no doubt about a block's rules"),
     ];
 
-    public static IReadOnlyList<MechanismRow> Main(LimitationsResult result)
+    /// <summary>The rows of the summary table: limitations, goals, the pause of execution, and counts of
+    /// orderings.</summary>
+    public static IReadOnlyList<MechanismRow> SummaryRows(LimitationsResult result)
     {
         MechanismRow Row(string label, string meaning, Func<MechanismResult, MechanismCell> cell,
             bool isDetail = false) => new(label, meaning, [.. result.Mechanisms.Select(cell)]) { IsDetail = isDetail };
@@ -46,20 +46,20 @@ internal static class LimitationsTables
         return
         [
             .. Limitations.Select((words, i) => Row(Invariant($"{i + 1} {words.Removed}"), $"no: {words.Present}",
-                mechanism => Removed(mechanism, mechanism.Limitations[i]))),
-            Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsMet,
+                mechanism => LimitationCell(mechanism, mechanism.Limitations[i]))),
+            Row("goals met", string.Join("; ", Goals.Select(goal => $"{goal.Number} {goal.Text}")), GoalsCell,
                 isDetail: true),
             Row("execution paused", "in an upgrade that goes as planned", mechanism => new MechanismCell(
                 mechanism.ExecutionPausedSeconds is { } seconds ? Notation.Seconds.Text(seconds).Text : "?", Tone.Plain,
                 mechanism.PlannedRun, $"{mechanism.Name}: all nodes follow the plan.")),
             Row("unsafe orderings", "a node diverges after its upgrade, restart, restore, copy or join",
-                mechanism => Counted(mechanism, OrderingOutcome.Diverges, mechanism.Orderings)),
-            .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", mechanism => Counted(
+                mechanism => CountCell(mechanism, OrderingOutcome.Diverges, mechanism.Orderings)),
+            .. Ordering.Roles.Select(role => Row($"  of {Ordering.NameOf(role)} nodes", "", mechanism => CountCell(
                 mechanism, OrderingOutcome.Diverges,
                 [.. mechanism.Orderings.Where(orderingResult => orderingResult.Ordering.Role == role)]),
                 isDetail: true)),
             Row("stuck orderings", "it does not diverge, but never works again",
-                mechanism => Counted(mechanism, OrderingOutcome.Stuck, mechanism.Orderings)),
+                mechanism => CountCell(mechanism, OrderingOutcome.Stuck, mechanism.Orderings)),
             Row("in flow-go", "",
                 mechanism => new MechanismCell(Ordering.NameOf(mechanism.InFlowGo), Tone.Plain, null, "")),
         ];
@@ -82,7 +82,8 @@ internal static class LimitationsTables
                .. cells.Select(cell => cell.Result is not { } orderingResult
                    ? new MechanismCell("?", Tone.Plain, null, "")
                    : new MechanismCell(
-                       Words(orderingResult.Outcome) + (orderingResult.Limitation is { } n ? Invariant($" ({n})") : ""),
+                       Words(orderingResult.Outcome)
+                           + (orderingResult.Limitation is { } number ? Invariant($" ({number})") : ""),
                        orderingResult.Outcome >= OrderingOutcome.Stuck ? Tone.Bad : Tone.Plain,
                        orderingResult.Run, Story(cell.Mechanism, orderingResult))),
            ])
@@ -116,14 +117,14 @@ internal static class LimitationsTables
             _ => Invariant($"It diverges: {Limitations[result.Limitation!.Value - 1].Present}."),
         };
 
-    private static MechanismCell Removed(MechanismResult mechanism, CriterionResult criterion) => new(
+    private static MechanismCell LimitationCell(MechanismResult mechanism, CriterionResult criterion) => new(
         criterion.IsMet switch { true => "yes", false => "no", null => "?" },
         criterion.IsMet switch { true => Tone.Good, false => Tone.Bad, null => Tone.Plain }, criterion.Run,
         StoryOf(mechanism, criterion.Run) ?? $"{mechanism.Name}: " + (criterion.IsMet is false
             ? $"{Limitations[criterion.Number - 1].Present}."
             : $"this run tests whether it {Limitations[criterion.Number - 1].Removed}."));
 
-    private static MechanismCell GoalsMet(MechanismResult mechanism)
+    private static MechanismCell GoalsCell(MechanismResult mechanism)
     {
         string[] met = [.. mechanism.Goals.Where(goal => goal.IsMet is not false)
             .Select(goal => Goals[goal.Number - 1].Number + (goal.IsMet is null ? "?" : ""))];
@@ -133,7 +134,8 @@ internal static class LimitationsTables
             + StoryOf(mechanism, shown.Run));
     }
 
-    public static MechanismCell Counted(
+    /// <summary>A cell such as <c>3 of 40</c>: the orderings with an outcome, linked to an example run.</summary>
+    public static MechanismCell CountCell(
         MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
     {
         OrderingResult[] found = [.. all.Where(ordering => ordering.Outcome == outcome)];

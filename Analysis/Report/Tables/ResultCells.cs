@@ -7,7 +7,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The cell of each metric, set and condition. Results prints these, and the Answer reads them out.</summary>
+/// <summary>Formats the value of each metric, set and condition. Results prints these cells, and the Answer quotes
+/// them.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultCells(ScenarioResult result)
 {
@@ -31,16 +32,16 @@ internal sealed class ResultCells(ScenarioResult result)
     /// <summary>A value with its interval; null if no run measured it.</summary>
     public KeyCell? Format(string metric, string set, string condition)
     {
-        MetricDefinition known = MetricCatalogue.Named(metric);
-        if (known == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
-        if (known.IsWindowMetric && result.Divergence is not null) return OfUpgrade(known, set, condition);
+        MetricDefinition definition = MetricCatalogue.Named(metric);
+        if (definition == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
+        if (definition.IsWindowMetric && result.Divergence is not null) return OfUpgrade(definition, set, condition);
         MetricEstimate? metricEstimate = Find(metric, set, condition);
         if (metricEstimate?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
         // A rare harm to a deciding metric shows in its mean.
-        MetricEstimate told = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
+        MetricEstimate shown = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, format, told)) { Value = format.Format(value) };
+        return new KeyCell(ResultTables.Cell(result, format, shown)) { Value = format.Format(value) };
     }
 
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>
@@ -99,7 +100,7 @@ internal sealed class ResultCells(ScenarioResult result)
     private double? SmallestGap(string metric)
     {
         string plain = PeriodMetrics.Plain(metric);
-        if (smallestGaps.TryGetValue(plain, out double? known)) return known;
+        if (smallestGaps.TryGetValue(plain, out double? definition)) return definition;
         // The formatter gives a difference two digits, of which one suffices here.
         return smallestGaps[plain] = 10 * ResultTables.SmallestGap(
             result.Estimates.Where(estimate => PeriodMetrics.Plain(estimate.Metric) == plain));

@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What tables and charts of parameter sets share.</summary>
+/// <summary>The wording and formatting that all tables and charts of parameter sets share, such as a set's
+/// rank.</summary>
 internal static class ResultTables
 {
     /// <summary>How many metrics a table has that the scenario did not ask for.</summary>
@@ -80,8 +81,8 @@ internal static class ResultTables
 
     public static string Interval(ScenarioResult result) => result.Seeds < Median.Min ? "" : " (90% CI)";
 
-    /// <summary>Errors of opposite signs cancel in a median, so only a single set's primary metric keeps its sign.
-    /// </summary>
+    /// <summary>Whether a signed metric is shown by absolute value. Errors of opposite signs cancel in a median, so
+    /// only a single set's primary metric keeps its sign.</summary>
     public static bool IsCompared(ScenarioResult result, string metric) =>
         result.Sets.Count > 1 || !result.RankingMetrics.Contains(metric);
 

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The tables of an upgrade study's sweep, with a column for each level of its first factor.</summary>
+/// <summary>The tables of an upgrade study's sweep. Each level of its first factor is a column. Each row is a line: the
+/// sets that differ only in that factor.</summary>
 internal sealed class SweepTable(ScenarioResult result)
 {
     private readonly ResultCells cells = new(result);
@@ -27,13 +28,13 @@ internal sealed class SweepTable(ScenarioResult result)
     /// divergence, and halts if there are any.</summary>
     public static string[] Metrics(ScenarioResult result) =>
     [
-        .. Explained(result).Union(
+        .. MainAndExposure(result).Union(
             Any(result, WindowMetrics.Halted.Name, estimate => estimate.Value > 0) ? [WindowMetrics.Halted.Name] : []),
     ];
 
     /// <summary>The primary metric. If it counts diverged execution nodes, their exposure and risk follow, unless
     /// those have no values or are zero by construction.</summary>
-    private static string[] Explained(ScenarioResult result)
+    private static string[] MainAndExposure(ScenarioResult result)
     {
         string main = ExposureValues.ForDisplay(result, ReportedMetrics.MainMetric(result));
         MetricDefinition known = MetricCatalogue.Named(main);
@@ -43,9 +44,9 @@ internal sealed class SweepTable(ScenarioResult result)
         return [.. parts.Prepend(main).Distinct()];
     }
 
-    private static bool Any(ScenarioResult result, string metric, Func<IntervalEstimate, bool> isSo) =>
+    private static bool Any(ScenarioResult result, string metric, Func<IntervalEstimate, bool> matches) =>
         result.Conditions.Any(condition => result.Sets.Any(set =>
-            result.Find(metric, set, condition)?.Estimate is { } estimate && isSo(estimate)));
+            result.Find(metric, set, condition)?.Estimate is { } estimate && matches(estimate)));
 
     /// <summary>A table per metric and condition, with all that the Answer tells.</summary>
     public IEnumerable<SummaryTable> All() =>
@@ -77,11 +78,11 @@ internal sealed class SweepTable(ScenarioResult result)
                     from metric in metrics
                     from line in lines
                     from row in Rows(line, metric, condition)
-                    where row.Label == Label(metrics[0]) || IsTelling(metric, row.Cells)
+                    where row.Label == Label(metrics[0]) || IsWorthShowing(metric, row.Cells)
                     let heading = row.Label + (conditions.Count > 1 ? MetricFormatter.Under(condition, result) : "")
                     select (Heading: heading, Arm: line[0], row.Cells))
             .GroupBy(row => row.Heading).SelectMany(same => same).ToArray();
-        RichText[][] printed = [.. rows.Select(row => Printed(row.Arm, row.Cells))];
+        RichText[][] printed = [.. rows.Select(row => PrintRow(row.Arm, row.Cells))];
         bool hasZero = rows.SelectMany(row => row.Cells).Any(cell => cell is { IsZeroByConstruction: true });
         SummaryTable table = new(Title(metrics[0], conditions), ["", .. Levels.Select(Heading)], printed,
             hasZero ? [DivergenceRows.ZeroNote] : [])
@@ -96,7 +97,7 @@ internal sealed class SweepTable(ScenarioResult result)
         return SweepLabels.Across(result, result.LevelsOf(arm.Set).FirstOrDefault(arm.Factors[0])).Text;
     }
 
-    private static RichText[] Printed(StudyArm first, KeyCell?[] row)
+    private static RichText[] PrintRow(StudyArm first, KeyCell?[] row)
     {
         RichText name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
         if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
@@ -107,7 +108,7 @@ internal sealed class SweepTable(ScenarioResult result)
     private static EstimateKey?[] KeysOf(KeyCell?[] row) => [null, .. row.Select(cell => cell?.Key)];
 
     /// <summary>Halts and exposed starts need no row of zeros.</summary>
-    private static bool IsTelling(string metric, KeyCell?[] row)
+    private static bool IsWorthShowing(string metric, KeyCell?[] row)
     {
         bool keepsZeros = CountedRate.Of(metric)?.Code is null && metric != ExposureMetrics.Starts.Name;
         return row.Any(cell => cell is not null && (keepsZeros || cell.Value?.Value > 0));

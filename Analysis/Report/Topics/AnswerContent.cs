@@ -9,7 +9,8 @@ internal sealed record AnswerClaim(Section Section, RichText Content, string? La
     public string Sentence => Content.Text;
 }
 
-/// <summary>What some topics say about a result, by <see cref="Section"/>. A null sentence says nothing.</summary>
+/// <summary>The sentences and tables that topics contribute to an answer, by <see cref="Section"/>. Null sentences are
+/// skipped.</summary>
 internal sealed record AnswerContent
 {
     public IEnumerable<RichText?> Verdict { get; init; } = [];
@@ -28,7 +29,7 @@ internal sealed record AnswerContent
 
     public IEnumerable<RichText?> Notes { get; init; } = [];
 
-    /// <summary>The sets that the verdict speaks well of.</summary>
+    /// <summary>The sets that the verdict presents as good choices.</summary>
     public IReadOnlyList<string> Recommended { get; init; } = [];
 
     /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.

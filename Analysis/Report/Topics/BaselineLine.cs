@@ -20,12 +20,12 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     public string About(string candidate, string[] explained)
     {
         bool beats = standing.Improvers.Contains(candidate);
-        string first = beats ? Beats(candidate, explained) : IsAhead(candidate);
+        string first = beats ? DescribeWin(candidate, explained) : DescribeLead(candidate);
         string[] others = [.. (beats ? standing.Improvers.Intersect(leaders) : standing.Ahead).Except([candidate])];
         if (others is []) return first;
         string verb = beats ? (others is [_] ? "also beats" : "also beat")
             : (others is [_] ? "is also ahead of" : "are also ahead of");
-        return $"{first} {Others(others)} {verb} {Baseline}{Flaws(others)}.";
+        return $"{first} {NameOthers(others)} {verb} {Baseline}{Flaws(others)}.";
     }
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
@@ -45,13 +45,13 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
     }
 
-    private string Beats(string set, string[] explained)
+    private string DescribeWin(string set, string[] explained)
     {
-        string claim = $"{names.Set(set)} beats {Baseline}"
+        string statement = $"{names.Set(set)} beats {Baseline}"
             + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Qualify(result, standing.ContrastsOf(set)));
         string? flaw = Flaw(set), rivals = Rivals(set, explained);
-        if (rivals is null) return flaw is null ? $"{claim}." : $"{claim}, but {flaw}.";
-        return flaw is null ? $"{claim}; it {rivals}." : $"{claim}, but {flaw}. It {rivals}.";
+        if (rivals is null) return flaw is null ? $"{statement}." : $"{statement}, but {flaw}.";
+        return flaw is null ? $"{statement}; it {rivals}." : $"{statement}, but {flaw}. It {rivals}.";
     }
 
     /// <summary>How a set stands against the other leaders, as a predicate; null without any.</summary>
@@ -67,14 +67,15 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
             ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent, .. explained])),
         ];
         string[] clauses =
-            [.. groups.Where(group => group.Sets.Any()).Select(group => $"{group.Relation} {Others([.. group.Sets])}")];
+            [.. groups.Where(group => group.Sets.Any())
+                .Select(group => $"{group.Relation} {NameOthers([.. group.Sets])}")];
         return clauses is [] ? null : $"is {string.Join(", and ", clauses)}";
     }
 
-    private string Others(string[] sets) =>
+    private string NameOthers(string[] sets) =>
         sets.Length > MaxNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
 
-    private string IsAhead(string set) =>
+    private string DescribeLead(string set) =>
         $"{names.Set(set)} is ahead of {Baseline}{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
         + $"{Objection(NoVerdict.Find(result, decision, standing.ContrastsOf(set)))}.";
 
@@ -85,7 +86,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
 
     private string Flaws(string[] sets)
     {
-        if (sets is [var only]) return Flaw(only) is { } own ? $", but {own}" : "";
+        if (sets is [var only]) return Flaw(only) is { } flaw ? $", but {flaw}" : "";
         string? flawed = Array.Find(sets, set => Flaw(set) is not null);
         return flawed is null ? "" : $", but {names.Set(flawed)} {Flaw(flawed)}";
     }

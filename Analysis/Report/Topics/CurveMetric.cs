@@ -5,13 +5,13 @@ using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the conditions and lines with which the Answer of a sweep tells one metric.</summary>
+/// <summary>Chooses the conditions and the lines of a sweep for which the Answer reports one metric.</summary>
 /// <param name="isFirst">Whether the Answer tells no other metric before it.</param>
 internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, string metric, bool isFirst)
 {
     private readonly ResultCells cells = new(result);
 
-    private readonly string shown = result.Arms is [] ? metric : ExposureValues.ForDisplay(result, metric);
+    private readonly string shownMetric = result.Arms is [] ? metric : ExposureValues.ForDisplay(result, metric);
 
     /// <summary>Null where the levels are not compared with each other.</summary>
     private readonly SweepTrend? trend = result is { Curve: null, Arms.Count: > 0 } ? new(result, metric) : null;
@@ -22,12 +22,12 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     private CurveValues[] Curves => field ??=
     [
         .. from condition in Conditions()
-           let told = Array.FindAll(lines, line => IsReported(line, condition))
-           where told.Length > 0
-           select new CurveValues(result, told, shown, condition)
+           let reported = Array.FindAll(lines, line => IsReported(line, condition))
+           where reported.Length > 0
+           select new CurveValues(result, reported, shownMetric, condition)
            {
                Verdict = line => Verdict(line, condition),
-               NamesAxis = NamesAxis && condition == Measuring[0],
+               NamesAxis = NamesAxis && condition == MeasuredConditions[0],
            },
     ];
 
@@ -44,22 +44,22 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
-    private string[] Measuring => field ??=
-        [.. result.Conditions.Where(condition => result.Sets.Any(set => Measures(set, condition)))];
+    private string[] MeasuredConditions => field ??=
+        [.. result.Conditions.Where(condition => result.Sets.Any(set => HasValue(set, condition)))];
 
     public IEnumerable<RichText> Sentences()
     {
         if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
-        if (Measuring.Length > 0 && Counted is { } rate)
+        if (MeasuredConditions.Length > 0 && Counted is { } rate)
             return [MetricFormatter.Capitalized(rate.Event) + " in no run within the observed period."];
-        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shown).DisplayName}.")];
-        return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shown)) + "."];
+        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shownMetric).DisplayName}.")];
+        return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shownMetric)) + "."];
     }
 
     /// <summary>An undisturbed sample stands in for every period, but says nothing about a disturbance.</summary>
-    private bool Measures(string set, string condition)
+    private bool HasValue(string set, string condition)
     {
-        if (cells.Format(shown, set, condition) is null) return false;
+        if (cells.Format(shownMetric, set, condition) is null) return false;
         return PeriodMetrics.Find(metric)?.Period is not Period.During
             || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
     }
@@ -68,19 +68,19 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     /// one with the clearest trend.</summary>
     private IEnumerable<string> Conditions()
     {
-        if (Counted is not null) return Measuring;
+        if (Counted is not null) return MeasuredConditions;
         string? clearest = trend?.Steepest?.Condition;
-        return Measuring.Where((text, i) => i == 0 || text == clearest);
+        return MeasuredConditions.Where((condition, i) => i == 0 || condition == clearest);
     }
 
-    /// <summary>Zeros are told only under the first condition, and for a halt or the like only if it is the question.
-    /// </summary>
+    /// <summary>Whether a line is reported. A line of zeros is only under the first condition, and for a harm such as a
+    /// halt only if that is the first metric.</summary>
     private bool IsReported(CurveLine line, string condition)
     {
         if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
-        if (condition == Measuring[0] && (isFirst || Counted?.Code is null)) return true;
+        if (condition == MeasuredConditions[0] && (isFirst || Counted?.Code is null)) return true;
         return line.Points.Any(point =>
-            cells.Format(shown, point.Set,
+            cells.Format(shownMetric, point.Set,
                 condition)?.Value is not (null or { Value: 0, Censoring: CensoringKind.None }));
     }
 

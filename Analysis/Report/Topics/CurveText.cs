@@ -3,8 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a sweep of the environment, of a node count or of an upgrade: the verdicts by level, and
-/// then each line in each deciding metric.</summary>
+/// <summary>Words the answer of a sweep over the environment, a node count or an upgrade's inputs: the verdicts by
+/// level, and then the primary metrics along each line of sets.</summary>
 internal sealed class CurveText(ScenarioResult result)
 {
     private readonly CurveLine[] lines = result.Sweep is null
@@ -17,7 +17,7 @@ internal sealed class CurveText(ScenarioResult result)
 
     private CurveMetric[] Reported => field ??=
     [
-        .. SweepCurve.ByPeriod(result, Metrics()).Union(Harms()).Select((metric, i) =>
+        .. SweepCurve.ByPeriod(result, Metrics()).Union(HarmMetrics()).Select((metric, i) =>
             new CurveMetric(result, lines, metric, isFirst: i == 0)
             { NamesAxis = i == 0 && NamesAxis && !limits.Applies }),
     ];
@@ -33,7 +33,7 @@ internal sealed class CurveText(ScenarioResult result)
         {
             Reasons = [new UnjudgedLevels(result).Text()],
             Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
-            Assumptions = [("levels", Rounding()), ("levels", result.JudgesMetrics ? Pairing(curve) : null)],
+            Assumptions = [("levels", RoundingNote()), ("levels", result.JudgesMetrics ? PairingNote(curve) : null)],
         };
 
     /// <summary>Sets that differ in a node count.</summary>
@@ -87,7 +87,7 @@ internal sealed class CurveText(ScenarioResult result)
     }
 
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
-    private IEnumerable<string> Harms()
+    private IEnumerable<string> HarmMetrics()
     {
         if (!result.Subject.IsUpgrade()) return [];
         return new[] { WindowMetrics.IncorrectSeal.Name, WindowMetrics.Halted.Name }
@@ -104,7 +104,7 @@ internal sealed class CurveText(ScenarioResult result)
     }
 
     /// <summary>Relates the shares in the sets' names to the simulated ones; null if they are the same.</summary>
-    private string? Rounding()
+    private string? RoundingNote()
     {
         string[] rounded = [.. result.Levels.Select(entry => entry.Level)
             .Where(level => level.ForDisplay.Nodes is { } nodes && level.Value - nodes.Value > 1e-9)
@@ -112,7 +112,7 @@ internal sealed class CurveText(ScenarioResult result)
         return rounded is [] ? null : $"The shares in set names are rounded down: {Strings.Capped(rounded, "and")}.";
     }
 
-    private string? Pairing(SweepCurve curve)
+    private string? PairingNote(SweepCurve curve)
     {
         const string ByLevel = "Each level is tested by itself, and a paired change is from its first set.";
         if (curve.Levels is []) return result.Committees is null ? $"A paired change is from {result.Sets[0]}." : null;

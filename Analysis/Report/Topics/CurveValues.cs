@@ -5,15 +5,16 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Reads out the cells of Results along a sweep's lines, in one metric and condition. One line gets a
-/// sentence, and several get a list.</summary>
+/// <summary>Words the values of one metric and condition along a sweep, as in <c>2 s at 1% and 5 s at 10%</c>. A line
+/// is the sets that differ only in the swept level. One line gets a sentence, and several get a list.</summary>
 internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, string metric, string condition)
 {
-    /// <summary>Of more lines, the Answer has those of each strategy that end lowest and highest.</summary>
+    /// <summary>With more lines than this, only those of each strategy that end lowest and highest are
+    /// reported.</summary>
     private const int MaxLines = 6;
 
-    /// <summary>Of more levels, it has a line's ends and its extremes.</summary>
-    private const int MaxStops = 6;
+    /// <summary>With more levels than this, only a line's ends and its extremes are reported.</summary>
+    private const int MaxPoints = 6;
 
     private readonly ResultCells cells = new(result);
 
@@ -23,25 +24,26 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>False if an earlier line of the Answer has named the factor.</summary>
     public bool NamesAxis { get; init; } = true;
 
-    public bool HasEveryLine => Reported.Length == lines.Length;
+    public bool HasEveryLine => ReportedLines.Length == lines.Length;
 
     private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
 
-    private CurveLine[] Reported => field ??= lines.Length <= MaxLines ? lines
+    private CurveLine[] ReportedLines => field ??= lines.Length <= MaxLines ? lines
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
 
     /// <summary>Whether the list's heading can name the levels of all its values.</summary>
-    private bool SharesStops => Counted is null && !Reported.Any(IsFlat) && Reported.DistinctBy(Levels).Count() == 1;
+    private bool SharesLevels =>
+        Counted is null && !ReportedLines.Any(IsFlat) && ReportedLines.DistinctBy(Levels).Count() == 1;
 
     public RichText Text()
     {
         CurveLine[][] items =
-            [.. Reported.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
+            [.. ReportedLines.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
         RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
 
-    private string Levels(CurveLine line) => SweepLabels.Listed([.. Stops(line).Select(point => point.Level)]);
+    private string Levels(CurveLine line) => SweepLabels.Listed([.. Quoted(line).Select(point => point.Level)]);
 
     private RichText Sentence(CurveLine[] alike)
     {
@@ -52,14 +54,15 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     private RichText Heading()
     {
-        string axis = SharesStops ? $"at {Levels(Reported[0])}" : $"by {SweepLabels.Axis(Reported[0].Points[0].Level)}";
+        string axis = SharesLevels ? $"at {Levels(ReportedLines[0])}"
+            : $"by {SweepLabels.Axis(ReportedLines[0].Points[0].Level)}";
         return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
     private RichText Item(CurveLine[] alike)
     {
         CurveLine line = alike[0];
-        RichText values = SharesStops ? Joined(Stops(line).Select(point => Words(point.Set)), "and") : Values(line);
+        RichText values = SharesLevels ? Joined(Quoted(line).Select(point => Words(point.Set)), "and") : Values(line);
         return $"{CurveLine.Names(alike)}: {values}{Verdict(line)}";
     }
 
@@ -81,13 +84,13 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>
     private RichText Values(CurveLine line, bool namesAxis = false)
     {
-        (string set, FactorLevel level) = Stops(line)[0];
+        (string set, FactorLevel level) = Quoted(line)[0];
         RichText first = Words(set, hasNoun: true);
         if (IsFlat(line))
-            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Stops(line)[^1].Level)}" : "")}";
+            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Quoted(line)[^1].Level)}" : "")}";
         RichText start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
         IEnumerable<RichText> rest =
-            Stops(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));
+            Quoted(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));
         return Joined(rest.Prepend(start), "and");
     }
 
@@ -98,11 +101,11 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
         return $"in {value}{(hasNoun ? $" {rate.NounFor(0)}" : "")}";
     }
 
-    private (string Set, FactorLevel Level)[] Stops(CurveLine line)
+    private (string Set, FactorLevel Level)[] Quoted(CurveLine line)
     {
         // An environment's levels are in order already, from the mildest.
         (string Set, FactorLevel Level)[] all = result.Curve is null ? line.Ascending : [.. line.Points];
-        if (all.Length <= MaxStops) return all;
+        if (all.Length <= MaxPoints) return all;
         var (lowest, highest) = (all.MinBy(point => ValueOf(point.Set)), all.MaxBy(point => ValueOf(point.Set)));
         return [.. all.Intersect([all[0], lowest, highest, all[^1]])];
     }
@@ -115,7 +118,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     private CurveLine[] Extremes(IEnumerable<CurveLine> lines)
     {
-        CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(Stops(line)[^1].Set) ?? double.PositiveInfinity)];
+        CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(Quoted(line)[^1].Set) ?? double.PositiveInfinity)];
         return [sorted[0], sorted[^1]];
     }
 

@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells which set is best at each level of the environment. Levels with one verdict share a sentence.
-/// </summary>
+/// <summary>Words which set is best at each level of a swept environment. Levels with the same verdict share a
+/// sentence.</summary>
 internal sealed class CurveVerdicts(ScenarioResult result)
 {
     /// <summary>Null if no level ranks any sets.</summary>
@@ -45,28 +45,29 @@ internal sealed class CurveVerdicts(ScenarioResult result)
         if (level.Result.HasUntestedSet) return "no set is ranked, as a condition does not reach them all";
         return decision.Outcome switch
         {
-            DecisionOutcome.Winner => Winners(),
+            DecisionOutcome.Winner => DescribeWinners(),
             DecisionOutcome.TradeOff => $"there is a trade-off between {Named(decision.At(SetPlace.Unbeaten))}",
             DecisionOutcome.Equivalent => $"{Named(decision.At(SetPlace.Unbeaten))} are equivalent in "
                 + Joined(level.Result.PrimaryMetrics.Select(name => result.Labelled(name).DisplayName), "and"),
             DecisionOutcome.NoneEligible => $"every set halts{(result.Limits is [] ? "" : " or breaks a limit")}",
             DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
-                $"no set wins: {Worded(new(OpenReason.SlowerNetwork, gain))}",
+                $"no set wins: {DescribeReason(new(OpenReason.SlowerNetwork, gain))}",
             DecisionOutcome.Unranked => "the sets differ, but the metric has no preferred direction",
-            _ => Open(),
+            _ => DescribeUndecided(),
         };
 
-        string Open()
+        string DescribeUndecided()
         {
             var why = NoVerdict.Find(level.Result, decision);
             BaselineStanding standing = decision.Standing;
             if (!why.IsObstacle && standing.Improvers is [var better, ..] && level.Result.MayBeBest(better))
                 return $"{Named([better])} beats {Named([standing.Baseline])}, but is not shown to be best";
             IReadOnlyList<string> beaten = decision.At(SetPlace.Beaten);
-            return Worded(why) + (beaten is [] ? "" : $"; {Named(beaten)} {(beaten is [_] ? "is" : "are")} beaten");
+            return DescribeReason(why)
+                + (beaten is [] ? "" : $"; {Named(beaten)} {(beaten is [_] ? "is" : "are")} beaten");
         }
 
-        string Worded(NoVerdict why) => new NoVerdictText(level.Result, why, set => Named([set]))
+        string DescribeReason(NoVerdict why) => new NoVerdictText(level.Result, why, set => Named([set]))
         {
             Rivals = () => decision.At(SetPlace.Unbeaten) is { Count: > 1 } tied && tied.Count < level.Sets.Count
                 ? Named(tied)
@@ -77,7 +78,7 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             CurveLine.NameOf(result, set, factorLevel => factorLevel.Kind is FactorKind.Choice or FactorKind.Series)),
                 "and");
 
-        string Winners()
+        string DescribeWinners()
         {
             string typically = decision.Gains is [var gain, ..] ? ContrastText.InTypicalRuns(gain) : "";
             if (decision.Gains.Select(contrast => PeriodMetrics.Find(contrast.Metric)?.Period).Distinct().ToArray()
@@ -85,7 +86,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                 typically = $" {PeriodMetrics.When(period)}{typically}";
             string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
             if (leaders is not [var only]) return $"{Named(leaders)} share the lead{typically}";
-            int outside = decision.Ranking.Count(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
+            int outsideLimits =
+                decision.Ranking.Count(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Format(level.Result.AvoidableSymptomsOf(only));
             string[] worse = [.. level.Result.Drawbacks
                 .Where(drawback => drawback.Contrast.Set == only
@@ -94,14 +96,14 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                 .Select(drawback => result.Labelled(drawback.Contrast.Metric).DisplayName).Distinct()];
             bool isBest = symptoms is "" && !NoVerdict.IsOnlyBound(level.Result, decision, only);
             string despite = symptoms is "" ? "" : $" ({symptoms})";
-            if (outside == decision.Ranking.Count - 1)
+            if (outsideLimits == decision.Ranking.Count - 1)
             {
                 string standing = LimitText.Exemption(result, decision, only) ?? "is shown to meet the limits";
                 return $"only {Named(leaders)} {standing}{despite}";
             }
 
             return $"{Named(leaders)} {(isBest ? SymptomText.IsBest(level.Result, only) : "leads")}"
-                + (outside > 0 ? " within the limits" : "") + typically + despite
+                + (outsideLimits > 0 ? " within the limits" : "") + typically + despite
                 + (worse is [] ? "" : $", but is worse in {OverrideText.Named(worse)}");
         }
     }

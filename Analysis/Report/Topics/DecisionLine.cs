@@ -3,12 +3,13 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>States a decision. It gives the result, and no order.</summary>
+/// <summary>Words a comparison's decision in a sentence or two, such as <c>fast is best.</c> It gives no
+/// instruction.</summary>
 internal sealed class DecisionLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
     public const string InFlowGo = "In today's flow-go, ";
 
-    /// <summary>Of more winners, it names the first and counts the others.</summary>
+    /// <summary>With more winners than this, the first is named and the others are counted.</summary>
     private const int MaxWinners = 3;
 
     private readonly string[] leaders = RankingLeaders.Leaders(result, decision);
@@ -16,19 +17,20 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
 
-    private string Scope => IsInFlowGo ? InFlowGo : "";
+    private string Prefix => IsInFlowGo ? InFlowGo : "";
 
-    /// <summary>Whether it says if any set beats the baseline. A study of divergence asks how safe each set is instead,
-    /// and a baseline that is ruled out leaves nothing to say unless some set can replace it.</summary>
+    /// <summary>Whether the sentence compares the sets with the baseline. It does not in a study of divergence, which
+    /// asks how safe each set is, nor if the baseline is ruled out and no set can replace it.</summary>
     private bool IsAboutBaseline => RankingLeaders.StartsFromBaseline(result, decision)
         && (decision.Standing.Candidate is not null
             || decision.PlaceOf(decision.Standing.Baseline).Place < SetPlace.BreaksLimit);
 
-    /// <summary>The words without which a verdict on some comparisons would say too much; empty for none.</summary>
-    public static string Qualify(ScenarioResult result, IReadOnlyList<Contrast> aims)
+    /// <summary>A qualifier that keeps a verdict from overstating, such as <c> in typical runs</c>; empty for
+    /// none.</summary>
+    public static string Qualify(ScenarioResult result, IReadOnlyList<Contrast> contrasts)
     {
-        Contrast[] gains = [.. aims.Where(aim => aim.IsGain)];
-        if (gains is [] && aims.Any(aim => aim.Prevails)) return " if halted runs count at their worst";
+        Contrast[] gains = [.. contrasts.Where(contrast => contrast.IsGain)];
+        if (gains is [] && contrasts.Any(contrast => contrast.Prevails)) return " if halted runs count at their worst";
         bool hidesRareRuns = OutageText.AreRare(result) || gains.Any(gain => gain.IsMeanUnknown);
         return hidesRareRuns && gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
     }
@@ -43,7 +45,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         // An unbeaten set is no leader if it diverges in significantly more runs.
         string[] lessSafe = [.. decision.At(SetPlace.Unbeaten).Except(leaders)];
         if (leaders is [var only] && lessSafe is not [])
-            return $"{Scope}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(lessSafe)}.";
+            return $"{Prefix}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(lessSafe)}.";
         return decision.Outcome switch
         {
             DecisionOutcome.TradeOff => MakeSentence($"it is a trade-off between {NameLeaders()}"),
@@ -56,7 +58,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     }
 
     /// <param name="clause">It does not begin with a set's name, which must keep its case.</param>
-    private string MakeSentence(string clause) => $"{MetricFormatter.Capitalized(Scope + clause)}.";
+    private string MakeSentence(string clause) => $"{MetricFormatter.Capitalized(Prefix + clause)}.";
 
     private NoVerdict Why => field ??= NoVerdict.Find(result, decision);
 
@@ -67,7 +69,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         IsFirst = IsAboutBaseline && !why.IsObstacle,
     };
 
-    private string StateNoVerdict() => $"{(IsInFlowGo ? Scope : "No verdict: ")}{Explain(Why).Statement()}.";
+    private string StateNoVerdict() => $"{(IsInFlowGo ? Prefix : "No verdict: ")}{Explain(Why).Statement()}.";
 
     private string NameLeaders() => OverrideText.Named(leaders, names.Set);
 
@@ -80,15 +82,15 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
             return $"{opening} {line.Tendency() ?? $"{Explain(Why).Statement()}."}";
         }
 
-        if (ExplainRivals() is not { } reason) return Scope + line.About(candidate, explained: []);
+        if (ExplainRivals() is not { } reason) return Prefix + line.About(candidate, explained: []);
         // Two sets with a significant difference must not also be called "not separated".
         string[] pair = [decision.Leader!, decision.Reference!];
         bool isExplained = decision.Gains is not [] && pair.Contains(candidate);
-        return $"{Scope}{line.About(candidate, isExplained ? pair : [])} {reason}.";
+        return $"{Prefix}{line.About(candidate, isExplained ? pair : [])} {reason}.";
     }
 
-    /// <summary>The line on the baseline already says what keeps a set from beating that, and which are equivalent.
-    /// </summary>
+    /// <summary>Why no set wins among the baseline's rivals; null if the sentence on the baseline already says
+    /// that.</summary>
     private string? ExplainRivals()
     {
         if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
@@ -100,7 +102,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     private string StateEquivalence()
     {
         bool areAllInRange = result.Sweep is { Range.Count: > 2 } sweep && leaders.ToHashSet().SetEquals(sweep.Range);
-        if (!areAllInRange) return $"{Scope}{names.Sets(leaders)} are equivalent{NoteLosses()}.";
+        if (!areAllInRange) return $"{Prefix}{names.Sets(leaders)} are equivalent{NoteLosses()}.";
         // The costs at the threshold precede this, so it must say in what they are equivalent.
         string metrics = Joined(result.PrimaryMetrics.Select(names.Metric), "and");
         return $"The values that qualify are equivalent in {metrics}{NoteLosses()}.";
@@ -113,12 +115,12 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (leaders.Length <= MaxWinners)
         {
             string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
-            return $"{Scope}{NameLeaders()} share the lead{among}{equivalent}{NoteLosses()}.";
+            return $"{Prefix}{NameLeaders()} share the lead{among}{equivalent}{NoteLosses()}.";
         }
 
         string standing = decision.AreEquivalent ? "equivalent" : "not ruled out";
         string others = $"{Count(leaders.Length - 1, "more set")} are {standing}";
-        return $"{Scope}{names.Set(leaders[0])} leads{among}; {others}{NoteLosses()}.";
+        return $"{Prefix}{names.Set(leaders[0])} leads{among}; {others}{NoteLosses()}.";
     }
 
     /// <summary>Names the tied sets that lose more; empty for none.</summary>
@@ -136,10 +138,10 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision.Ranking.Count == 1) return MakeSentence($"only {name} remains");
         if (decision.Ranking.Count(placed => placed.IsEligible) == 1)
             return MakeSentence($"only {name} {LimitText.Exemption(result, decision, set) ?? SayQualifies()}");
-        if (Diverges(set)) return $"{Scope}{name} leads{LimitToEligible()}{Qualify()}, although its nodes diverge.";
+        if (Diverges(set)) return $"{Prefix}{name} leads{LimitToEligible()}{Qualify()}, although its nodes diverge.";
         if (NoVerdict.Flaw(result, decision, set) is { } flaw)
-            return $"{Scope}{name} leads, but {Explain(flaw).Objection}.";
-        return $"{Scope}{name} is best{LimitToEligible()}{Qualify()}.";
+            return $"{Prefix}{name} leads, but {Explain(flaw).Objection}.";
+        return $"{Prefix}{name} is best{LimitToEligible()}{Qualify()}.";
     }
 
     private bool Diverges(string set) => RankingLeaders.CountsRuns(result)

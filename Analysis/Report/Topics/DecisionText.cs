@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The summary of a comparison of parameter sets.</summary>
 internal static class DecisionText
 {
-    private const string Another = "name another metric under 'decides'";
+    private const string OtherMetricAdvice = "name another metric under 'decides'";
 
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
     {
@@ -16,7 +16,7 @@ internal static class DecisionText
         AnswerContent content = new()
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Notes = [.. Unrated(result), .. Model(result)],
+            Notes = [.. StallNote(result), .. Model(result)],
         };
         if (result.HasUntestedSet) return content;
         if (AnswerSubjects.HasNoRisk(result))
@@ -55,20 +55,21 @@ internal static class DecisionText
         DowntimeText downtime = new(result);
 
         // Operators who ask for the least downtime must choose among what flow-go has.
-        Decision? present = downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
-        RankingWriter ranking = new(result, present ?? decision) { IsInFlowGo = present is not null };
+        Decision? inFlowGo =
+            downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
+        RankingWriter ranking = new(result, inFlowGo ?? decision) { IsInFlowGo = inFlowGo is not null };
         bool hasPair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
         return ranking.Write(new DrawbackSummary(result).Text()) + new AnswerContent
         {
-            Verdict = [present is null ? ranking.NameBestInFlowGo() : null, NameAlternative(result)],
+            Verdict = [inFlowGo is null ? ranking.NameBestInFlowGo() : null, NameAlternative(result)],
             Evidence =
             [
-                SweepOpening.RangeEnd(result, decision), present is null ? null : downtime.BestChange(),
+                SweepOpening.RangeEnd(result, decision), inFlowGo is null ? null : downtime.BestChange(),
                 .. downtime.Failures(),
             ],
-            Details = [present is null && downtime.AsksAboutToday ? downtime.BestChange() : null],
-            Recommended = hasPair ? Recommended(result, present ?? decision) : [],
-            Assumptions = [("seeds", hasPair ? NoVerdictText.OnSeeds(result, present ?? decision) : null)],
+            Details = [inFlowGo is null && downtime.AsksAboutToday ? downtime.BestChange() : null],
+            Recommended = hasPair ? Recommended(result, inFlowGo ?? decision) : [],
+            Assumptions = [("seeds", hasPair ? NoVerdictText.OnSeeds(result, inFlowGo ?? decision) : null)],
         };
     }
 
@@ -93,19 +94,21 @@ internal static class DecisionText
     [
         .. RankingLeaders.Recommended(result, decision),
         .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
-            i == 0 || IsAbout(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
+            i == 0 || IsLeaderOrReference(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
             .Except(decision.FalseGains.Select(gain => gain.Set)),
     ];
 
-    private static bool IsAbout(Decision decision, string set) => decision.Leader == set || decision.Reference == set;
+    private static bool IsLeaderOrReference(Decision decision, string set) =>
+        decision.Leader == set || decision.Reference == set;
 
     public static string NotMeasured(ScenarioResult result, string metric)
     {
         string lead = $"no run measured {metric}";
         if (CompressionText.Removes(result, metric)) return $"{lead}, as time is compressed; {CompressionText.Remedy}";
-        if (ScheduleDrift.Has(metric) && LacksSchedule(result)) return $"{lead}, as {BoundText.NoSchedule}; {Another}";
+        if (ScheduleDrift.Has(metric) && LacksSchedule(result))
+            return $"{lead}, as {BoundText.NoSchedule}; {OtherMetricAdvice}";
         if (RateMetrics.Find(metric) is { CountsOnlyExposed: false })
-            return $"{lead}, as no node of its role had such a start; {Another}";
+            return $"{lead}, as no node of its role had such a start; {OtherMetricAdvice}";
         return $"{lead}; lengthen the runs, or "
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
     }
@@ -115,13 +118,14 @@ internal static class DecisionText
 
     /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
     public static bool WinsByExclusion(Decision decision) => decision.Winners.Count == 1
-        && (Rivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0 || decision.Gains.Count == 0);
+        && (UnconfirmedRivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0
+            || decision.Gains.Count == 0);
 
     /// <summary>Sets that beat the winner, but may break a limit.</summary>
-    private static string[] Rivals(Decision decision) =>
+    private static string[] UnconfirmedRivals(Decision decision) =>
         [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
-    private static IEnumerable<string> Unrated(ScenarioResult result) => result.Estimates
+    private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
         .Any(estimate => estimate.VersusBaseline is { Verdict: VerdictKind.Differs, IsDirected: true, IsMixed: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];

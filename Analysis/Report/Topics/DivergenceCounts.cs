@@ -4,7 +4,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells how often nodes diverged with each of several sets, and with which sets none did.</summary>
+/// <summary>Words how often nodes diverged with each of several sets, and with which sets none did.</summary>
 /// <param name="nameOf">An arm's set, as the text names it.</param>
 internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
 {
@@ -27,10 +27,10 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     private DivergenceArm[] Diverged => Array.FindAll(Sets, HasDiverged);
 
-    private DivergenceArm[] Clean => Array.FindAll(Sets, arm => !HasDiverged(arm) && !IsOpen(arm));
+    private DivergenceArm[] CleanSets => Array.FindAll(Sets, arm => !HasDiverged(arm) && !IsUnknown(arm));
 
     /// <summary>The diverged sets that get a line. They include the worst and the best.</summary>
-    private DivergenceArm[] Listed
+    private DivergenceArm[] ListedSets
     {
         get
         {
@@ -43,12 +43,12 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     }
 
     /// <summary>The sets in which no node diverged under any condition.</summary>
-    public IEnumerable<string> Unaffected => Clean.Select(arm => arm.Set);
+    public IEnumerable<string> Unaffected => CleanSets.Select(arm => arm.Set);
 
     /// <summary>The codes of the problems whose counts the lines give in full.</summary>
     public string[] ReportedProblems => [.. Harms.Select(harm => harm.Tally)
-        .Where(rate => !rates.Arms.Except(Listed).Any(arm => Occurs(rate, arm)))
-        .Where(rate => Listed.Any(arm => Occurs(rate, arm))).Select(rate => rate.Code!)];
+        .Where(rate => !rates.Arms.Except(ListedSets).Any(arm => Occurs(rate, arm)))
+        .Where(rate => ListedSets.Any(arm => Occurs(rate, arm))).Select(rate => rate.Code!)];
 
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
     public static DivergenceCounts? Of(ScenarioResult result, DisplayNames names)
@@ -66,8 +66,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     public RichText Text()
     {
-        RichText?[] lines = [AnswerLines.List(Heading(), Listed.Select(Item)),
-            WithoutDivergence(), Unknown(), BaseCase()];
+        RichText?[] lines = [AnswerLines.List(Heading(), ListedSets.Select(Item)),
+            WithoutDivergence(), UnknownLine(), BaseCaseLine()];
         return RichText.Join("\n", lines.OfType<RichText>());
     }
 
@@ -75,12 +75,13 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     {
         // If starts recur at random, a longer window adds harmless ones to the total.
         bool needsWindow = Starts.Any(rate =>
-            rate.Rate!.DependsOnWindow && Listed.Any(arm => arm.Returns is null && Occurs(rate, arm)));
+            rate.Rate!.DependsOnWindow && ListedSets.Any(arm => arm.Returns is null && Occurs(rate, arm)));
         string start = needsWindow ? $"Within {PeriodText.Length(rates)}, nodes diverged" : "Nodes diverged";
         string sets = Diverged.Length == Sets.Length ? "every set" : Count(Diverged.Length, "set");
-        if (Listed.Length < Diverged.Length) return $"{start} with {sets}, of which these include the worst and best";
+        if (ListedSets.Length < Diverged.Length)
+            return $"{start} with {sets}, of which these include the worst and best";
         if (Diverged.Length == Sets.Length) return $"{start} with {sets}";
-        return $"{start} with {Joined(Listed.Select(nameOf), "and")}";
+        return $"{start} with {Joined(ListedSets.Select(nameOf), "and")}";
     }
 
     private RichText Item(DivergenceArm arm)
@@ -111,47 +112,48 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     private string? WithoutDivergence()
     {
-        if (Clean is []) return null;
-        int room = MaxSets - Listed.Length;
-        IEnumerable<DivergenceArm> named = Clean.OrderBy(arm => !Preferred.Contains(arm.Set)).Take(room);
+        if (CleanSets is []) return null;
+        int room = MaxSets - ListedSets.Length;
+        IEnumerable<DivergenceArm> named = CleanSets.OrderBy(arm => !Preferred.Contains(arm.Set)).Take(room);
         List<string> names =
-            [.. Clean.Intersect(named).Select(arm => nameOf(arm) + (IsLucky(arm) ? " (by chance)" : ""))];
-        if (Clean.Length > room) names.Add(Count(Clean.Length - room, "more set"));
-        string each = Clean.Length > 1 ? " each" : "";
-        return $"No node diverged with {Joined(names, "or")}, in {Count(Clean.Min(arm => arm.Runs), "run")}{each}.";
+            [.. CleanSets.Intersect(named).Select(arm => nameOf(arm) + (WasExposed(arm) ? " (by chance)" : ""))];
+        if (CleanSets.Length > room) names.Add(Count(CleanSets.Length - room, "more set"));
+        string each = CleanSets.Length > 1 ? " each" : "";
+        return $"No node diverged with {Joined(names, "or")}, in {Count(CleanSets.Min(arm => arm.Runs), "run")}{each}.";
     }
 
-    private string? Unknown()
+    private string? UnknownLine()
     {
-        DivergenceArm[] open = Array.FindAll(Sets, arm => !HasDiverged(arm) && IsOpen(arm));
+        DivergenceArm[] open = Array.FindAll(Sets, arm => !HasDiverged(arm) && IsUnknown(arm));
         if (open is []) return null;
         return $"It is unknown how often nodes diverge with {OverrideText.Named(open, nameOf)}: a halt, or the end of "
             + "the observed period, came first.";
     }
 
-    private string? BaseCase()
+    private string? BaseCaseLine()
     {
         ILookup<bool, DivergenceArm> isBase = rates.Arms.ToLookup(arm => arm.Condition is null);
-        if (isBase.Count < 2 || isBase[true].Any(arm => HasDiverged(arm) || IsOpen(arm) || IsLucky(arm))) return null;
+        if (isBase.Count < 2 || isBase[true].Any(arm => HasDiverged(arm) || IsUnknown(arm) || WasExposed(arm)))
+            return null;
         bool areBugs = !isBase[true].Any(arm => arm.HasBug) && isBase[false].All(arm => arm.HasBug);
         return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
     }
 
-    private static (double Runs, double Nodes, int Harms, bool IsOpen, bool IsLucky) Severity(DivergenceArm arm)
+    private static (double Runs, double Nodes, int Harms, bool IsUnknown, bool WasExposed) Severity(DivergenceArm arm)
     {
         double nodes = arm.Roles.Sum(role => role.Nodes.Events);
         return ((double)arm.RunsWithDivergence.Events / arm.Runs, nodes / arm.Runs,
-            HasDiverged(arm) ? arm.RunsHarmed : 0, IsOpen(arm), IsLucky(arm));
+            HasDiverged(arm) ? arm.RunsHarmed : 0, IsUnknown(arm), WasExposed(arm));
     }
 
-    /// <summary>It orders the sets whose counts are equal.</summary>
+    /// <summary>Breaks ties between sets with equal counts.</summary>
     private double? HighestRisk(DivergenceArm arm) => Starts.Max(rate => arm.CalculatedRisk(rate.Rate!)?.Value);
 
     private static bool Occurs(CountedRate rate, DivergenceArm arm) => rate.In(arm)?.Events > 0;
 
     private static bool HasDiverged(DivergenceArm arm) => Occurs(CountedRate.DivergedRuns, arm);
 
-    private static bool IsOpen(DivergenceArm arm) => CountedRate.DivergedRuns.MayHideEvents(arm);
+    private static bool IsUnknown(DivergenceArm arm) => CountedRate.DivergedRuns.MayHideEvents(arm);
 
-    private static bool IsLucky(DivergenceArm arm) => UpgradeFindings.Unharmed(arm) > 0;
+    private static bool WasExposed(DivergenceArm arm) => UpgradeFindings.Unharmed(arm) > 0;
 }

@@ -16,7 +16,7 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     private Decision InFlowGo => result.BestInFlowGo ?? result.Decision!;
 
-    private string Best => InFlowGo.Ranking[0].Set;
+    private string BestSet => InFlowGo.Ranking[0].Set;
 
     /// <summary>The expected-downtime sentence of a single-arm study; null without condition probabilities.</summary>
     public RichText? OfOneArm() => result.Downtime is null ? null
@@ -24,7 +24,7 @@ internal sealed class DowntimeText(ScenarioResult result)
 
     /// <summary>Whether downtime is the only primary metric, and only some arms need changes to flow-go.</summary>
     public bool AsksAboutToday => result.PrimaryMetrics is [var only] && only == Metric
-        && result.IsInFlowGo(Best) && !result.Sets.All(result.IsInFlowGo);
+        && result.IsInFlowGo(BestSet) && !result.Sets.All(result.IsInFlowGo);
 
     /// <summary>Compares the best change to flow-go with the best arm without one; null if there is none.</summary>
     public RichText? BestChange()
@@ -33,11 +33,11 @@ internal sealed class DowntimeText(ScenarioResult result)
             .FirstOrDefault(set => !result.IsInFlowGo(set) && !FailsMore(result.Decision, set));
         if (result.Verdicts.FirstOrDefault(
             contrast => (contrast.Metric, contrast.Set, contrast.Reference, contrast.Condition)
-            == (Metric, Best, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
+            == (Metric, BestSet, changed, result.Conditions[0]))?.Reversed is not { } change) return null;
         if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
         return Say($"The change to flow-go with the lowest estimate is {changed}, with {Value(changed!)}")
             + $"{SymptomText.Beside(result, changed!)}. That is {(change.IsGain ? "" : "not ")}significantly less than "
-            + $"with {Best}.";
+            + $"with {BestSet}.";
     }
 
     /// <summary>Names the conditions that the expected downtime omits for lack of a probability.</summary>
@@ -58,8 +58,8 @@ internal sealed class DowntimeText(ScenarioResult result)
         from failure in result.Decision!.FailsMore
             .Where(entry => result.Decision.PlaceOf(entry.Set).Place is not SetPlace.SealsIncorrectly)
             .GroupBy(entry => entry.Harm, entry => entry.Set)
-        let today = result.BestInFlowGo is not { } present ? [] : failure.Where(set =>
-            result.IsInFlowGo(set) && !present.FailsMore.Contains((set, failure.Key))).ToArray()
+        let today = result.BestInFlowGo is not { } inFlowGo ? [] : failure.Where(set =>
+            result.IsInFlowGo(set) && !inFlowGo.FailsMore.Contains((set, failure.Key))).ToArray()
         select $"{Joined(failure, "and")} cannot lead"
             + (today.Length > 0 ? " over a change to flow-go" : "") + ": the upgrade "
             + (failure.Key == Harm.CalledOff ? "was called off" : "sealed an incorrect result")

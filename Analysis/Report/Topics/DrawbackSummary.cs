@@ -4,15 +4,15 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What speaks against the leading sets: each one's gravest loss, its harm in rare runs, and its further
-/// blocks. The details have every drawback.</summary>
+/// <summary>Lists the drawbacks of the leading sets for the Answer: each one's most severe loss, its harm in rare runs,
+/// and any extra blocks that it produces. The details list every drawback.</summary>
 internal sealed class DrawbackSummary(ScenarioResult result)
 {
     private const int MaxLeaders = 3, MaxNamedMetrics = 2, MaxQuoted = 3;
 
     /// <summary>These describe how the protocol works, and not what it costs clients or operators. With cruise
     /// control, they often move against the latency.</summary>
-    private static readonly string[] Mechanisms =
+    private static readonly string[] MechanismMetrics =
     [
         "finality-p50", "finality-p99", "mean-view-time", "view-time-p99", "protocol-runtime", "publication-delay",
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
@@ -20,7 +20,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
 
     private readonly DisplayNames names = new(result, isMarked: false);
 
-    public static bool IsMechanism(string metric) => Mechanisms.Contains(PeriodMetrics.Plain(metric));
+    public static bool IsMechanism(string metric) => MechanismMetrics.Contains(PeriodMetrics.Plain(metric));
 
     /// <summary>Null if nothing speaks against a leader.</summary>
     public RichText? Text()
@@ -47,18 +47,18 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         IEnumerable<RichText> further = losses.Skip(MaxQuoted)
             .GroupBy(drawback => drawback.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(drawback.Contrast))
             .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
-        RichText[] items = [.. losses.Take(MaxQuoted).Select(Loss), .. further, .. BesideLosses(all)];
+        RichText[] items = [.. losses.Take(MaxQuoted).Select(Loss), .. further, .. OtherDrawbacks(all)];
         return items is [] ? null : List($"Against {names.Set(set)}", items);
     }
 
-    /// <summary>Sets with the same drawbacks share a list. Null without any.</summary>
+    /// <summary>A list of drawbacks per set, shared by sets that have the same ones; null without any.</summary>
     public RichText? Lists(IEnumerable<Drawback> drawbacks)
     {
         RichText[] lists =
         [
-            .. from ownGroup in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
-               let items = Items([.. ownGroup]).ToArray()
-               group (Set: ownGroup.Key, Items: items) by RichText.Concat(items) into same
+            .. from ofSet in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
+               let items = Items([.. ofSet]).ToArray()
+               group (Set: ofSet.Key, Items: items) by RichText.Concat(items) into same
                select List($"Against {names.Sets(same.Select(entry => entry.Set))}", same.First().Items),
         ];
         return lists is [] ? null : RichText.Join("\n", lists);
@@ -109,7 +109,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         return gain.Reference == loss.Set || (gain.IsMixed && gain.Set == loss.Set);
     }
 
-    /// <summary>One for each metric, the gravest first.</summary>
+    /// <summary>One loss for each metric, the most severe first.</summary>
     private Drawback[] Losses(Drawback[] drawbacks) =>
     [
         .. drawbacks.Where(drawback => drawback.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
@@ -118,19 +118,19 @@ internal sealed class DrawbackSummary(ScenarioResult result)
             .DistinctBy(drawback => PeriodMetrics.Plain(drawback.Contrast.Metric)),
     ];
 
-    private IEnumerable<RichText> Items(Drawback[] ownDrawbacks)
+    private IEnumerable<RichText> Items(Drawback[] drawbacks)
     {
-        Drawback[] losses = Losses(ownDrawbacks);
+        Drawback[] losses = Losses(drawbacks);
         if (losses is [var mostSevere, ..]) yield return Loss(mostSevere);
         if (losses.Skip(1).Where(drawback => drawback.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
-            yield return $"also worse in {Metrics(others)}";
-        foreach (RichText item in BesideLosses(ownDrawbacks)) yield return item;
+            yield return $"also worse in {NameMetrics(others)}";
+        foreach (RichText item in OtherDrawbacks(drawbacks)) yield return item;
     }
 
-    private IEnumerable<RichText> BesideLosses(Drawback[] drawbacks)
+    private IEnumerable<RichText> OtherDrawbacks(Drawback[] drawbacks)
     {
         if (Array.FindAll(drawbacks, drawback => drawback.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
-            yield return $"rare runs are worse in {Metrics(rare)}";
+            yield return $"rare runs are worse in {NameMetrics(rare)}";
         if (Array.Find(drawbacks, drawback => drawback.Kind is DrawbackKind.MoreBlocks) is { } blocks)
             yield return DrawbackText.MoreBlocks(blocks.Contrast) + Than(blocks.Contrast);
     }
@@ -139,7 +139,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     {
         Contrast loss = drawback.Contrast;
         if (new ResultCells(result).Format(loss.Metric, loss.Set, loss.Condition) is not { } cell)
-            return $"worse in {Metrics([drawback])}";
+            return $"worse in {NameMetrics([drawback])}";
         RichText values = LeaderGains.Values(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
         if (drawback.IsOffSchedule)
@@ -153,7 +153,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         && !RunPeriods.Has(loss.Metric) && !Recovery.Has(loss.Metric) && !PeriodMetrics.IsLatency(loss.Metric)
         && SamplePeriods.Of(result, loss.Set, loss.Condition) is { IsDisturbed: true };
 
-    private string Metrics(Drawback[] drawbacks)
+    private string NameMetrics(Drawback[] drawbacks)
     {
         string[] titles = Titles(drawbacks);
         if (titles.Length <= MaxNamedMetrics) return Strings.Joined(titles, "and");

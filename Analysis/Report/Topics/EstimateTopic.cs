@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What an answer says of the divergence that is estimated from operator schedules.</summary>
+/// <summary>Words the divergence that is estimated from operator schedules, without simulation.</summary>
 internal static class EstimateTopic
 {
     public static AnswerContent Describe(ScenarioResult result) =>
@@ -60,7 +60,7 @@ internal static class EstimateTopic
                    : [input.Name, Text(ends.Low), Text(ends.High) + (input.IsCapped ? " (the window's limit)" : "")],
         ], []);
 
-    /// <summary>The same for several sets.</summary>
+    /// <summary>One table with the ranges of several sets.</summary>
     public static SummaryTable TableOfAll(ScheduleEstimate[] all) => new(
         "Diverged execution nodes: estimates from the schedule", ["", "input", "lowest", "highest"],
         [

@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>How far the execution nodes were exposed to a divergence, and which figures therefore carry over.</summary>
+/// <summary>Words how far execution nodes were exposed, that is, started in a way that could make them diverge. It also
+/// says which counts hold only for the observed period.</summary>
 internal static class ExposureText
 {
     /// <summary>The claims on an upgrade in which an execution node could diverge; otherwise null.</summary>
@@ -16,22 +17,22 @@ internal static class ExposureText
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
         if (arms.Length == 0) return null;
-        RichText[] sentences = [.. new[] { Behind(rates), NoExposure(arms), BugAlone(arms) }.OfType<RichText>()];
+        RichText[] sentences = [.. new[] { TimeBehind(rates), NoExposure(arms), BugNote(arms) }.OfType<RichText>()];
         RichText?[] risks = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
         bool isRequested = IsRequested(result) && result.Runs > 1;
         bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
-        bool isPeriodTold = result.Runs > 1 && (isRequested || hasDiverged);
+        bool reportsPeriod = result.Runs > 1 && (isRequested || hasDiverged);
         bool isInResults = ReportedMetrics.ShowsExposure(result);
         ExposureTable table = new(result);
         return new AnswerContent
         {
             Assumptions =
             [
-                .. Periods(rates, arms).Where(_ => isPeriodTold).Select(text => ("period", (RichText?)text)),
+                .. Periods(rates, arms).Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
                 .. risks.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
             ],
             Details = isRequested && isInResults ? [] : risks,
-            Notes = isPeriodTold ? [] : [.. Periods(rates, arms)],
+            Notes = reportsPeriod ? [] : [.. Periods(rates, arms)],
             Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
         };
     }
@@ -41,7 +42,7 @@ internal static class ExposureText
         result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
-    private static RichText? Behind(DivergenceResult rates)
+    private static RichText? TimeBehind(DivergenceResult rates)
     {
         RiskCurve[] curves = RiskCurve.Compute(rates);
         if (curves.Length == 0) return null;
@@ -67,16 +68,16 @@ internal static class ExposureText
             + RichText.Join(", ", parts);
     }
 
-    private static string? BugAlone(ArmExposure[] arms) => arms.Any(arm => arm.HasOtherExposure)
+    private static string? BugNote(ArmExposure[] arms) => arms.Any(arm => arm.HasOtherExposure)
         ? "The risk under a bug leaves out starts that also apply the wrong rules."
         : null;
 
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
     private static string? NoExposure(ArmExposure[] arms)
     {
-        static bool IsClear(ArmExposure arm) =>
+        static bool IsUnexposed(ArmExposure arm) =>
             arm is { IsSplit: true, Risk: null, Diverged: { Value: 0, Unfinished: 0 } };
-        if (!arms.All(IsClear)) return null;
+        if (!arms.All(IsUnexposed)) return null;
         return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
             + (arms.All(arm => arm.PauseOutlastsBackups)
                 ? " The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "

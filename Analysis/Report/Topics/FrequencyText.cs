@@ -6,7 +6,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Says in how many runs or starts of the only set something happened, under each condition.</summary>
 internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
 {
-    /// <summary>Of more conditions that differ in their counts, it gives the first, the best and the worst.</summary>
+    /// <summary>With more conditions that differ in their counts, only the first, the best and the worst are
+    /// given.</summary>
     private const int MaxConditions = 3;
 
     private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => rate.In(arm) is not null)];

@@ -5,10 +5,11 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The table and sentences on the halt risk from critical chunks.</summary>
+/// <summary>Words the halt risk that is estimated from critical chunks: the chunks that would halt sealing if the new
+/// release changed their results.</summary>
 internal static class HaltRiskText
 {
-    private static readonly double[] Listed = [0.0001, 0.001, 0.01, 0.1, 1];
+    private static readonly double[] Shares = [0.0001, 0.001, 0.01, 0.1, 1];
 
     /// <summary>The estimates and their assumptions; null without any.</summary>
     public static AnswerContent? Describe(ScenarioResult result)
@@ -92,14 +93,14 @@ internal static class HaltRiskText
     {
         string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
         return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
-            ["", "critical (cap)", .. Listed.Select(share => Notation.Risk.Text(share).Text)],
+            ["", "critical (cap)", .. Shares.Select(share => Notation.Risk.Text(share).Text)],
             [.. arms.Select(arm => (RichText[])
             [
                 (result.Conditions.Count > 1 ? MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark : "")
                     + arm.Set
                     + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo),
                 Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
-                .. arm.ByShare.Where(at => Listed.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
+                .. arm.ByShare.Where(at => Shares.Contains(at.Share)).Select(at => Notation.Risk.Text(at.Risk.Value)
                     + (at.DowntimeSeconds is { } down
                         ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "")),
             ])],

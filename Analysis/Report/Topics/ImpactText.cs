@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A release's performance impact, as sentences.</summary>
 internal static class ImpactText
 {
-    private const string OnlyMeans = "rollout-impact.csv has the mean latencies before and after the rollout.";
+    private const string CsvHint = "rollout-impact.csv has the mean latencies before and after the rollout.";
 
     /// <summary>The rollout's performance impact; null without an upgrade.</summary>
     public static AnswerContent? Describe(ScenarioResult scenario)
@@ -21,22 +21,22 @@ internal static class ImpactText
         bool isJudged = scenario.Subject is not AnswerSubject.Impact && ShortRuns.Matter(scenario);
         DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
-        Told[] told = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
-        RichText[] summary = told is [] && measured is not [] ? [OnlyMeans]
-            : [.. told.Select(candidate => Sentence(candidate, latencies)).OfType<RichText>()];
-        bool leads = scenario.Subject is AnswerSubject.Impact;
+        SetPeriod[] reported = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
+        RichText[] summary = reported is [] && measured is not [] ? [CsvHint]
+            : [.. reported.Select(entry => Sentence(entry, latencies)).OfType<RichText>()];
+        bool isVerdict = scenario.Subject is AnswerSubject.Impact;
         return new AnswerContent
         {
-            Verdict = leads ? summary : [],
-            Reasons = leads || !scenario.AsksVerdict ? [] : summary,
+            Verdict = isVerdict ? summary : [],
+            Reasons = isVerdict || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
             Assumptions = LeftOut(arms, isNamed).Select(text => ("impact", (RichText?)text)),
             Tables = PeriodChanges.Table(scenario),
-            Values = leads ? [] : [.. told.SelectMany(CoursesOf).Distinct()],
+            Values = isVerdict ? [] : [.. reported.SelectMany(CoursesOf).Distinct()],
         };
 
-        IEnumerable<RichText> CoursesOf(Told candidate) =>
-            latencies.SelectMany(latency => PeriodTopic.Course(candidate.Sample, latency, candidate.Where));
+        IEnumerable<RichText> CoursesOf(SetPeriod entry) =>
+            latencies.SelectMany(latency => PeriodTopic.Course(entry.Sample, latency, entry.Where));
     }
 
     /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
@@ -48,30 +48,30 @@ internal static class ImpactText
                 : arm),
     ];
 
-    /// <summary>The latencies after the rollout against those before it, and then the worst during it. Of many sets,
-    /// it tells those with the lowest and the highest latency.</summary>
-    private static Told[] Select(ScenarioResult result, DivergenceArm[] arms, string latency)
+    /// <summary>Chooses what gets a sentence: the sets with the lowest and the highest latency after the rollout, and
+    /// then the set with the highest during it.</summary>
+    private static SetPeriod[] Select(ScenarioResult result, DivergenceArm[] arms, string latency)
     {
         bool isNamed = result.Divergence!.Arms.Count > 1;
-        Told[] sets =
+        SetPeriod[] sets =
         [
             .. from sample in SamplePeriods.All(result)
                let divergenceArm = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
                from arm in arms.Where(
-                   candidate => (candidate.Scenario, candidate.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
+                   entry => (entry.Scenario, entry.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
                orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
-               select new Told(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
+               select new SetPeriod(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
         ];
-        if (sets.MaxBy(told => told.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
+        if (sets.MaxBy(reported => reported.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
         return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];
     }
 
-    private static RichText? Sentence(Told told, string[] latencies)
+    private static RichText? Sentence(SetPeriod reported, string[] latencies)
     {
         RichText[] clauses =
-            [.. latencies.Select(latency => Clause(told.Sample, latency, told.Period)).OfType<RichText>()];
+            [.. latencies.Select(latency => Clause(reported.Sample, latency, reported.Period)).OfType<RichText>()];
         if (clauses is [_, .., var last]) clauses[^1] = "and " + last;
-        return clauses is [] ? null : Say($"{told.Period} the rollout{told.Where}, {Join(", ", clauses)}.");
+        return clauses is [] ? null : Say($"{reported.Period} the rollout{reported.Where}, {Join(", ", clauses)}.");
     }
 
     private static RichText? Clause(SamplePeriods sample, string latency, Period period)
@@ -80,7 +80,9 @@ internal static class ImpactText
         if (sample.In(latency, period) is not { } value || (isAfter && sample.LacksAfter)) return null;
         RichText clause =
             $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {PeriodTopic.Value(latency, value)}";
-        if (isAfter == sample.LacksAfter || sample.In(latency, Period.Before) is not { } before) return clause;
+        // Compare with the time before only once: after the rollout, or during it if the runs end first.
+        bool isLastPeriod = isAfter != sample.LacksAfter;
+        if (!isLastPeriod || sample.In(latency, Period.Before) is not { } before) return clause;
         return $"{clause} vs {PeriodTopic.Value(latency, before)} before";
     }
 
@@ -98,8 +100,8 @@ internal static class ImpactText
 
         string? Runs(Func<RolloutImpact, int> count) => arms.Where(arm => count(arm.Impact!) > 0)
             .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, isNamed))
-            .ToArray() is [_, ..] some
-            ? Strings.Joined(some, "and")
+            .ToArray() is [_, ..] counts
+            ? Strings.Joined(counts, "and")
             : null;
     }
 
@@ -116,5 +118,5 @@ internal static class ImpactText
     public static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
 
     /// <summary>A set and period that get a sentence.</summary>
-    private sealed record Told(SamplePeriods Sample, string Where, Period Period);
+    private sealed record SetPeriod(SamplePeriods Sample, string Where, Period Period);
 }

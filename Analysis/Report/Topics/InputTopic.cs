@@ -21,16 +21,16 @@ internal static class InputTopic
         RichText[] lines = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? [.. deciding, "No estimated variant reverses a verdict on divergence."]
             : [.. deciding, .. reversals];
-        bool leads = result.Runs == 0 || Leads(result);
+        bool isVerdict = result.Runs == 0 || Leads(result);
         return new AnswerContent
         {
-            Verdict = leads ? lines : [],
+            Verdict = isVerdict ? lines : [],
             Size = result.Runs == 0 ? $"{Count(result.Nodes, "node")}, estimates without runs" : null,
             // Results has the estimates only if they lead.
-            Details = leads ? [] : deciding,
-            Reasons = leads ? [] : lines.Skip(deciding.Length),
+            Details = isVerdict ? [] : deciding,
+            Reasons = isVerdict ? [] : lines.Skip(deciding.Length),
             Tables = [.. ranked.Select(EstimateTopic.Table)],
-            Key = !leads ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
+            Key = !isVerdict ? null : ranked.Length > 1 ? EstimateTopic.TableOfAll(ranked)
                 : ranked.Select(EstimateTopic.Table).FirstOrDefault(),
             Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
                 .. inputs.Skipped.Select(skippedVariant =>

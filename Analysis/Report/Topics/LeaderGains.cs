@@ -3,8 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What speaks for the leading sets, with a line for each deciding metric. Without a significant gain, it
-/// gives the range of the values instead.</summary>
+/// <summary>Lists the leading sets' gains for the Answer, with a line for each primary metric. Without a significant
+/// gain, it lists the range of the sets' values instead.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
     private const int MaxLines = 4;
@@ -24,7 +24,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         foreach (IGrouping<string, Contrast> group in Quoted.GroupBy(gain => gain.Set))
             yield return AnswerLines.List($"For {names.Set(group.Key)}", group.Select(gain => Gain(gain, names)))!;
-        IEnumerable<RichText> ranges = Ranged().Select(lead => Range(lead, names)).OfType<RichText>();
+        IEnumerable<RichText> ranges = LeadsForRanges().Select(lead => Range(lead, names)).OfType<RichText>();
         if (AnswerLines.List("Range", ranges) is { } list) yield return list;
     }
 
@@ -32,10 +32,10 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     public static RichText Values(ScenarioResult result, Contrast pair, DisplayNames names)
     {
         ResultCells cells = new(result);
-        RichText ownText = cells.Words(pair.Metric, pair.Set, pair.Condition);
+        RichText value = cells.Words(pair.Metric, pair.Set, pair.Condition);
         RichText other = cells.Words(pair.Metric, pair.Reference, pair.Condition);
         string title = BlockTitle.Format(result, pair.Metric, pair.Condition);
-        return $"{title}: {ownText}, vs {other} with {names.Set(pair.Reference)}";
+        return $"{title}: {value}, vs {other} with {names.Set(pair.Reference)}";
     }
 
     private RichText Gain(Contrast gain, DisplayNames names)
@@ -59,11 +59,11 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     {
         IEnumerable<Contrast> advantages =
             from lead in leads
-            from ownGroup in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
-            let overRival = ownGroup.FirstOrDefault(gain => leaders.Contains(gain.Reference))
+            from ofSet in GainsIn(lead).Where(IsUnreported).GroupBy(gain => gain.Set)
+            let overRival = ofSet.FirstOrDefault(gain => leaders.Contains(gain.Reference))
             where overRival is not null
-            orderby ownGroup.Key != lead.Set
-            select (Gain: ownGroup.FirstOrDefault(IsOverBaseline, overRival), lead) into found
+            orderby ofSet.Key != lead.Set
+            select (Gain: ofSet.FirstOrDefault(IsOverBaseline, overRival), lead) into found
             group found by found.Gain.Set into side
             from found in side.Where((entry, i) => i == 0 || entry.lead.Set == side.Key)
             select found.Gain;
@@ -91,19 +91,20 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private bool IsCandidateAhead(Contrast gain) => gain.IsAhead && RankingLeaders.StartsFromBaseline(result, decision)
         && (gain.Set, gain.Reference) == (decision.Standing.Candidate, decision.Standing.Baseline);
 
-    /// <summary>A gain over a set that nobody would choose flatters the leader. A study of divergence compares all
-    /// its sets.</summary>
+    /// <summary>Whether a gain is over the baseline or another leader, as a gain over a poor set would mislead. A study
+    /// of divergence compares all its sets.</summary>
     private bool IsOverRealRival(Contrast gain) =>
-        Compared.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
+        ComparedSets.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
 
     /// <summary>The baseline and the leaders, or the runner-up if these are one set.</summary>
-    private string[] Compared => field ??= leaders.All(set => set == decision.Standing.Baseline)
+    private string[] ComparedSets => field ??= leaders.All(set => set == decision.Standing.Baseline)
         ? [.. leaders.Append(decision.Reference).OfType<string>()]
         : [.. leaders, decision.Standing.Baseline];
 
     private bool IsOverBaseline(Contrast gain) => gain.Reference == result.Sets[0];
 
-    /// <summary>The counts that open a study of divergence do not say how many of a leader's nodes diverged.</summary>
+    /// <summary>Whether a gain adds to the counts that open the Answer. Those omit how many of a leader's nodes
+    /// diverged.</summary>
     private bool IsUnreported(Contrast gain) =>
         !IsCounted(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
 
@@ -114,7 +115,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     }
 
     /// <summary>For each metric, the period and condition with the largest difference.</summary>
-    private IEnumerable<MetricLead> Ranged()
+    private IEnumerable<MetricLead> LeadsForRanges()
     {
         if (Quoted is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
         // Beside a gain that the counts of divergence tell, a tie gets no line.
@@ -135,7 +136,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private RichText? Range(MetricLead lead, DisplayNames names)
     {
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(placedSet => placedSet.Set))
-                      where !RankingLeaders.StartsFromBaseline(result, decision) || Compared.Contains(set)
+                      where !RankingLeaders.StartsFromBaseline(result, decision) || ComparedSets.Contains(set)
                       let cell = cells.Format(lead.Metric, set, lead.Condition)
                       where cell is not null
                       orderby cell.Value?.Never?.Share,

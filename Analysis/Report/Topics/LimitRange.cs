@@ -5,7 +5,8 @@ using Point = (string Set, FlowSim.Analysis.Result.FactorLevel Level);
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Tells how far a sweep can go within its limits, by the verdicts of Bounds.</summary>
+/// <summary>Words the levels of a sweep at which the limits are met, as in <c>The limits are met from 1 up to 3, but
+/// not at 4</c>.</summary>
 internal sealed class LimitRange(ScenarioResult result)
 {
     private readonly ILookup<string, BoundResult> limits =
@@ -26,7 +27,7 @@ internal sealed class LimitRange(ScenarioResult result)
         .MaxBy(same => (same.Max(bound => bound.Verdict), same.Count(bound => bound.Verdict is not BoundVerdict.Met)))!
         .First();
 
-    private bool HasSeveral => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
+    private bool HasSeveralLimits => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
     public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
@@ -34,7 +35,7 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>Lines with the same verdicts share their sentences.</summary>
     public string Text()
     {
-        string subject = HasSeveral ? "The limits" : $"The limit on {LabelOf(Binding)}"
+        string subject = HasSeveralLimits ? "The limits" : $"The limit on {LabelOf(Binding)}"
             + BoundText.When(Binding);
         string key = new LevelNames(result).Key;
         var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
@@ -44,24 +45,25 @@ internal sealed class LimitRange(ScenarioResult result)
             return AnswerLines.List($"{subject}, by {key}", items)!.Text;
         }
 
-        (string verb, string again) = HasSeveral ? ("are", "They are") : ("is", "It is");
+        (string verb, string pronoun) = HasSeveralLimits ? ("are", "They are") : ("is", "It is");
         if (Lines is not [{ Name: "" }])
             subject = $"With {CurveLine.Names(Lines)}, {MetricFormatter.InLowerCase(subject)}";
         return string.Join('\n',
-            Clauses(Lines[0].Points, key).Select((clause, i) => $"{(i == 0 ? $"{subject} {verb}" : again)} {clause}."));
+            Clauses(Lines[0].Points, key)
+                .Select((clause, i) => $"{(i == 0 ? $"{subject} {verb}" : pronoun)} {clause}."));
     }
 
     /// <param name="key">What the first clause calls the factor; null if a heading has named it.</param>
     private IEnumerable<string> Clauses(IReadOnlyList<Point> points, string? key)
     {
         Point[] met = With(BoundVerdict.Met), missed = With(BoundVerdict.Missed), open = With(BoundVerdict.Unknown);
-        // A range is told towards the level that breaks a limit.
+        // Read the range towards the level that breaks a limit.
         if (met is [var low, ..] && missed is [.., var last] && points.TakeWhile(point => point != low).Contains(last))
             points = [.. points.Reverse()];
         if (met is not [])
         {
             bool isRarelyBroken = met.Any(point => LimitText.RarelyBroken(result, point.Set).Any());
-            Point[] nearest = Nearest(points);
+            Point[] nearest = NearestBreaches(points);
             yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {Where(met)}"
                 + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(WithLimit), "or")}");
             foreach (IGrouping<string?, Point> harmed in met.GroupBy(NameHarm).Where(same => same.Key is not null))
@@ -72,10 +74,10 @@ internal sealed class LimitRange(ScenarioResult result)
             yield return $"not met {Where(missed)}";
         }
 
-        foreach (IGrouping<UnknownCause?, Point> same in open.GroupBy(point => Worst(point).Cause))
+        foreach (IGrouping<UnknownCause?, Point> same in open.GroupBy(point => WorstLimit(point).Cause))
             yield return $"not confirmed {Where([.. same])} ({BoundText.Reason(same.Key!.Value)})";
 
-        Point[] With(BoundVerdict verdict) => [.. points.Where(point => Worst(point).Verdict == verdict)];
+        Point[] With(BoundVerdict verdict) => [.. points.Where(point => WorstLimit(point).Verdict == verdict)];
 
         string Where(Point[] entries)
         {
@@ -89,16 +91,16 @@ internal sealed class LimitRange(ScenarioResult result)
     }
 
     /// <summary>The first level on either side of each range that breaks a limit.</summary>
-    private Point[] Nearest(IReadOnlyList<Point> points)
+    private Point[] NearestBreaches(IReadOnlyList<Point> points)
     {
-        Point[] known = [.. points.Where(point => Worst(point).Verdict is not BoundVerdict.Unknown)];
-        // Words have no order, so none is nearer than another.
-        return [.. known.Where((point, i) => !IsMet(i) && (IsMet(i - 1) || IsMet(i + 1) || !point.Level.IsNumber))];
+        Point[] judged = [.. points.Where(point => WorstLimit(point).Verdict is not BoundVerdict.Unknown)];
+        // Levels that are not numbers have no order, so all of those that break a limit are named.
+        return [.. judged.Where((point, i) => !IsMet(i) && (IsMet(i - 1) || IsMet(i + 1) || !point.Level.IsNumber))];
 
-        bool IsMet(int at) => at >= 0 && at < known.Length && Worst(known[at]).Verdict is BoundVerdict.Met;
+        bool IsMet(int at) => at >= 0 && at < judged.Length && WorstLimit(judged[at]).Verdict is BoundVerdict.Met;
     }
 
-    private BoundResult Worst(Point point) => limits[point.Set].MaxBy(bound => bound.Verdict)!;
+    private BoundResult WorstLimit(Point point) => limits[point.Set].MaxBy(bound => bound.Verdict)!;
 
     /// <summary>A level's gravest symptom, without which "met" would read as an all-clear; null for none.</summary>
     private string? NameHarm(Point point)
@@ -111,9 +113,9 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>
     private string WithLimit(Point point)
     {
-        BoundResult broken = Worst(point);
+        BoundResult broken = WorstLimit(point);
         string under = broken.Condition == result.Conditions[0] ? "" : MetricFormatter.Under(broken.Condition, result);
-        string which = (HasSeveral ? LabelOf(broken) : "") + under;
+        string which = (HasSeveralLimits ? LabelOf(broken) : "") + under;
         return SweepLabels.Brief(point.Level) + (which is "" ? "" : $" ({which.TrimStart()})");
     }
 

@@ -22,8 +22,8 @@ internal static class LimitationsText
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
             Evidence = [.. Details(result)],
             Details = [.. Counts(result)],
-            Key = Table(result, "", [.. Main(result).Where(row => !row.IsDetail)]),
-            Tables = [Table(result, "", Main(result)), .. lists.Where(table => table.Rows.Count > 0)],
+            Key = Table(result, "", [.. SummaryRows(result).Where(row => !row.IsDetail)]),
+            Tables = [Table(result, "", SummaryRows(result)), .. lists.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(mechanism => mechanism.Assumes.Count > 0).Select(mechanism =>
                 $"{mechanism.Name}: unlike in flow-go, {string.Join(", and ", mechanism.Assumes)}.")],
             Notes =
@@ -41,18 +41,19 @@ internal static class LimitationsText
         if (current.Orderings.Count < Ordering.All.Count)
             return Invariant($"Only {current.Orderings.Count} of {Ordering.All.Count} orderings of {current.Name} ")
                 + Invariant($"have a run so far, and a node diverges in {count} of them.");
-        string[] left = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
+        string[] unmet = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
             .Select(criterion => Invariant($"{criterion.Number}"))];
-        string has = left.Length > 0 ? $"still has limitation{(left.Length == 1 ? "" : "s")} {Listed(left)}"
+        string status = unmet.Length > 0 ? $"still has limitation{(unmet.Length == 1 ? "" : "s")} {Listed(unmet)}"
             : current.Limitations.All(criterion => criterion.IsMet is true) ? "removes all four limitations"
             : "shows no limitation in the runs so far";
-        string start = Invariant($"{current.Name} {has}: {count} of {current.Orderings.Count} orderings diverge");
+        string start = Invariant($"{current.Name} {status}: {count} of {current.Orderings.Count} orderings diverge");
         string[] repair = result.Repair is { } smallest && Removed(smallest) is [_, ..] removed
             ? [$"the smallest repair, {Qualified(smallest)}, removes "
-                + (removed.Length == left.Length ? "them" : $"limitation {Listed(removed)}")]
+                + (removed.Length == unmet.Length ? "them" : $"limitation {Listed(removed)}")]
             : [];
         string[] all =
-            [.. Complete(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
+            [.. CompleteRepairs(result).Where(mechanism => !ReferenceEquals(mechanism, result.Repair))
+                .Select(Qualified)];
         if (all is not []) all = [$"{Listed(all)} remove{(all is [_] ? "s" : "")} all"];
         return $"{string.Join("; ", [start, .. repair, .. all])}.";
 
@@ -60,11 +61,11 @@ internal static class LimitationsText
             mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
 
         string[] Removed(MechanismResult other) => [.. other.Limitations.Where(criterion => criterion.IsMet is true)
-            .Select(criterion => Invariant($"{criterion.Number}")).Intersect(left)];
+            .Select(criterion => Invariant($"{criterion.Number}")).Intersect(unmet)];
     }
 
     /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>
-    private static IEnumerable<MechanismResult> Complete(LimitationsResult result) => result.Mechanisms
+    private static IEnumerable<MechanismResult> CompleteRepairs(LimitationsResult result) => result.Mechanisms
         .Where(mechanism => !ReferenceEquals(mechanism, result.Current)
             && mechanism.Limitations.All(criterion => criterion.IsMet is true));
 
@@ -89,7 +90,7 @@ internal static class LimitationsText
         string[] causes = [.. Causes(result).Select(cause => Invariant($"{cause.Orderings} diverge {cause.Reason}"))];
         if (causes.Length > 0) yield return $"Of the orderings, {Listed(causes)}.";
         if (result.Repair is { } repair) yield return $"{repair.Name} prevents these divergences.";
-        string[] best = [.. Complete(result).Select(mechanism => mechanism.Name)];
+        string[] best = [.. CompleteRepairs(result).Select(mechanism => mechanism.Name)];
         if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 

@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names the lowest cell of a sweep, with or without a verdict, and compares it with the scenario's values.
-/// Only the details have that.</summary>
+/// <summary>Words, for the details, which cell of a sweep has the best observed value, and how that compares with the
+/// scenario's own parameter values.</summary>
 internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
 {
     private readonly MetricEstimate cell = lowest.Cell;
@@ -18,7 +18,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private AnswerContent Sentences()
     {
         bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
-        RichText text = Own() is { } ownText ? Say($"{Observed()} {ownText}") : Observed();
+        RichText text = DescribeOwnValues() is { } ownText ? Say($"{DescribeLowest()} {ownText}") : DescribeLowest();
 
         // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
         return new AnswerContent
@@ -28,19 +28,20 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
         };
     }
 
-    private RichText Observed()
+    private RichText DescribeLowest()
     {
         string metric =
             new DisplayNames(result).Metric(cell.Metric) + MetricFormatter.Under(cell.Condition, result, cell.Metric);
         string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
         string end = lowest.IsHighest ? "highest" : "lowest";
-        return $"{Named(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";
+        return $"{NameWithRemarks(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";
     }
 
-    private RichText? Own()
+    private RichText? DescribeOwnValues()
     {
         if (lowest.Own is not { } estimate) return null;
-        if (estimate != cell) return $"The scenario's own values, {Named(estimate.Set)}, give {Value(estimate)}.";
+        if (estimate != cell)
+            return $"The scenario's own values, {NameWithRemarks(estimate.Set)}, give {Value(estimate)}.";
         return $"The scenario's own values are {SweepLabels.InFull(result, estimate.Set)}.";
     }
 
@@ -58,7 +59,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     }
 
     /// <summary>A cell, marked if something speaks against it. Other sentences say what.</summary>
-    private string Named(string set)
+    private string NameWithRemarks(string set)
     {
         List<string> remarks = result.IsInFlowGo(set) ? [] : ["not in flow-go"];
         if (result.Decision?.PlaceOf(set).IsEligible is false) remarks.Add("not eligible");

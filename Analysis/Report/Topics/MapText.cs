@@ -25,7 +25,7 @@ internal static class MapText
             Recommended = [.. map.Cells.Where(cell => cell.Met.Events > 0).Select(cell => cell.Set)],
             Verdict = Lines(map).SelectMany(line => line).All(IsHeld) ? [Answer(map)] : [Answer(map), .. Lines(map)
                 .Skip(1).Take(MaxDetails + 1).Select((line, i) => i == MaxDetails ? "Results has the other cases."
-                    :  $"With {NameOf(map, line)}, that holds {Boundary(map, line)}.")],
+                    :  $"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.")],
         };
     }
 
@@ -35,7 +35,7 @@ internal static class MapText
         if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
         if (lines.SelectMany(line => line).All(IsHeld))
             return $"{MetricFormatter.Capitalized(Outcome(map))} in {Everywhere(map)}.";
-        return $"With {NameOf(map, lines[0])}, {Outcome(map)} {Boundary(map, lines[0])}.";
+        return $"With {NameOf(map, lines[0])}, {Outcome(map)} {DescribeBoundary(map, lines[0])}.";
     }
 
     /// <summary>
@@ -58,7 +58,7 @@ internal static class MapText
     public static string Tight(string level) => level.Replace(" %", "%");
 
     /// <summary>Describes the first adjacent levels between which the outcome starts or stops holding.</summary>
-    private static string Boundary(MapResult map, IEnumerable<MapCellResult> line)
+    private static string DescribeBoundary(MapResult map, IEnumerable<MapCellResult> line)
     {
         MapCellResult[] cells = [.. line];
         string factor = map.IsXSets ? map.YName : map.XName;
@@ -84,12 +84,12 @@ internal static class MapText
     private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
         [$"{map.YName} \\ {map.XName}", .. map.Cells.Select(cell => cell.X).Distinct()],
         [.. map.Cells.GroupBy(cell => cell.Y, Cell).Select(row => (RichText[])[row.Key, .. row])],
-        Uncounted(map));
+        UncountedNotes(map));
 
     private static RichText Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
         : Say($"{Runs(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
-    private static string[] Uncounted(MapResult map) =>
+    private static string[] UncountedNotes(MapResult map) =>
     [
         .. map.Cells.Sum(cell => cell.NotMeasured) is > 0 and var unmeasured
             ? [Invariant($"Runs without the metric count as not met: {unmeasured}.")]

@@ -5,7 +5,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What the runs simulate and assume, as far as it limits any conclusion.</summary>
+/// <summary>Lists the model's assumptions and simplifications that limit a conclusion, such as time
+/// compression.</summary>
 internal static class ModelText
 {
     public static AnswerContent Describe(ScenarioResult result)

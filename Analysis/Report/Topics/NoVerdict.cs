@@ -30,13 +30,14 @@ internal enum OpenReason : byte
     SmallSoFar, MayBeNegligible, OnlyLikely, WithinMargin, Noise,
 }
 
-/// <summary>The one reason why no set is called best, in every kind of study. <see cref="NoVerdictText"/> words it.
-/// </summary>
+/// <summary>The main reason why no set is called best, such as too few seeds or censored runs. This finds it for every
+/// kind of study, and <see cref="NoVerdictText"/> words it.</summary>
 /// <param name="Change">The comparison that shows it; null if none does.</param>
 /// <param name="Sets">The sets that the reason is about, if no comparison names them.</param>
 internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params string[] Sets)
 {
-    /// <summary>Whether it lies in the study, and not in a comparison.</summary>
+    /// <summary>Whether the reason keeps the whole study from ranking sets, instead of leaving one comparison
+    /// open.</summary>
     public bool IsObstacle => Reason <= UnconfirmedLimit;
 
     public bool IsCensored => Reason is >= NoCases and <= EndedFirst;
@@ -51,20 +52,21 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
         if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision)))
             return new(MistimedRejoins, null);
         Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
-        Contrast[] open = Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
+        Contrast[] undecided =
+            Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
         if (all is []) return new(NoMetric, null);
-        if (Array.Find(open, contrast => contrast.Verdict is VerdictKind.Incomplete
+        if (Array.Find(undecided, contrast => contrast.Verdict is VerdictKind.Incomplete
             || contrast.HidesOwnValue) is { } censored)
             return WhyCensored(result, censored);
-        if (!all.Any(contrast => contrast.IsGain) && open.All(contrast => contrast.CannotDiffer))
+        if (!all.Any(contrast => contrast.IsGain) && undecided.All(contrast => contrast.CannotDiffer))
             return new(CannotDiffer, all[0]);
-        if (Array.Find(open, IsAheadByStalls) is { } stalling) return new(StallsLonger, Forwards(stalling));
+        if (Array.Find(undecided, IsAheadByStalls) is { } stalling) return new(StallsLonger, WithLeaderFirst(stalling));
         if ((Array.Find(all, contrast => contrast.IsGain)
-            ?? Array.Find(open, contrast => contrast.IsAhead)) is { } gain)
-            return DespiteGain(result, decision, gain, open);
-        if (LikelyGain(result, open) is { } likely) return new(OnlyLikely, likely);
+            ?? Array.Find(undecided, contrast => contrast.IsAhead)) is { } gain)
+            return WhyNotBest(result, decision, gain, undecided);
+        if (LikelyGain(result, undecided) is { } likely) return new(OnlyLikely, likely);
         if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
-        return new(open.All(contrast => contrast.IsSmall) ? WithinMargin : Noise, open[0]);
+        return new(undecided.All(contrast => contrast.IsSmall) ? WithinMargin : Noise, undecided[0]);
     }
 
     /// <summary>What keeps a study from ranking its sets at all; null for nothing.</summary>
@@ -134,25 +136,25 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             || result.Find(WindowMetrics.Halted.Name, set, change.Condition)?.Estimate?.Value > 0;
     }
 
-    private static NoVerdict DespiteGain(ScenarioResult result, Decision decision, Contrast gain, Contrast[] open)
+    private static NoVerdict WhyNotBest(ScenarioResult result, Decision decision, Contrast gain, Contrast[] undecided)
     {
-        if (Array.Find(open, contrast => contrast.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
+        if (Array.Find(undecided, contrast => contrast.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
         if (decision.FailsMore.Any(entry => entry.Set == gain.Set)) return new(FailsMore, gain);
         if (Flaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
         if (gain.IsGain) return new(SettlesLater, gain);
-        return new(open.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall)
+        return new(undecided.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall)
             ? SmallSoFar : MayBeNegligible, gain);
     }
 
     private static bool IsAheadByStalls(Contrast contrast) =>
         contrast.MedianGain != 0 && (contrast.IsSignificant || contrast is { IsLikely: true, HidesHarm: true });
 
-    private static Contrast Forwards(Contrast pair) => pair.MedianGain < 0 ? pair.Reversed : pair;
+    private static Contrast WithLeaderFirst(Contrast pair) => pair.MedianGain < 0 ? pair.Reversed : pair;
 
     /// <summary>A likely gain of either set that no suspected loss offsets; null for none.</summary>
-    private static Contrast? LikelyGain(ScenarioResult result, Contrast[] open)
+    private static Contrast? LikelyGain(ScenarioResult result, Contrast[] undecided)
     {
-        Contrast[] both = [.. open, .. open.Select(contrast => contrast.Reversed)];
+        Contrast[] both = [.. undecided, .. undecided.Select(contrast => contrast.Reversed)];
         return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
             && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
     }

@@ -5,13 +5,13 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Gives each <see cref="OpenReason"/> its clause and its advice.</summary>
+/// <summary>Words each <see cref="OpenReason"/> as a clause, with advice on how to get a verdict.</summary>
 /// <param name="name">Names a set.</param>
 internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<string, string> name)
 {
     public const string AboutMargin = "the change is about as large as the margin";
 
-    private const string Longer = "lengthen 'duration'", Another = "name another metric under 'decides'";
+    private const string LengthenAdvice = "lengthen 'duration'", OtherMetric = "name another metric under 'decides'";
 
     /// <summary>The sets that are not separated.</summary>
     public Func<string> Rivals { get; init; } = () => "the sets";
@@ -27,7 +27,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         var (clause, _) => clause,
     };
 
-    /// <summary>What to do about it; null if Next or the table of problems says that.</summary>
+    /// <summary>How to get a verdict; null if the Next section or the table of problems says that.</summary>
     public string? Advice => Row().Advice;
 
     /// <summary>Advice such as <c>margin 0.10 s; about 68 seeds should decide</c>. Null unless the contrast is
@@ -72,9 +72,9 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     /// <summary>The whole reason, with the sets that it is about.</summary>
     public string Statement()
     {
-        if (why.IsCensored) return $"{Begun("the runs")} cannot separate {Rivals()}, because {Objection}";
+        if (why.IsCensored) return $"{CapitalizeIfFirst("the runs")} cannot separate {Rivals()}, because {Objection}";
         if (why.Change is not { } pair || why.Reason is CannotDiffer or SlowerNetwork or WithinMargin or Noise)
-            return why.Reason is NoMetric or MistimedRejoins ? Begun(Objection) : Objection;
+            return why.Reason is NoMetric or MistimedRejoins ? CapitalizeIfFirst(Objection) : Objection;
         string relation = why.Reason switch
         {
             StallsLonger => "looks better than",
@@ -86,30 +86,31 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
     private (string Clause, string? Advice) Row() => why.Reason switch
     {
-        MissingRuns => ($"{Named} lacks some of the runs that other sets have", "repeat the command"),
-        StuckRollout or HeldUp => ($"the rollout of {Named} waits for a node that does not catch up", null),
-        CutRollout => ($"runs of {Named} ended before the rollout did", null),
+        MissingRuns => ($"{NamedSets} lacks some of the runs that other sets have", "repeat the command"),
+        StuckRollout or HeldUp => ($"the rollout of {NamedSets} waits for a node that does not catch up", null),
+        CutRollout => ($"runs of {NamedSets} ended before the rollout did", null),
         TooShort => (ShortRuns.Obstacle(result)!, null),
         Unmeasured => (DecisionText.NotMeasured(result, why.Metric), null),
-        UnconfirmedLimit => ($"{(why.Sets is [] ? "no set is" : $"{Named} is not")} shown to meet the limits",
+        UnconfirmedLimit => ($"{(why.Sets is [] ? "no set is" : $"{NamedSets} is not")} shown to meet the limits",
             LimitText.Advice(result)),
-        MistimedRejoins => ("the rate per rejoin ranks no rolling upgrade", $"{Another}, such as 'halted'"),
-        NoMetric => ("no deciding metric can compare the sets", Another),
-        NoCases => ($"{Named} has no start that the metric counts", $"give every set such starts, or {Another}"),
+        MistimedRejoins => ("the rate per rejoin ranks no rolling upgrade", $"{OtherMetric}, such as 'halted'"),
+        NoMetric => ("no deciding metric can compare the sets", OtherMetric),
+        NoCases =>
+            ($"{NamedSets} has no start that the metric counts", $"give every set such starts, or {OtherMetric}"),
         Compressed => (CompressionText.Hidden(result, Change.Metric)!, CompressionText.Remedy),
         CutWindow => ("some runs ended before the window did", $"write {NeededDuration.Find(result)}"),
         Halts => ("some runs halted or ended first",
             "remove the cause of the halts" + (Change.IsWindowMetric ? ", or write 'decides: [halted]'" : "")),
-        Endless => (BoundText.Endless, Another),
-        Unsettled => (BoundText.NeverSettles, Another),
-        ShortPeriod => ("the period after the recovery is too short", Longer),
-        NoPeriod => ($"{Named} has no such period", "name another period under 'decides'"),
-        EndedFirst => ("some runs ended too early", Longer),
+        Endless => (BoundText.Endless, OtherMetric),
+        Unsettled => (BoundText.NeverSettles, OtherMetric),
+        ShortPeriod => ("the period after the recovery is too short", LengthenAdvice),
+        NoPeriod => ($"{NamedSets} has no such period", "name another period under 'decides'"),
+        EndedFirst => ("some runs ended too early", LengthenAdvice),
         StallsLonger => ("stalls for longer", null),
         SuspectedLoss => ($"may be worse in {BlockTitle.Format(result, Change.Metric, Change.Condition)}", null),
         FailsMore => ("its upgrade fails more often", null),
         LosesMore => ("loses more transactions than another set", null),
-        AvoidableProblem => (Avoided(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
+        AvoidableProblem => (DescribeAvoidable(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
         IncompletePlan => ("did not complete its plan in every run", null),
         EndlessLeader => ("loses too many transactions for a full comparison", null),
         CensoredLeader => ("its runs ended too early for a full comparison", null),
@@ -127,13 +128,13 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
 
     private Contrast Change => why.Change!;
 
-    private string Named => OverrideText.Named(why.Sets, name);
+    private string NamedSets => OverrideText.Named(why.Sets, name);
 
     private string Pair => OverrideText.Named(result.Sets.Intersect([Change.Set, Change.Reference]), name);
 
-    private string Begun(string words) => IsFirst ? MetricFormatter.Capitalized(words) : words;
+    private string CapitalizeIfFirst(string words) => IsFirst ? MetricFormatter.Capitalized(words) : words;
 
-    private string Avoided(ScopedSymptom symptom)
+    private string DescribeAvoidable(ScopedSymptom symptom)
     {
         string rival = result.SetsThatAvoid(symptom).First();
         bool hasItToo = result.SymptomsOf(rival).Any(scopedSymptom =>

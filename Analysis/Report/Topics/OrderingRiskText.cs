@@ -35,7 +35,8 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + CompressionText.Size(first),
             Evidence = Strategies.Select(IncorrectSeals),
             Assumptions =
-                [.. Strategies.SelectMany(Strata).Select(text => ("strata", (RichText?)text)), ("period", Truncation)],
+                [.. Strategies.SelectMany(DescribeStrata).Select(text => ("strata", (RichText?)text)),
+                    ("period", TruncationNote)],
             Tables = [.. Strategies.Select(Table)],
             Key = Totals(),
             Details = [.. RareCauseText.WithoutGain(screening)],
@@ -112,7 +113,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     }
 
     /// <summary>How much of each total was observed, and how much the other strata may hide.</summary>
-    private IEnumerable<RichText> Strata(string strategy)
+    private IEnumerable<RichText> DescribeStrata(string strategy)
     {
         foreach ((RiskOutcome outcome, string name) in (ValueTuple<RiskOutcome, string>[])
             [(RiskOutcome.Halt, "a halt"), (RiskOutcome.IncorrectSeal, "an incorrect seal")])
@@ -179,10 +180,10 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                     + "it, write 'rare-cause: { event: unsafe-orderings, allocation: by-weight }'.";
         }
 
-        if (Truncation is { } note) yield return note;
+        if (TruncationNote is { } note) yield return note;
     }
 
-    private string? Truncation => !result.IsTruncated ? null
+    private string? TruncationNote => !result.IsTruncated ? null
         : "The risks leave out what happens outside the window, where nodes can diverge too. Write a "
             + "longer divergence-window to count it.";
 }

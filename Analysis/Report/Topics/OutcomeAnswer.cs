@@ -5,11 +5,11 @@ using static FlowSim.Analysis.Report.MetricFormatter;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The section on outcomes: what differs, set by set, then what all sets have, and what none had. After a
-/// verdict, it has only each set's gravest problem.</summary>
-/// <param name="favoured">The sets that the verdict speaks well of.</param>
+/// <summary>Writes the Answer's section on outcomes: what differs, set by set, then what all sets have, and what none
+/// had. If the Answer gives a verdict, it has only each set's most severe problem.</summary>
+/// <param name="recommended">The sets that the verdict speaks well of.</param>
 /// <param name="counted">The codes of the findings whose runs the verdict has counted.</param>
-internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> favoured, IReadOnlyList<string> counted)
+internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> recommended, IReadOnlyList<string> counted)
 {
     private readonly ScenarioResult result = outcomes.Result;
 
@@ -23,10 +23,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
         AbsentHarms absences = new(outcomes);
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
-        bool isOpen = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
+        bool mayDiffer = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
         IEnumerable<RichText?> reported = result.Control is not null
             ? new ControlLines(outcomes.WithControl(), lines).Write()
-            : [lines.Write() ?? (isOpen ? "No outcome differs clearly." : null),
+            : [lines.Write() ?? (mayDiffer ? "No outcome differs clearly." : null),
                 .. DescribeCommon(comparison, lines, places)];
         foreach (RichText? sentence in reported) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
@@ -41,14 +41,15 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.Unmarked();
 
-        // That effect is too small to set the tails of two sets apart.
+        // A slower network can show a lower latency. Only medians get that caveat: the effect is too small for tails.
         Fact[] latencies = Array.FindAll(comparison.Differing,
             fact => fact.Metric == ArrivalObserver.FinalP50.Name && result.LoweredBySlowness.Contains(fact.Metric));
-        if (latencies.Any(high => latencies.Any(low => Falls(high, low)))) yield return NetworkText.SlowerIsNoGain;
+        if (latencies.Any(high => latencies.Any(low => IsLowerOnSlower(high, low))))
+            yield return NetworkText.SlowerIsNoGain;
     }
 
     /// <summary>Whether a latency is clearly lower with a set that may be the slower one.</summary>
-    private bool Falls(Fact high, Fact low) => low.Topic == high.Topic && low.Grade > high.Grade
+    private bool IsLowerOnSlower(Fact high, Fact low) => low.Topic == high.Topic && low.Grade > high.Grade
         && (result.Curve is null || CurveLine.All(result).Any(line => line.Points.Select(point => point.Set)
             .SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set)));
 
@@ -56,17 +57,17 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
     {
         Fact[] problems = [.. new HarmFacts(outcomes).List().Where(IsProblem)];
 
-        // A topic that is told of one set is told of all, or it would seem to be that set's own.
+        // A topic that is reported for one set is reported for all, or it would seem specific to that set.
         HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set)
             .Concat(problems.Where(IsAlwaysReported)).Select(fact => fact.Topic)];
-        Fact[] told = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
-        OutcomeComparison comparison = new(outcomes, told);
+        Fact[] mentioned = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
+        OutcomeComparison comparison = new(outcomes, mentioned);
         Places places = new(result, new DisplayNames(result, isMarked: false));
         SetLines lines = new(comparison, places, absences: null)
         {
             // A map's verdict and table already go cell by cell.
             MaxLines = result.Map is null ? Strings.MaxNamedSets : 0,
-            Recommended = result.Map is null ? favoured : [],
+            Recommended = result.Map is null ? recommended : [],
         };
         return [lines.Write(), .. DescribeCommon(comparison, lines, places)];
     }
@@ -105,7 +106,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> fav
     private bool BearsOnVerdict(string set)
     {
         if (!result.SamplesOf(set).SelectMany(sample => sample.Runs).Any(LossText.HasLoss)) return false;
-        if (favoured.Contains(set) && result.MayLoseMore(set)) return true;
+        if (recommended.Contains(set) && result.MayLoseMore(set)) return true;
 
         // A study of one kind of loss must not hide the other.
         if (result.PrimaryMetrics.Select(MetricCatalogue.Named).Any(LossMetrics.CountsFailures)) return true;

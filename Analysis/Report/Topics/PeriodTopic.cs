@@ -7,7 +7,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>What an answer says of the periods that do not rank the sets, and of those that runs lack.</summary>
+/// <summary>Words what the Answer says about the periods of disturbed runs (before, during and after a fault): those
+/// that do not rank the sets, and those that runs lack.</summary>
 internal static class PeriodTopic
 {
     public static AnswerContent Describe(ScenarioResult result)
@@ -93,7 +94,7 @@ internal static class PeriodTopic
             ? Strings.NameOf(only).Replace('-', ' ')
             : "disturbances";
 
-    /// <summary>When the periods are under one condition.</summary>
+    /// <summary>Says when the runs of one condition are disturbed, and how long the period after that is.</summary>
     private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
     {
         double from = sets.Min(sample => sample.DisturbedFrom)!.Value,
@@ -110,8 +111,8 @@ internal static class PeriodTopic
         string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
             .Select(sample => sample.Scope.Set!).Distinct()];
         if (sets is []) return null;
-        bool isAlways = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
-        return $"{(isAlways ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
+        bool areAll = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
+        return $"{(areAll ? "The" : "Some")} runs{(result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "")} "
             + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
     }
 }

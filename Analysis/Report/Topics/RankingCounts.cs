@@ -23,7 +23,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     /// <summary>The count of the only set; null if the sentence on a problem has to give them.</summary>
     public RichText? Describe(CountedRate rate)
     {
-        if (rate.Code is null) return TextOf(rate with { Event = Window(rate) + rate.Event }).Sentences();
+        if (rate.Code is null) return TextOf(rate with { Event = WindowPrefix(rate) + rate.Event }).Sentences();
         if (!IsZero(rate)) return TextOf(rate).IsComplete ? TextOf(rate).Sentences() : null;
         return $"{MetricFormatter.Capitalized(rate.Event)} in no run"
             + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
@@ -51,11 +51,12 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
             : Say($"{start} is {Joined(ends, "and")}.");
     }
 
-    /// <summary>A rate's own cases. Unless some rate decides, the first metric has the exposed starts.</summary>
+    /// <summary>The rate whose calculated risk accompanies a metric: the metric itself if it is a rate. If no primary
+    /// metric is, the first one gets the rate per exposed start.</summary>
     private RatePerCase? RateBeside(string metric)
     {
         if (!RankingLeaders.CountsRuns(result)) return null;
-        if (result.Decides.Append(metric).Any(text => RateMetrics.Find(text) is not null))
+        if (result.Decides.Append(metric).Any(name => RateMetrics.Find(name) is not null))
             return RateMetrics.Find(metric);
         bool hasStarts = ReportedMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
         return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
@@ -63,7 +64,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
 
     /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.
     /// </summary>
-    private string Window(CountedRate rate) => rate.Rate is { DependsOnWindow: true }
+    private string WindowPrefix(CountedRate rate) => rate.Rate is { DependsOnWindow: true }
         && Rates.Arms.Any(arm => arm.Returns is null && rate.In(arm) is not null)
             ? $"within {PeriodText.Length(Rates)}, "
             : "";

@@ -35,7 +35,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 
         // Without a divergence, only the calculated risk says how often to expect one.
         if (counts is null) lines.AddRange(result.Decides.Select(new RankingCounts(result, Names).CalculatedRisk));
-        if (!IsImpliedBy(counts))
+        if (!IsDecisionImpliedBy(counts))
             lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
         LeaderGains gains = new(result, decision) { Counted = counts?.ReportedProblems ?? [] };
         return new AnswerContent
@@ -49,19 +49,19 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     /// <summary>The decision among the sets that flow-go has, if another leads; otherwise null.</summary>
     public string? NameBestInFlowGo()
     {
-        if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } present) return null;
+        if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } inFlowGo) return null;
         if ((NeedsSeeds && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) return null;
-        return place <= SetPlace.Unbeaten && NameChoiceOfHarms(present) is { } choice
+        return place <= SetPlace.Unbeaten && NameChoiceOfHarms(inFlowGo) is { } choice
             ? $"{DecisionLine.InFlowGo}{choice}."
-            : new DecisionLine(result, present, Names) { IsInFlowGo = true }.Text();
+            : new DecisionLine(result, inFlowGo, Names) { IsInFlowGo = true }.Text();
     }
 
     /// <summary>Names the two harms between which users must choose, if a set leads only because the incorrect seals
     /// of a rival rule that out, and is significantly worse than the rival otherwise; null if not.</summary>
-    private string? NameChoiceOfHarms(Decision present)
+    private string? NameChoiceOfHarms(Decision inFlowGo)
     {
-        string leader = present.Ranking[0].Set;
-        IReadOnlyList<string> ruledOut = present.At(SetPlace.SealsIncorrectly);
+        string leader = inFlowGo.Ranking[0].Set;
+        IReadOnlyList<string> ruledOut = inFlowGo.At(SetPlace.SealsIncorrectly);
         Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(contrast => contrast.Reversed))
             .Where(contrast => contrast.Set == leader && ruledOut.Contains(contrast.Reference))
             .Where(contrast => contrast.IsCost && result.RankingMetrics.Contains(contrast.Metric))
@@ -83,8 +83,9 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         return showsAllSets ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
     }
 
-    /// <summary>Whether the leaders are just the sets in which no node diverged.</summary>
-    private bool IsImpliedBy(DivergenceCounts? counts)
+    /// <summary>Whether the counts make the decision's sentence redundant: the leaders are the sets without
+    /// divergence.</summary>
+    private bool IsDecisionImpliedBy(DivergenceCounts? counts)
     {
         if (counts is null) return false;
         string[] leaders = RankingLeaders.Leaders(result, decision);

@@ -8,7 +8,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a study that is stratified on a rare event. Every count names its stratum.</summary>
+/// <summary>Words the answer of a study that samples seeds with and without a rare event separately. Each of these two
+/// groups is a stratum, and every count names the one that it is of.</summary>
 internal static class RareCauseTopic
 {
     /// <summary>
@@ -88,6 +89,7 @@ internal static class RareCauseTopic
         return per;
     }
 
+    /// <summary>A strategy's risk of divergence without the rare event; null if no node diverged there.</summary>
     public static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
         result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
 

@@ -6,14 +6,15 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The Answer's line of reason, if the runs record one.</summary>
+/// <summary>Words the Answer's explanation of why nodes diverged, or why one set recovers sooner, if the runs show
+/// it.</summary>
 internal static class ReasonText
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
-        bool tellsDivergence =
+        bool reportsDivergence =
             result.AsksVerdict ? RankingLeaders.IsAboutDivergence(result) : result.Divergence is not null;
-        RichText? reason = (tellsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result);
+        RichText? reason = (reportsDivergence ? WhyNodesDiverged(result) : null) ?? WhyOneRecoversSooner(result);
         return new() { Reasons = [reason] };
     }
 
@@ -41,8 +42,9 @@ internal static class ReasonText
             rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).DistinctBy(arm => arm.Set).Count();
 
         // An answer that counts halts does not say in which sets nodes diverged.
-        bool areKnown = RankingLeaders.CountsRuns(result) || divergedSets == result.Sets.Count;
-        if (alike is [var all] && all.Length == divergedSets && areKnown) return $"Why nodes diverged: {Clause(all)}.";
+        bool areSetsKnown = RankingLeaders.CountsRuns(result) || divergedSets == result.Sets.Count;
+        if (alike is [var all] && all.Length == divergedSets && areSetsKnown)
+            return $"Why nodes diverged: {Clause(all)}.";
 
         DisplayNames names = new(result, isMarked: false);
         IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(cause => cause.Set))}, "

@@ -6,7 +6,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary that <c>flowsim robustness</c> prints.</summary>
+/// <summary>Words the answer of <c>flowsim robustness</c>: whether the leading set stays unbeaten in every case. A case
+/// is one condition combined with one model variant.</summary>
 internal static class RobustnessTopic
 {
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
@@ -64,7 +65,7 @@ internal static class RobustnessTopic
             return $"{tally}. It {Loss(loss)} {Where(first)}.";
         }
 
-        if (decision is null) return Worst(robustness);
+        if (decision is null) return DescribeWorstCase(robustness);
         if (decision.Leader is null) return "No verdict: no set is shown to meet the limits with the assumed model.";
         if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(result, metric)}.";
         if (seeds < decision.FewestSeeds)
@@ -140,7 +141,7 @@ internal static class RobustnessTopic
     }
 
     /// <summary>The sentence on the worst condition and variant, for a scenario with one set.</summary>
-    private static RichText Worst(RobustnessResult robustness)
+    private static RichText DescribeWorstCase(RobustnessResult robustness)
     {
         if (robustness.WorstCases is not [var worst, ..]) return "No primary metric has a worst case.";
         MetricFormatter format = new(worst.Metric, [worst.Estimate?.Value]);

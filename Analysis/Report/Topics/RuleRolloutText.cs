@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Whether new consensus rules can ship node by node, or need a protocol version.</summary>
+/// <summary>Words whether new consensus rules can ship node by node, or need a protocol version.</summary>
 internal static class RuleRolloutText
 {
     private const string UnknownMessage = "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "

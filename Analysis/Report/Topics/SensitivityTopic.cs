@@ -8,7 +8,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary that <c>flowsim sensitivity</c> prints.</summary>
+/// <summary>Words the answer of <c>flowsim sensitivity</c>: how far each model assumption moves a result, and whether
+/// any reverses the verdict.</summary>
 internal static class SensitivityTopic
 {
     public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
@@ -16,7 +17,7 @@ internal static class SensitivityTopic
         SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
         SensitivityAnswer[] answers = InOrder(sensitivity);
         int tested = answers[0].Variants.Count(effect => !effect.IsUntested);
-        bool leads = !InputTopic.Leads(result);
+        bool opensAnswer = !InputTopic.Leads(result);
         AnswerContent content = new()
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
@@ -44,17 +45,17 @@ internal static class SensitivityTopic
 
         return content with
         {
-            Verdict = [(leads ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
+            Verdict = [(opensAnswer ? "" : "Among the simulated variants: ") + (UnchangedText.Untested(result)
                 ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]))],
             Recommended = answers[0].Reference is not { } reference ? []
                 : [answers[0].Assumed.Verdict is VerdictKind.Worse ? reference : answers[0].Set],
             Evidence =
             [
-                leads ? Values(answers[0]) : null, .. Details(answers[0]),
+                opensAnswer ? Values(answers[0]) : null, .. Details(answers[0]),
                 .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
                 .. Winners(result, sensitivity),
             ],
-            Details = [leads ? null : Values(answers[0]), .. answers.Select(Spread)],
+            Details = [opensAnswer ? null : Values(answers[0]), .. answers.Select(Spread)],
         };
     }
 
@@ -96,8 +97,8 @@ internal static class SensitivityTopic
         if (!answer.Assumed.IsDecided)
             return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
         if (answer.Variants.All(effect => effect.IsDecided)) return $"{claim} under every tested model variant{end}";
-        if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } left)
-            return $"{claim} as assumed; {left.Name} is {ContrastText.NotTested}{end}";
+        if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } untested)
+            return $"{claim} as assumed; {untested.Name} is {ContrastText.NotTested}{end}";
         return $"{claim}; no model variant is shown to reverse that{end}";
     }
 

@@ -15,10 +15,11 @@ internal static class SingleSetText
     public static AnswerContent Describe(ScenarioResult result) => result.Subject.IsUpgrade()
         ? DescribeRisks(result) : new()
         {
-            Verdict = [AfterHalt(result) ?? Limits(result) ?? Value(result), .. OtherValues(result)],
+            Verdict = [HaltConclusion(result) ?? LimitConclusion(result) ?? Value(result), .. OtherValues(result)],
         };
 
-    /// <summary>How often an upgrade's nodes diverged, or its downtime, and the other deciding metrics.</summary>
+    /// <summary>The answer for an upgrade: how often nodes diverged, the downtime, and the other primary
+    /// metrics.</summary>
     private static AnswerContent DescribeRisks(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
@@ -60,7 +61,7 @@ internal static class SingleSetText
     /// The report's conclusion on the limits, or null. A broken limit is always stated. Met or unconfirmed limits are
     /// stated only if the scenario has no <c>decides</c> key and no run halted.
     /// </summary>
-    private static string? Limits(ScenarioResult result)
+    private static string? LimitConclusion(ScenarioResult result)
     {
         LimitResult? unmet = result.Limits.FirstOrDefault(limit => limit.State is not LimitState.Met);
         if (unmet is { State: LimitState.Broken })
@@ -78,7 +79,7 @@ internal static class SingleSetText
     /// <summary>
     /// The report's conclusion if the base case halted, since estimates then cover only the time before; else null.
     /// </summary>
-    private static RichText? AfterHalt(ScenarioResult result)
+    private static RichText? HaltConclusion(ScenarioResult result)
     {
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
             || MainOf(result) is not { } main) return null;
@@ -97,10 +98,10 @@ internal static class SingleSetText
     /// <summary>The primary metrics that the conclusion leaves out, unless a halt cut their values short.</summary>
     private static IEnumerable<RichText> OtherValues(ScenarioResult result)
     {
-        if (AfterHalt(result) is not null || result.HasDefaultMetric) return [];
-        string? told = Limits(result) is null ? MainOf(result)?.Metric : null;
-        IEnumerable<string> metrics = IsReached(result) ? result.Decides : result.PrimaryMetrics;
-        return metrics.Where(metric => metric != told && !IsUnreached(result, metric))
+        if (HaltConclusion(result) is not null || result.HasDefaultMetric) return [];
+        string? mainMetric = LimitConclusion(result) is null ? MainOf(result)?.Metric : null;
+        IEnumerable<string> metrics = ReachesRecovery(result) ? result.Decides : result.PrimaryMetrics;
+        return metrics.Where(metric => metric != mainMetric && !IsUnreached(result, metric))
             .Select(metric => result.Find(metric, result.Sets[0])).OfType<MetricEstimate>()
             .Select(estimate => Value(result, estimate));
     }
@@ -113,9 +114,9 @@ internal static class SingleSetText
         {
             if (Worst(others, usual: 0) is not { Estimate: { } value } metricEstimate)
                 return Unmeasured(result, main.Metric);
-            MetricFormatter alone = new(main.Metric, [value.Value]);
+            MetricFormatter ownFormat = new(main.Metric, [value.Value]);
             string where = MetricFormatter.Under(metricEstimate.Condition, result);
-            return Say($"{MetricFormatter.Capitalized(alone.Subject)} {alone.Text(value)}{where}.");
+            return Say($"{MetricFormatter.Capitalized(ownFormat.Subject)} {ownFormat.Text(value)}{where}.");
         }
 
         MetricFormatter format = new(result.Labelled(main.Metric), [estimate.Value]);
@@ -157,14 +158,14 @@ internal static class SingleSetText
 
     /// <summary>Whether a metric is of a period that the runs ended before, which the answer says separately.</summary>
     private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.Has(metric)
-        && !IsReached(result)
+        && !ReachesRecovery(result)
         && result.Estimates.All(metricEstimate => metricEstimate.Metric != metric || metricEstimate.Estimate is null);
 
-    private static bool IsReached(ScenarioResult result) =>
+    private static bool ReachesRecovery(ScenarioResult result) =>
         SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
     public static MetricEstimate? MainOf(ScenarioResult result) => result.PrimaryMetrics.Count > 0
-        ? result.Find(IsReached(result) ? result.RankingMetrics[0] : result.PrimaryMetrics[0], result.Sets[0])
+        ? result.Find(ReachesRecovery(result) ? result.RankingMetrics[0] : result.PrimaryMetrics[0], result.Sets[0])
         : result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();
 }

@@ -5,7 +5,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says where the time to seal goes under one condition, for the answer, its table and its charts.</summary>
+/// <summary>Splits the mean time to seal a transaction into pipeline stages, for each set under one condition. The
+/// Answer, its table and its charts use this.</summary>
 internal sealed class StageBudget
 {
     /// <summary>The data file that has the budgets of all sets.</summary>
@@ -21,7 +22,7 @@ internal sealed class StageBudget
     private const double MinChange = 0.01;
 
     /// <summary>The metrics that the budget explains, each with the last stage that is wholly part of it.</summary>
-    private static readonly (IReadOnlyList<MetricDefinition> Metrics, LatencyStage Last)[] Explained =
+    private static readonly (IReadOnlyList<MetricDefinition> Metrics, LatencyStage Last)[] ExplainedMetrics =
     [
         (PipelineMetrics.TimeToSubmission, LatencyStage.ToCollectionNode),
         (PipelineMetrics.TimeToFinality, LatencyStage.BlockCertified),
@@ -63,7 +64,8 @@ internal sealed class StageBudget
         get
         {
             if (Compared.Count < 2) return [];
-            StageText[] requested = [.. Stages.Where(stage => !(stage.Stage > LastRequested(result)))];
+            LatencyStage? last = LastRequested(result);
+            StageText[] requested = [.. Stages.Where(stage => last is null || stage.Stage <= last)];
             double min = MinChange * Compared.Max(set => requested.Sum(stage => set.Means[stage.Index]));
             StageText[] largest = [.. requested.Where(stage => Size(stage) > min).OrderByDescending(Size)];
             if (largest is [var first, ..] && IsClear(first)) largest = [.. largest.TakeWhile(IsClear)];
@@ -79,11 +81,11 @@ internal sealed class StageBudget
     /// <summary>The budget under each condition that has one, first that of the conclusion.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
-        All(result, Reported(result), subject);
+        All(result, ReportedBudgets(result), subject);
 
     public static AnswerContent? Describe(ScenarioResult result)
     {
-        SampleBudget[] budgets = Reported(result);
+        SampleBudget[] budgets = ReportedBudgets(result);
         if (All(result, budgets, null) is not [var first, ..] conditions)
         {
             return budgets.All(budget => budget.IsStored) ? null
@@ -120,7 +122,7 @@ internal sealed class StageBudget
     }
 
     /// <summary>Maps, grids and searches have too many sets, so only their data files have the budgets.</summary>
-    private static SampleBudget[] Reported(ScenarioResult result) =>
+    private static SampleBudget[] ReportedBudgets(ScenarioResult result) =>
         result.HasOnlySets ? SampleBudget.All(result) : [];
 
     private static StageBudget[] All(ScenarioResult result, SampleBudget[] budgets, string? subject)
@@ -139,7 +141,7 @@ internal sealed class StageBudget
         ];
     }
 
-    private static LatencyStage? LastRequested(ScenarioResult result) => Explained
+    private static LatencyStage? LastRequested(ScenarioResult result) => ExplainedMetrics
         .Where(entry => entry.Metrics.Any(metric => result.PrimaryMetrics.Contains(metric.Name)))
         .Max(entry => (LatencyStage?)entry.Last);
 
@@ -156,13 +158,13 @@ internal sealed class StageBudget
         RichText[] named = [.. stages.Select(stage =>
             RichText.Say(
                 $"\"{stage.Label}\" ({new FormattedValue(Change(stage), Seconds) { IsDifference = true }.Cell})"))];
-        FormattedValue lacking =
+        FormattedValue unsealed =
             FormattedValue.Largest(Compared.Select(set => new FormattedValue(set.LeftOut!.Value, Notation.Rate)));
-        RichText? rest = lacking.Value > 0 ? RichText.Say($", leaving out unsealed transactions ({lacking})") : null;
+        RichText? rest = unsealed.Value > 0 ? RichText.Say($", leaving out unsealed transactions ({unsealed})") : null;
         string sets =
             $"{NameOf(Compared[1])} differs from {NameOf(Compared[0])}{MetricFormatter.Under(Condition, result)}";
-        string doubt = IsClear(stages[0]) ? "" : ", which may be chance";
-        return $"In mean time per stage, {sets} most in {Joined(named, "and")}{doubt}{rest}.";
+        string caveat = IsClear(stages[0]) ? "" : ", which may be chance";
+        return $"In mean time per stage, {sets} most in {Joined(named, "and")}{caveat}{rest}.";
     }
 
     private SummaryTable Table(IReadOnlyList<SampleBudget> sets)

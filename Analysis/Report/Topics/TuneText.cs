@@ -8,7 +8,8 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The summary of a parameter search, led by the parameter values.</summary>
+/// <summary>Words the answer of <c>flowsim tune</c>: whether to change today's parameter values, and to which. It
+/// advises separately on flags, which operators can set now, and on constants, which need a flow-go release.</summary>
 internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
@@ -21,13 +22,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         content = content with
         {
-            Assumptions = [.. Advised.SelectMany(Fragility).Select(text => ("robustness", (RichText?)text)),
+            Assumptions = [.. AdvisedSets.SelectMany(Weaknesses).Select(text => ("robustness", (RichText?)text)),
                 .. RangeEnds().Select(text => ("search", (RichText?)text))],
             Drawbacks =
-                [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Fragility)],
+                [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =
             [
-                .. tune.Chosen.SelectMany(Checks), "All values come from seeds that the search did not use.",
+                .. tune.Chosen.SelectMany(PassedChecks), "All values come from seeds that the search did not use.",
                 .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
             ],
         };
@@ -37,19 +38,19 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         return content + new AnswerContent
         {
             Verdict = [Answer()],
-            Recommended = [.. new[] { advised, Stopgap }.OfType<string>()],
+            Recommended = [.. new[] { advised, InterimSet }.OfType<string>()],
             Evidence = [.. Details(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
             Assumptions = [DecisionText.DefaultMetric(result)],
             Details =
             [
-                .. Standing(tune.Overall), .. NamesFlagsOnly && tune.FlagsOnly is { } flags ? Standing(flags) : [],
+                .. Standing(tune.Overall), .. HasFlagsAdvice && tune.FlagsOnly is { } flags ? Standing(flags) : [],
                 .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking),
             ],
         };
     }
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
-    private bool NamesFlagsOnly => !AdvisesFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
+    private bool HasFlagsAdvice => !AdvisesFlags && ((tune.Overall.Set is { } set && tune.Find(set).Flags is null)
         || (tune.FlagsOnly is { } choice && choice.Set != tune.Overall.Set));
 
     /// <summary>Whether the overall advice is to change flags.</summary>
@@ -57,14 +58,15 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         tune.Overall is { Advice: TuneAdvice.Change, Set: { } set } && tune.Find(set).Flags is not null;
 
     /// <summary>The set that is advised until a release; null for none.</summary>
-    private string? Stopgap => NamesFlagsOnly && tune.FlagsOnly is { } flags && !KeepsFlags(flags) ? flags.Set : null;
+    private string? InterimSet =>
+        HasFlagsAdvice && tune.FlagsOnly is { } flags && !KeepsFlags(flags) ? flags.Set : null;
 
-    /// <summary>The drawback that the conclusion tells; null for none.</summary>
+    /// <summary>The drawback that the conclusion warns of; null for none.</summary>
     public Drawback? Warned => tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
-        && RankingLeaders.MissOf(result, set) is null ? Serious(set) : null;
+        && RankingLeaders.MissOf(result, set) is null ? SeriousDrawback(set) : null;
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
-    private IEnumerable<ProposedSet> Advised =>
+    private IEnumerable<ProposedSet> AdvisedSets =>
         tune.Chosen.Where(proposedSet => proposedSet.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
 
     /// <summary>A row per changed parameter, a column per set; nothing without changes.</summary>
@@ -96,10 +98,10 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             return choice.Advice switch
             {
-                TuneAdvice.Keep => $"Keep today's values. {Nothing(choice, "set")}",
+                TuneAdvice.Keep => $"Keep today's values. {NoGain(choice, "set")}",
                 TuneAdvice.NoneEligible =>
                     "No recommendation: today's values and every set found break a limit or halt.",
-                _ => $"No verdict: {WhyOpen(choice)}.",
+                _ => $"No verdict: {WhyNoVerdict(choice)}.",
             };
         }
 
@@ -117,12 +119,12 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             + Sentence(choice, SetDescriptions.ListChanges(set)) + warning;
     }
 
-    /// <summary>The advice on a set.</summary>
+    /// <summary>The sentence that advises on a set, with the gain or the broken limit behind it.</summary>
     private RichText Sentence(TuneChoice choice, string name)
     {
         Contrast? gain = Gain(choice);
-        Contrast? cost = choice.VersusToday.FirstOrDefault(aim => aim.IsCost && !aim.IsMixed)
-            ?? Serious(choice.Set!)?.Contrast;
+        Contrast? cost = choice.VersusToday.FirstOrDefault(contrast => contrast.IsCost && !contrast.IsMixed)
+            ?? SeriousDrawback(choice.Set!)?.Contrast;
         RichText why = choice.Decision.PlaceOf(tune.Today).Place switch
         {
             SetPlace.Halts => " Today's values halt.",
@@ -140,16 +142,18 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
                 + (cost is null ? "not both typically and on average." : Say($"{Effect(cost, false)}{Where(cost)}.")),
-            _ => $"No verdict on {name}: {WhyOpen(choice)}.",
+            _ => $"No verdict on {name}: {WhyNoVerdict(choice)}.",
         };
 
-        string Where(Contrast aim) => MetricFormatter.Under(aim.Condition, result);
+        string Where(Contrast contrast) => MetricFormatter.Under(contrast.Condition, result);
     }
 
-    private RichText ValueOf(Contrast aim, string set) => new ResultCells(result).Words(aim.Metric, set, aim.Condition);
+    private RichText ValueOf(Contrast contrast, string set) =>
+        new ResultCells(result).Words(contrast.Metric, set, contrast.Condition);
 
-    /// <summary>A search has no row on seeds, so the sentence has that advice too.</summary>
-    private string WhyOpen(TuneChoice choice)
+    /// <summary>Why there is no verdict. It includes any advice to add seeds, as a search prints that nowhere
+    /// else.</summary>
+    private string WhyNoVerdict(TuneChoice choice)
     {
         bool isConfirmed = choice.Decision.PlaceOf(choice.Set ?? tune.Today).Place is not SetPlace.LimitUnconfirmed;
         NoVerdict why = isConfirmed ? NoVerdict.Find(result, choice.Decision, choice.VersusToday)
@@ -163,12 +167,13 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// base case, returns that comparison instead.
     /// </summary>
     public static Contrast? Gain(TuneChoice choice) =>
-        choice.VersusToday.Where(aim => aim.IsGain && !aim.IsMixed).ToArray() is [var largest, ..] gains
-            ? gains.FirstOrDefault(aim => (aim.Metric, aim.Condition) == (largest.Metric, VariantComparison.BaseCase),
+        choice.VersusToday.Where(contrast => contrast.IsGain && !contrast.IsMixed).ToArray() is [var largest, ..] gains
+            ? gains.FirstOrDefault(contrast =>
+                (contrast.Metric, contrast.Condition) == (largest.Metric, VariantComparison.BaseCase),
                 largest)
             : choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
 
-    private Drawback? Serious(string set) => result.Drawbacks
+    private Drawback? SeriousDrawback(string set) => result.Drawbacks
         .Where(drawback => drawback.IsSerious && drawback.Contrast.Set == set)
         .OrderByDescending(drawback => drawback.IsOffSchedule).FirstOrDefault();
 
@@ -186,29 +191,29 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         null => "",
     };
 
-    private string Nothing(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
+    private string NoGain(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
         + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
             ? " within the limits." : ".");
 
     private IEnumerable<RichText> Details()
     {
-        foreach (string line in About(tune.Overall)) yield return line;
+        foreach (string line in Caveats(tune.Overall)) yield return line;
         if (AdvisesFlags && tune.SearchedConstants)
             yield return "With a release: no change of a constant is shown to do better.";
-        if (!NamesFlagsOnly) yield break;
-        bool isBesideSoftware = tune.Overall.Set is { } best && tune.Find(best) is { NeedsRelease: false } chosen
+        if (!HasFlagsAdvice) yield break;
+        bool changesNonFlags = tune.Overall.Set is { } best && tune.Find(best) is { NeedsRelease: false } chosen
             && chosen.Changes.Any(change => !change.IsFlag);
-        if (isBesideSoftware && tune.FlagsOnly is null) yield break;
-        yield return (isBesideSoftware ? "With flags alone: " : "Without a release: ") + WithoutRelease(tune.FlagsOnly);
-        foreach (string line in tune.FlagsOnly is { } flags ? About(flags) : []) yield return line;
+        if (changesNonFlags && tune.FlagsOnly is null) yield break;
+        yield return (changesNonFlags ? "With flags alone: " : "Without a release: ") + WithoutRelease(tune.FlagsOnly);
+        foreach (string line in tune.FlagsOnly is { } flags ? Caveats(flags) : []) yield return line;
     }
 
     private RichText WithoutRelease(TuneChoice? choice) => choice switch
     {
         null => "keep today's flags. The ranges include no flag.",
-        { Advice: TuneAdvice.Keep } => $"keep today's flags. {Nothing(choice, "combination")}",
+        { Advice: TuneAdvice.Keep } => $"keep today's flags. {NoGain(choice, "combination")}",
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
-        { Set: null } => $"{WhyOpen(choice)}.",
+        { Set: null } => $"{WhyNoVerdict(choice)}.",
         _ when KeepsFlags(choice) =>
             Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set))}"),
         _ => Sentence(choice,
@@ -233,7 +238,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         }
     }
 
-    private IEnumerable<string> About(TuneChoice choice)
+    private IEnumerable<string> Caveats(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
@@ -251,7 +256,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Do not set the flags of {set.Set} before the release: they were confirmed only with it.";
     }
 
-    private static IEnumerable<RichText> Fragility(ProposedSet set)
+    private static IEnumerable<RichText> Weaknesses(ProposedSet set)
     {
         if (set.WorstStep is { } step && (step.IsRuledOut || !step.IsWithinMargin))
         {
@@ -267,7 +272,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             yield return $"Drawback of {set.Set}: it {RobustnessText.CountLosses(variants, set.Set)}.";
     }
 
-    private IEnumerable<string> Checks(ProposedSet set)
+    private IEnumerable<string> PassedChecks(ProposedSet set)
     {
         List<string> passed = [];
         if (set.WorstStep is { IsRuledOut: false, IsWithinMargin: true } step)

@@ -20,8 +20,8 @@ internal enum ValuePart : byte
     High,
 }
 
-/// <summary>A measured value with its unit, interval, bound and population, and each way in which answers print it.
-/// </summary>
+/// <summary>A measured value with its unit, confidence interval and censoring, and each way in which reports print it.
+/// It can stand for the largest of several values (its population), and then reads <c>up to 6 min</c>.</summary>
 /// <param name="Value">In the metric's own unit, like the ends of the interval.</param>
 /// <param name="Notation">That of the value and of both ends.</param>
 internal sealed record FormattedValue(double Value, Notation Notation, CensoringKind Censoring = CensoringKind.None)
@@ -138,13 +138,13 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         };
     }
 
-    /// <summary>The same figure, with its interval only if that is to be shown.</summary>
+    /// <summary>The value with its interval only if that is to be shown.</summary>
     public FormattedValue WithInterval(bool isShown) => isShown ? this : this with { Low = null, High = null };
 
-    /// <summary>The figure without its population, for a sentence that says that it is the largest.</summary>
+    /// <summary>The value without "up to", for a sentence that already calls it the largest.</summary>
     public FormattedValue Alone() => this with { Smallest = null };
 
-    /// <summary>A share as the number that it stands for.</summary>
+    /// <summary>Converts a share to the count that it stands for.</summary>
     public FormattedValue Times(double total, Notation notation) =>
         this with { Value = total * Value, Low = total * Low, High = total * High, Notation = notation };
 

@@ -3,8 +3,8 @@ using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>One unit, and how numbers are rounded in it. The unit never depends on the number that is printed.
-/// </summary>
+/// <summary>A unit with its rounding rule: <c>Notation.Rate</c> prints 0.153 as <c>15%</c>. The unit is the same for
+/// every number.</summary>
 /// <param name="Unit">What follows a number in a cell, with its space.</param>
 /// <param name="Magnitude">Converts a value of 0 or more from its metric's unit, and rounds it.</param>
 internal sealed record Notation(string Unit, Func<double, string> Magnitude)
@@ -31,7 +31,8 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     /// <summary>Percent, with two significant digits, and an interval that is rounded outwards.</summary>
     public static readonly Notation RareRisk = TwoDigits("%", scale: 100);
 
-    /// <summary>The same for a stratum's share of upgrades, which must not round up to all of them.</summary>
+    /// <summary>Like <see cref="RareRisk"/>, for a stratum's share of upgrades, which must not round up to
+    /// 100%.</summary>
     public static readonly Notation Weight = new("%", share =>
         share is > 0.99 and < 1 ? Invariant($"{Math.Floor(1e4 * share) / 100}") : RareRisk.Magnitude(share));
 
@@ -75,9 +76,9 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
         return Invariant($"{seconds / 3_600}:{seconds / 60 % 60:00}:{seconds % 60:00}");
     });
 
-    /// <summary>A share with at most one decimal.</summary>
     public static readonly Notation Count = new("", count => Invariant($"{count:N0}"));
 
+    /// <summary>A share with at most one decimal.</summary>
     public static readonly Notation Tenths = new("%", share => Invariant($"{100 * share:0.#}"));
 
     public static readonly Notation Seconds = new(" s", seconds => Invariant($"{seconds:0}"));

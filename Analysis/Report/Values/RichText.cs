@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>A sentence, phrase or cell: words, and the figures among them. Only <see cref="Text"/> prints the figures.
-/// Two are equal if they read alike.</summary>
+/// <summary>Text that keeps the measured values in it as <see cref="FormattedValue"/>s until <see cref="Text"/> prints
+/// them. Two instances are equal if they print alike.</summary>
 /// <remarks>An interpolated string that is assigned to it keeps its figures. As an operand of <c>+</c>, <c>?:</c> or
 /// <c>switch</c>, or as the result of a lambda, C# would make it a string first: wrap it in <see cref="Say"/> there.
 /// </remarks>
@@ -13,7 +13,7 @@ internal sealed class RichText : IEquatable<RichText>
 {
     private readonly List<Piece> pieces;
 
-    /// <summary>For the compiler, like the methods that append.</summary>
+    /// <summary>The compiler calls this and the <c>Append</c> methods for an interpolated string.</summary>
     public RichText(int literalLength, int formattedCount) =>
         pieces = new(Math.Sign(literalLength) + 2 * formattedCount);
 

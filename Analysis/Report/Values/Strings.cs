@@ -32,7 +32,7 @@ internal static class Strings
     public static string Listed(IReadOnlyList<string> clauses) =>
         clauses.Count > 2 ? $"{string.Join(", ", clauses.SkipLast(1))}, and {clauses[^1]}" : Joined(clauses, "and");
 
-    /// <summary>Joins the names of sets. Of a large sweep's, it names the first ten and counts the rest.</summary>
+    /// <summary>Joins the names of sets. If there are over 30, it names the first ten and counts the rest.</summary>
     public static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
         ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
         : Joined(names, word);

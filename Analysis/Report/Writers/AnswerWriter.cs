@@ -55,7 +55,7 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         }
     }
 
-    /// <summary>A fact that needs a second line continues further in than any item begins.</summary>
+    /// <summary>Writes one line of the Answer. If it wraps, the rest is indented further than any list item.</summary>
     private void Fact(string line, Tone tone, string margin = "") =>
         TerminalLines.WriteLine(text, margin + Indent + line, tone, width, margin + Indent + Indent + Indent);
 

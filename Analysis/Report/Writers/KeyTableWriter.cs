@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// splits the columns into blocks. It leaves nothing out.</summary>
 internal sealed class KeyTableWriter(KeyTable table, int width)
 {
-    private const int Gap = 2, NarrowestLabel = 24, AmpleLabel = 52, ShortHeading = 6;
+    private const int Gap = 2, NarrowestLabel = 24, PreferredLabel = 52, ShortHeading = 6;
     private const int MaxHeadingLines = 6, DefaultHeadingLines = 3;
 
     /// <summary>Fitting a table wraps each heading many times.</summary>
@@ -17,20 +17,20 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         .Concat(table.Corner.Split(' ').Select(word => word.Length)).Max();
 
     /// <summary>The width to which the labels can wrap.</summary>
-    private int Min => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
+    private int MinLabelWidth => Math.Min(labelWidth, table.Rows.Append(new KeyRow(table.Corner))
         .SelectMany(row => row.Label.Split(' '), (row, word) => Indent(row).Length + 1 + word.Length)
         .Append(NarrowestLabel).Max());
 
     public void Write(TextWriter text)
     {
         if (table.Rows.Count == 0) return;
-        ILookup<bool, KeyColumn> isLabel = table.Columns.ToLookup(column => column.IsLabel);
-        KeyColumn[] rest = [.. isLabel[false]];
+        ILookup<bool, KeyColumn> byIsLabel = table.Columns.ToLookup(column => column.IsLabel);
+        KeyColumn[] rest = [.. byIsLabel[false]];
         do
         {
             int count = Math.Min(1, rest.Length);
-            while (count < rest.Length && Fits([.. isLabel[true], .. rest[..(count + 1)]])) count++;
-            WriteBlock(text, [.. isLabel[true], .. rest[..count]]);
+            while (count < rest.Length && Fits([.. byIsLabel[true], .. rest[..(count + 1)]])) count++;
+            WriteBlock(text, [.. byIsLabel[true], .. rest[..count]]);
             rest = rest[count..];
             if (rest.Length > 0) text.Write("\n");
         }
@@ -38,18 +38,18 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
     }
 
     private bool Fits(KeyColumn[] columns) =>
-        RoomBeside(Widths(columns, MaxHeadingLines)) >= Min;
+        RoomForLabels(Widths(columns, MaxHeadingLines)) >= MinLabelWidth;
 
-    private int RoomBeside(int[] widths) => width - Gap - widths.Sum(number => number + Gap);
+    private int RoomForLabels(int[] widths) => width - Gap - widths.Sum(columnWidth => columnWidth + Gap);
 
     private void WriteBlock(TextWriter text, KeyColumn[] columns)
     {
-        int min = Min, ample = Math.Max(min, Math.Min(labelWidth, AmpleLabel));
+        int min = MinLabelWidth, preferred = Math.Max(min, Math.Min(labelWidth, PreferredLabel));
         int lines = Enumerable.Range(1, MaxHeadingLines).FirstOrDefault(
-            max => RoomBeside(Widths(columns, max)) >= (max < DefaultHeadingLines ? ample : min),
+            max => RoomForLabels(Widths(columns, max)) >= (max < DefaultHeadingLines ? preferred : min),
             MaxHeadingLines);
         int[] values = Widths(columns, lines);
-        int first = Math.Clamp(RoomBeside(values), min, Math.Max(labelWidth, table.Corner.Length));
+        int first = Math.Clamp(RoomForLabels(values), min, Math.Max(labelWidth, table.Corner.Length));
         int[] widths = [first, .. values];
         WriteRow(text, [first, .. Groups(columns).Select(group => Span(values[group]))],
             [[], .. Groups(columns).Select(group => Wrapped(columns[group][0].Group, Span(values[group])))]);
@@ -120,7 +120,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
         return starts.Zip(starts.Skip(1), (from, until) => from..until);
     }
 
-    private static int Span(int[] widths) => widths.Sum(number => number + Gap) - Gap;
+    private static int Span(int[] widths) => widths.Sum(columnWidth => columnWidth + Gap) - Gap;
 
     private static string Indent(KeyRow row) => row.IsPart || row.Group is not "" ? "  " : "";
 

@@ -5,23 +5,22 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Writes an answer and its details as Markdown.</summary>
 internal static class MarkdownAnswer
 {
-    public static string Format(ComposedAnswer statement)
+    public static string Format(ComposedAnswer composed)
     {
-        AnswerParts answer = statement.Parts;
-        AnswerDetails details = statement.Appendix.After(answer);
-        return Write(answer, WinnerFlags.List(statement)) + Join(
+        AnswerParts answer = composed.Parts;
+        AnswerDetails details = composed.Appendix.After(answer);
+        return Write(answer, WinnerFlags.List(composed)) + Join(
         [
             .. Rows("Next", answer.Next),
-            .. Part("Details", [.. details.Sentences.Select(Literal), .. details.Blocks.SelectMany(Block),
+            .. Part("Details", [.. details.Sentences.Select(Escape), .. details.Blocks.SelectMany(Block),
                 .. details.Tables.Select(Text), List(details.Findings.Concat(details.Notes))]),
         ]);
     }
 
-    /// <summary>The beginning of that, which can go into a proposal: all but the next commands and the details.
-    /// </summary>
+    /// <summary>The answer without the next commands and the details, for pasting into a proposal.</summary>
     public static string Write(AnswerParts answer, IEnumerable<WinnerFlags> winners) => Join(
     [
-        Literal(answer.Question), .. answer.Errors.Select(Literal),
+        Escape(answer.Question), .. answer.Errors.Select(Escape),
         .. Part("Answer", string.Concat(answer.Answer.Select(Line))),
         .. Rows("Sets", answer.Sets), .. Table("Results", answer.Results), .. Table(OutcomeTable.Name, answer.Problems),
         .. Rows("Bounds", answer.Bounds), .. winners.SelectMany(Flags), .. Rows("Assumptions", answer.Assumptions),
@@ -36,13 +35,13 @@ internal static class MarkdownAnswer
         string release = winner.NeedsRelease
             ? "This set needs a flow-go release. Its results may not hold for its flags alone."
             : "These changes need no flow-go release.";
-        return [$"## Flags of {Literal(winner.Set)}", release, $"{fence}\n{winner.Lines}{fence}"];
+        return [$"## Flags of {Escape(winner.Set)}", release, $"{fence}\n{winner.Lines}{fence}"];
     }
 
-    private static string Line(string line, int place)
+    private static string Line(string line, int index)
     {
-        if (place == 0) return $"**{Literal(line)}**";
-        return AnswerLines.IsItem(line) ? $"\n- {Literal(line.TrimStart())}" : $"\n\n{Literal(line)}";
+        if (index == 0) return $"**{Escape(line)}**";
+        return AnswerLines.IsItem(line) ? $"\n- {Escape(line.TrimStart())}" : $"\n\n{Escape(line)}";
     }
 
     private static string[] Block(ResultBlock block)
@@ -68,7 +67,7 @@ internal static class MarkdownAnswer
                 .. table.Columns.Select(column => column.Cells[i].Text)])];
         string[] header = [table.Corner, .. table.Columns.Select(column => Within(column.Group, column.Heading))];
         string cells = rows is [] ? "" : Text(new SummaryTable("", header, rows, []));
-        return [$"## {Literal(table.Heading(name))}", .. table.Blocks.SelectMany(Block), cells,
+        return [$"## {Escape(table.Heading(name))}", .. table.Blocks.SelectMany(Block), cells,
             List(table.Sentences.Concat(table.Notes))];
     }
 
@@ -82,7 +81,7 @@ internal static class MarkdownAnswer
     }
 
     private static string List(IEnumerable<string> items) =>
-        string.Join('\n', items.Select(item => $"- {Literal(item)}"));
+        string.Join('\n', items.Select(item => $"- {Escape(item)}"));
 
-    private static string Literal(string text) => Quote.Markdown(text);
+    private static string Escape(string text) => Quote.Markdown(text);
 }
